@@ -96,6 +96,10 @@ public enum ConfigKey {
             "",
             "Who can connect, besides root and the daemon's own user: users, and groups with an @ before"
                     + " them, by name or number, separated by spaces."),
+    DAEMON_OFFICERS(
+            "daemon.officers",
+            "",
+            "Who can create tokens and log in as SO through the daemon, besides root and the daemon's own user. Written like daemon.allow."),
     DAEMON_CONNECTIONS("daemon.connections", "4096", "How many connections the daemon accepts at once, 1 to 65536."),
     DAEMON_IDLE(
             "daemon.idle-seconds",

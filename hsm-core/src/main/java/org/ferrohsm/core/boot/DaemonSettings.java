@@ -8,13 +8,15 @@ import java.nio.file.Path;
  * How the daemon serves its clients.
  *
  * @param allow as {@link ConfigKey#DAEMON_ALLOW} says
+ * @param officers as {@link ConfigKey#DAEMON_OFFICERS} says
  * @param connections at most, at once
  * @param idleSeconds without a call that end a connection, 0 for never
  * @param lingerSeconds without a session that end a private daemon
  */
-public record DaemonSettings(Path socket, String allow, int connections, int idleSeconds, int lingerSeconds) {
+public record DaemonSettings(
+        Path socket, String allow, String officers, int connections, int idleSeconds, int lingerSeconds) {
     /** For a daemon that has one user alone, whose programs may keep a connection all day. */
     public DaemonSettings forOneUser() {
-        return new DaemonSettings(socket, "", connections, 0, lingerSeconds);
+        return new DaemonSettings(socket, "", "", connections, 0, lingerSeconds);
     }
 }

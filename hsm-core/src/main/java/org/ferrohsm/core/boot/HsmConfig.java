@@ -198,6 +198,7 @@ public final class HsmConfig {
         return new DaemonSettings(
                 path(ConfigKey.DAEMON_SOCKET),
                 value(ConfigKey.DAEMON_ALLOW),
+                value(ConfigKey.DAEMON_OFFICERS),
                 number(ConfigKey.DAEMON_CONNECTIONS, 1, 65536),
                 number(ConfigKey.DAEMON_IDLE, 0, Integer.MAX_VALUE),
                 number(ConfigKey.DAEMON_LINGER, 0, 86_400));

@@ -50,6 +50,7 @@ import org.ferrohsm.core.service.SavedCalls;
 import org.ferrohsm.core.service.SessionService;
 import org.ferrohsm.core.service.SlotService;
 import org.ferrohsm.core.session.Application;
+import org.ferrohsm.core.session.Caller;
 import org.ferrohsm.core.session.Session;
 import org.ferrohsm.core.session.UsedIvs;
 import org.ferrohsm.core.token.Identities;
@@ -238,7 +239,13 @@ public final class HsmRuntime implements AutoCloseable {
 
     /** The same, under another account and with a purpose of its own. */
     public Application newApplication(String name, String account, String purpose) {
-        Application application = new Application(name, account, purpose, engines.random());
+        return newApplication(
+                new Caller(account, ProcessHandle.current().pid(), name, Caller.Privilege.OWNER), purpose);
+    }
+
+    /** A new application for a client of the daemon. */
+    public Application newApplication(Caller caller, String purpose) {
+        Application application = new Application(caller, purpose, engines.random());
         applications.add(application);
         return application;
     }

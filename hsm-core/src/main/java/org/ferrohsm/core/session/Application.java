@@ -22,8 +22,7 @@ import org.jspecify.annotations.Nullable;
 public final class Application {
     private volatile long @Nullable [] slots;
 
-    private final String name;
-    private final String account;
+    private final Caller caller;
     private final String purpose;
     private final HandleSource handles;
     private final SavedStates savedStates = new SavedStates();
@@ -33,25 +32,28 @@ public final class Application {
     /**
      * An application.
      *
-     * @param name what audit records call it
-     * @param account the account that it runs under, by which its requests are told from those of others
+     * @param caller the process behind it
      * @param purpose what it says it is doing, empty if it says nothing
      */
-    public Application(String name, String account, String purpose, SecureRandom random) {
-        this.name = name;
-        this.account = account;
+    public Application(Caller caller, String purpose, SecureRandom random) {
+        this.caller = caller;
         this.purpose = purpose;
         this.handles = new HandleSource(random);
     }
 
     /** As audit records call it. */
     public String name() {
-        return name;
+        return caller.program();
+    }
+
+    /** The process behind it. */
+    public Caller caller() {
+        return caller;
     }
 
     /** The account that it runs under, e.g. {@code uid:1000}. */
     public String account() {
-        return account;
+        return caller.account();
     }
 
     /** What it says it is doing, for approvers; nothing checks it. */

@@ -9,42 +9,65 @@ import java.util.Set;
 import java.util.function.Function;
 import org.ferrohsm.bridge.platform.Accounts;
 import org.ferrohsm.bridge.platform.Peer;
+import org.ferrohsm.core.boot.ConfigKey;
 import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.core.session.Caller;
 
-/** Who may connect: root, the daemon's own user, and those whom the configuration names. */
+/** Who may connect, and with which privilege: root, the daemon's own user, and those whom the configuration names. */
 final class AllowList {
     private static final long ROOT = 0;
 
-    private final Set<Long> users = new HashSet<>();
-    private final Set<Long> groups = new HashSet<>();
-
-    /**
-     * Reads {@code daemon.allow}.
-     *
-     * @throws org.ferrohsm.core.fault.HsmException ARGUMENTS_BAD for a user or group that there is not
-     */
-    AllowList(String allow, Accounts accounts) {
-        users.add(ROOT);
-        users.add(accounts.own());
-        for (String name : allow.split("[ \t,]+", -1)) {
-            if (name.startsWith("@")) {
-                groups.add(number("group", name.substring(1), accounts::group));
-            } else if (!name.isEmpty()) {
-                users.add(number("user", name, accounts::user));
-            }
+    private record Members(Set<Long> users, Set<Long> groups) {
+        boolean include(Peer peer) {
+            return users.contains(peer.uid()) || !Collections.disjoint(groups, peer.groups());
         }
     }
 
-    boolean permits(Peer peer) {
-        return users.contains(peer.uid()) || !Collections.disjoint(groups, peer.groups());
+    private final long owner;
+    private final Members clients;
+    private final Members officers;
+
+    /**
+     * Reads {@code daemon.allow} and {@code daemon.officers}.
+     *
+     * @throws org.ferrohsm.core.fault.HsmException ARGUMENTS_BAD for an unknown user or group
+     */
+    AllowList(String allow, String officers, Accounts accounts) {
+        this.owner = accounts.own();
+        this.clients = members(ConfigKey.DAEMON_ALLOW, allow, accounts);
+        this.officers = members(ConfigKey.DAEMON_OFFICERS, officers, accounts);
     }
 
-    private static long number(String kind, String name, Function<String, OptionalLong> look) {
+    boolean permits(Peer peer) {
+        return privilege(peer) != Caller.Privilege.CLIENT || clients.include(peer);
+    }
+
+    /** The privilege of a peer that may connect. */
+    Caller.Privilege privilege(Peer peer) {
+        if (peer.uid() == ROOT || peer.uid() == owner) {
+            return Caller.Privilege.OWNER;
+        }
+        return officers.include(peer) ? Caller.Privilege.OFFICER : Caller.Privilege.CLIENT;
+    }
+
+    private static Members members(ConfigKey key, String names, Accounts accounts) {
+        Members members = new Members(new HashSet<>(), new HashSet<>());
+        for (String name : names.split("[ \t,]+", -1)) {
+            if (name.startsWith("@")) {
+                members.groups.add(number(key, "group", name.substring(1), accounts::group));
+            } else if (!name.isEmpty()) {
+                members.users.add(number(key, "user", name, accounts::user));
+            }
+        }
+        return members;
+    }
+
+    private static long number(ConfigKey key, String kind, String name, Function<String, OptionalLong> look) {
         if (name.matches("[0-9]{1,10}")) {
             return Long.parseLong(name);
         }
         return look.apply(name)
-                .orElseThrow(() -> Fault.ARGUMENTS_BAD.because(
-                        "the configuration's daemon.allow names the " + kind + " " + name + ", which there is not"));
+                .orElseThrow(() -> Fault.ARGUMENTS_BAD.because("the configuration's " + key.key() + " names the " + kind
+                        + " " + name + ", which does not exist"));
     }
 }

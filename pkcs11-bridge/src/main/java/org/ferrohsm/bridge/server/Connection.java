@@ -77,7 +77,7 @@ final class Connection implements Runnable {
         served = peer;
         stream.timeout(idleSeconds == 0 ? TICK_SECONDS : Math.min(TICK_SECONDS, idleSeconds));
         Frames frames = new Frames(stream, around.nanoTime(), PATIENCE_SECONDS);
-        Library library = new Library(around.applications().of(peer, stream::hasEnded));
+        Library library = new Library(around.applications().of(peer, allowed.privilege(peer), stream::hasEnded));
         try {
             Protocol protocol = frames.greet();
             Bridge bridge = new Bridge(library, around.handlers(), protocol, around.debug());

@@ -53,12 +53,12 @@ final class Server {
         this.listener = listener;
         this.accounts = accounts;
         this.around = around;
-        this.terms = new Terms(settings, new AllowList(settings.allow(), accounts));
+        this.terms = new Terms(settings, new AllowList(settings.allow(), settings.officers(), accounts));
     }
 
     /** Other terms for those who connect from now on. */
     void change(DaemonSettings settings) {
-        terms = new Terms(settings, new AllowList(settings.allow(), accounts));
+        terms = new Terms(settings, new AllowList(settings.allow(), settings.officers(), accounts));
     }
 
     /** Whether a call is being answered. */

@@ -13,6 +13,7 @@ import org.ferrohsm.bridge.platform.Peer;
 import org.ferrohsm.core.boot.HsmRuntime;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.session.Application;
+import org.ferrohsm.core.session.Caller;
 import org.ferrohsm.core.session.SlotWatch;
 
 /**
@@ -30,11 +31,12 @@ final class SharedApplications {
     }
 
     /** Those of the process at the other end of a connection, which may be {@code gone}. */
-    Applications of(Peer peer, BooleanSupplier gone) {
-        return who -> attach(peer, gone, who);
+    Applications of(Peer peer, Caller.Privilege privilege, BooleanSupplier gone) {
+        return who -> attach(peer, privilege, gone, who);
     }
 
-    private synchronized Attachment attach(Peer peer, BooleanSupplier gone, Introduction who) {
+    private synchronized Attachment attach(
+            Peer peer, Caller.Privilege privilege, BooleanSupplier gone, Introduction who) {
         Key key = new Key(peer.pid(), peer.uid(), who.instance());
         Shared shared = who.instance().isEmpty() ? null : known.get(key);
         if (shared == null) {
@@ -42,7 +44,9 @@ final class SharedApplications {
             Introduction seen = new Introduction(who.application(), pid, who.instance(), who.purpose());
             shared = new Shared(
                     key,
-                    runtime.newApplication(seen.actor() + " uid " + peer.uid(), "uid:" + peer.uid(), who.purpose()),
+                    runtime.newApplication(
+                            new Caller("uid:" + peer.uid(), peer.pid(), seen.actor() + " uid " + peer.uid(), privilege),
+                            who.purpose()),
                     runtime.slots().watch());
             if (!who.instance().isEmpty()) {
                 known.put(key, shared);

@@ -34,18 +34,18 @@ class AllowListTest {
         "bin daemon, 1, 5, true"
     })
     void users_and_groups_are_let_in_by_name_or_number(String allow, long uid, long group, boolean permitted) {
-        assertEquals(permitted, new AllowList(allow, ACCOUNTS).permits(new Peer(1, uid, Set.of(99L, group))));
+        assertEquals(permitted, new AllowList(allow, "", ACCOUNTS).permits(new Peer(1, uid, Set.of(99L, group))));
     }
 
     @Test
     void the_daemons_own_user_is_let_in() {
-        assertTrue(new AllowList("", ACCOUNTS).permits(new Peer(1, ACCOUNTS.own(), Set.of())));
+        assertTrue(new AllowList("", "", ACCOUNTS).permits(new Peer(1, ACCOUNTS.own(), Set.of())));
     }
 
     @ParameterizedTest
     @CsvSource({"nobody-of-this-name", "@nobody-of-this-name", "-1", "12345678901"})
     void a_name_that_there_is_not_is_refused(String allow) {
-        HsmException refused = assertThrows(HsmException.class, () -> new AllowList(allow, ACCOUNTS));
+        HsmException refused = assertThrows(HsmException.class, () -> new AllowList(allow, "", ACCOUNTS));
         assertEquals(Fault.ARGUMENTS_BAD, refused.fault());
         assertTrue(String.valueOf(refused.getMessage()).contains("daemon.allow"), refused::toString);
     }
