@@ -20,9 +20,12 @@
   <modules>
     <module>ferrohsm-bom</module>
     <module>pkcs11-native</module>
+    <module>hsm-values</module>
+    <module>pkcs11-wire</module>
+    <module>hsm-client</module>
     <module>token-store</module>
     <module>hsm-core</module>
-    <module>pkcs11-wire</module>
+    <module>hsm-embedded</module>
     <module>jca-provider</module>
     <module>pkcs11-bridge</module>
     <module>admin-cli</module>
@@ -103,6 +106,21 @@
         <version>${project.version}</version>
         <type>test-jar</type>
         <scope>test</scope>
+      </dependency>
+      <dependency>
+        <groupId>org.ferrohsm</groupId>
+        <artifactId>hsm-values</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.ferrohsm</groupId>
+        <artifactId>hsm-client</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.ferrohsm</groupId>
+        <artifactId>hsm-embedded</artifactId>
+        <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>org.ferrohsm</groupId>

@@ -19,6 +19,10 @@
       <artifactId>hsm-core</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.ferrohsm</groupId>
+      <artifactId>hsm-embedded</artifactId>
+    </dependency>
+    <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
     </dependency>

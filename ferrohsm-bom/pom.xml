@@ -32,6 +32,21 @@
       </dependency>
       <dependency>
         <groupId>org.ferrohsm</groupId>
+        <artifactId>hsm-values</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.ferrohsm</groupId>
+        <artifactId>hsm-client</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.ferrohsm</groupId>
+        <artifactId>hsm-embedded</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.ferrohsm</groupId>
         <artifactId>pkcs11-wire</artifactId>
         <version>${project.version}</version>
       </dependency>

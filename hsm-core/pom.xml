@@ -13,12 +13,11 @@
   <artifactId>hsm-core</artifactId>
   <description>The token model: the only module that sees key material</description>
 
-  <properties>
-    <native.folder>${project.basedir}/../pkcs11-native</native.folder>
-    <native.generator>${native.folder}/generator/src/main/java</native.generator>
-  </properties>
-
   <dependencies>
+    <dependency>
+      <groupId>org.ferrohsm</groupId>
+      <artifactId>hsm-values</artifactId>
+    </dependency>
     <dependency>
       <groupId>org.ferrohsm</groupId>
       <artifactId>token-store</artifactId>
@@ -55,66 +54,6 @@
 
   <build>
     <plugins>
-      <!-- org.ferrohsm.core.ck comes from pkcs11-native/spec/constants.csv. -->
-      <plugin>
-        <groupId>org.codehaus.mojo</groupId>
-        <artifactId>exec-maven-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>compile-generator</id>
-            <phase>generate-sources</phase>
-            <goals>
-              <goal>exec</goal>
-            </goals>
-            <configuration>
-              <executable>${java.home}/bin/javac</executable>
-              <arguments>
-                <argument>-d</argument>
-                <argument>${project.build.directory}/generator</argument>
-                <argument>-sourcepath</argument>
-                <argument>${native.generator}</argument>
-                <argument>${native.generator}/org/ferrohsm/generator/Main.java</argument>
-              </arguments>
-            </configuration>
-          </execution>
-          <execution>
-            <id>generate-constants</id>
-            <phase>generate-sources</phase>
-            <goals>
-              <goal>exec</goal>
-            </goals>
-            <configuration>
-              <executable>${java.home}/bin/java</executable>
-              <arguments>
-                <argument>-cp</argument>
-                <argument>${project.build.directory}/generator</argument>
-                <argument>org.ferrohsm.generator.Main</argument>
-                <argument>constants</argument>
-                <argument>${native.folder}</argument>
-                <argument>${project.build.directory}/generated-sources/ck</argument>
-              </arguments>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.codehaus.mojo</groupId>
-        <artifactId>build-helper-maven-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>add-constants</id>
-            <phase>generate-sources</phase>
-            <goals>
-              <goal>add-source</goal>
-            </goals>
-            <configuration>
-              <sources>
-                <source>${project.build.directory}/generated-sources/ck</source>
-              </sources>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>

@@ -16,7 +16,11 @@
   <dependencies>
     <dependency>
       <groupId>org.ferrohsm</groupId>
-      <artifactId>pkcs11-wire</artifactId>
+      <artifactId>hsm-client</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.ferrohsm</groupId>
+      <artifactId>hsm-embedded</artifactId>
     </dependency>
     <dependency>
       <groupId>org.bouncycastle</groupId>

@@ -16,6 +16,10 @@
   <dependencies>
     <dependency>
       <groupId>org.ferrohsm</groupId>
+      <artifactId>hsm-core</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.ferrohsm</groupId>
       <artifactId>pkcs11-wire</artifactId>
     </dependency>
     <!-- For the SQLite binding, which would else search every jar for it and load java.util.logging: 60 ms of a start. -->

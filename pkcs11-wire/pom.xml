@@ -21,7 +21,7 @@
   <dependencies>
     <dependency>
       <groupId>org.ferrohsm</groupId>
-      <artifactId>hsm-core</artifactId>
+      <artifactId>hsm-values</artifactId>
     </dependency>
   </dependencies>
 

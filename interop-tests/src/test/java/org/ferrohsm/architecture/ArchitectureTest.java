@@ -44,6 +44,8 @@ class ArchitectureTest {
                     "org.ferrohsm.store",
                     "org.ferrohsm.core",
                     "org.ferrohsm.wire",
+                    "org.ferrohsm.client",
+                    "org.ferrohsm.embedded",
                     "org.ferrohsm.jca",
                     "org.ferrohsm.bridge",
                     "org.ferrohsm.cli");
@@ -51,7 +53,7 @@ class ArchitectureTest {
     @Test
     void the_rules_look_at_the_whole_product() {
         assertTrue(CLASSES.size() > LEAST_CLASSES, () -> "only " + CLASSES.size() + " classes were found");
-        for (String room : List.of("store", "core", "wire", "jca", "bridge", "cli")) {
+        for (String room : List.of("store", "core", "wire", "client", "embedded", "jca", "bridge", "cli")) {
             assertTrue(
                     CLASSES.stream().anyMatch(type -> type.getPackageName().startsWith("org.ferrohsm." + room)),
                     () -> "no class of " + room + " was found");
@@ -68,6 +70,10 @@ class ArchitectureTest {
                 .definedBy("org.ferrohsm.bridge..")
                 .layer("cli")
                 .definedBy("org.ferrohsm.cli..")
+                .layer("embedded")
+                .definedBy("org.ferrohsm.embedded..")
+                .layer("client")
+                .definedBy("org.ferrohsm.client..")
                 .layer("wire")
                 .definedBy("org.ferrohsm.wire..")
                 .layer("core")
@@ -80,10 +86,14 @@ class ArchitectureTest {
                 .mayNotBeAccessedByAnyLayer()
                 .whereLayer("cli")
                 .mayNotBeAccessedByAnyLayer()
+                .whereLayer("embedded")
+                .mayOnlyBeAccessedByLayers("jca", "cli")
+                .whereLayer("client")
+                .mayOnlyBeAccessedByLayers("jca", "cli", "embedded")
                 .whereLayer("wire")
-                .mayOnlyBeAccessedByLayers("jca", "bridge")
+                .mayOnlyBeAccessedByLayers("client", "bridge")
                 .whereLayer("core")
-                .mayOnlyBeAccessedByLayers("jca", "bridge", "cli", "wire")
+                .mayOnlyBeAccessedByLayers("jca", "bridge", "cli", "embedded", "client", "wire")
                 .whereLayer("store")
                 .mayOnlyBeAccessedByLayers("core")
                 .check(CLASSES);

@@ -2,13 +2,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.boot;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,38 +12,19 @@ import org.ferrohsm.core.anchor.AnchorSettings;
 import org.ferrohsm.core.audit.Anchoring;
 import org.ferrohsm.core.audit.LeaseTerms;
 import org.ferrohsm.core.engine.Engines;
-import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.policy.GcmIv;
 import org.ferrohsm.core.policy.Profile;
 import org.ferrohsm.core.seal.PinCost;
-import org.ferrohsm.core.text.SmallText;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The configuration: {@code key = value} lines, of which none is needed. It is the file that FERROHSM_CONF names, else the
- * user's, else the machine's; FERROHSM_STORE, FERROHSM_MODE and FERROHSM_SOCKET stand above its {@code store}, {@code mode}
- * and {@code daemon.socket}. Unknown keys are refused.
- */
+/** The {@linkplain ConfigValues configuration} as the token model needs it: typed and checked. */
 public final class HsmConfig {
-    private static final Path MACHINE_FILE = Path.of("/etc/ferrohsm/ferrohsm.conf");
-    private static final Path MACHINE_SOCKET = Path.of("/run/ferrohsm/daemon.sock");
     private static final String IN_FILE = "sqlite:";
-    private static final int LONGEST_PURPOSE = 200;
-    private static final List<String> MODES = List.of("auto", "embedded", "daemon");
-    private static final Map<String, ConfigKey> VARIABLES = Map.of(
-            "FERROHSM_STORE", ConfigKey.STORE,
-            "FERROHSM_MODE", ConfigKey.MODE,
-            "FERROHSM_PURPOSE", ConfigKey.APPROVAL_PURPOSE,
-            "FERROHSM_SOCKET", ConfigKey.DAEMON_SOCKET);
 
-    private final Folders folders;
-    private final @Nullable Path file;
-    private final Map<ConfigKey, String> values;
+    private final ConfigValues values;
 
-    private HsmConfig(Folders folders, @Nullable Path file, Map<ConfigKey, String> values) {
-        this.folders = folders;
-        this.file = file;
+    private HsmConfig(ConfigValues values) {
         this.values = values;
     }
 
@@ -62,32 +39,19 @@ public final class HsmConfig {
 
     /** The same, with values above all others; their keys are those of the file. */
     public static HsmConfig load(Map<String, String> environment, Map<String, String> overrides) {
-        Folders folders = Folders.of(environment, System.getProperty("user.home"));
-        Places places = new Places(folders);
-        Path file = file(environment, folders);
-        Map<ConfigKey, String> values = new EnumMap<>(ConfigKey.class);
-        if (file != null) {
-            ConfigFile.parse(file.toString(), read(file))
-                    .forEach((key, line) -> values.put(key, places.inFile(line.where(), key, line.setting())));
-        }
-        VARIABLES.forEach((variable, key) -> {
-            String value = environment.getOrDefault(variable, "");
-            if (!value.isEmpty()) {
-                values.put(key, places.given(variable, key, value));
-            }
-        });
-        overrides.forEach((name, value) -> {
-            ConfigKey key = ConfigFile.key("the options", name);
-            values.put(key, places.given(name, key, value));
-        });
-        HsmConfig config = new HsmConfig(folders, file, values);
+        return of(ConfigValues.load(environment, overrides));
+    }
+
+    /** Checks values that have been read already. */
+    public static HsmConfig of(ConfigValues values) {
+        HsmConfig config = new HsmConfig(values);
         config.check();
         return config;
     }
 
     /** The file that was read, or null if there was none. */
     public @Nullable Path file() {
-        return file;
+        return values.file();
     }
 
     /** The store's URL. */
@@ -211,16 +175,12 @@ public final class HsmConfig {
 
     /** What this process says it is doing, cut to what approvers can read. */
     public String purpose() {
-        String purpose = value(ConfigKey.APPROVAL_PURPOSE);
-        return purpose.substring(0, Math.min(purpose.length(), LONGEST_PURPOSE));
+        return values.purpose();
     }
 
     /** Where a client looks for the daemon, in this order: at the socket that is named, else at the user's and the machine's. */
     public List<Path> daemonSockets() {
-        Path first = path(ConfigKey.DAEMON_SOCKET);
-        return values.containsKey(ConfigKey.DAEMON_SOCKET) || first.equals(MACHINE_SOCKET)
-                ? List.of(first)
-                : List.of(first, MACHINE_SOCKET);
+        return values.daemonSockets();
     }
 
     public String node() {
@@ -229,7 +189,7 @@ public final class HsmConfig {
 
     /** The value of a key, with its default and the user's folders filled in. */
     public String value(ConfigKey key) {
-        return folders.expand(values.getOrDefault(key, key.byDefault()));
+        return values.value(key);
     }
 
     private void check() {
@@ -246,17 +206,10 @@ public final class HsmConfig {
         anchorWhenAway();
         approvalWait();
         daemon();
-        if (!MODES.contains(value(ConfigKey.MODE))) {
-            throw wrong(ConfigKey.MODE, "is neither \"auto\" nor \"embedded\" nor \"daemon\"");
-        }
     }
 
     private Path path(ConfigKey key) {
-        try {
-            return Path.of(value(key));
-        } catch (InvalidPathException e) {
-            throw wrong(key, "is no possible path");
-        }
+        return values.path(key);
     }
 
     private int number(ConfigKey key, int min, int max) {
@@ -272,29 +225,6 @@ public final class HsmConfig {
     }
 
     private HsmException wrong(ConfigKey key, String what) {
-        return Fault.ARGUMENTS_BAD.because("the configuration's " + key.key() + " = " + value(key) + " " + what);
-    }
-
-    private static @Nullable Path file(Map<String, String> environment, Folders folders) {
-        String named = environment.get("FERROHSM_CONF");
-        if (named != null && !named.isEmpty()) {
-            return Path.of(named);
-        }
-        Path own = folders.config() == null ? MACHINE_FILE : folders.config().resolve("ferrohsm.conf");
-        if (Files.exists(own)) {
-            return own;
-        }
-        return Files.exists(MACHINE_FILE) ? MACHINE_FILE : null;
-    }
-
-    private static String read(Path file) {
-        try {
-            return SmallText.read(file);
-        } catch (IOException e) {
-            throw Fault.ARGUMENTS_BAD.because(
-                    "the configuration file " + file
-                            + " cannot be read: check its path and mode, or let FERROHSM_CONF name another",
-                    e);
-        }
+        return values.wrong(key, what);
     }
 }

@@ -11,6 +11,7 @@ import org.ferrohsm.core.attribute.AttributeValue;
 import org.ferrohsm.core.attribute.SecretAttributes;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.core.mechanism.parameter.OpenedKey;
 import org.ferrohsm.core.secret.SecretBytes;
 import org.jspecify.annotations.Nullable;
 
@@ -20,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * <p>A family may keep the engine's form of the key here ({@link #prepared}), so that a key is parsed once and not once
  * for each operation.
  */
-public final class HsmObject implements AutoCloseable {
+public final class HsmObject implements OpenedKey, AutoCloseable {
     private static final AttributeValue STORED = AttributeValue.of(true);
 
     private final UUID id;

@@ -44,7 +44,7 @@ final class MessageFlow {
             }
             check.accept(call.parameters());
             HsmObject key = OperationFlow.key(session, mechanism, handle);
-            gate.check(session, kind.action(), key, call.type(), kind.usage());
+            gate.check(session, OperationFlow.action(kind), key, call.type(), kind.usage());
             MessageOperation process = new MessageOperation(mechanism, call, handle);
             if (OperationFlow.asksForPin(key)) {
                 process.needLogin();
@@ -98,7 +98,7 @@ final class MessageFlow {
             MechanismCall message,
             BiFunction<HsmObject, Lease, O> opener) {
         HsmObject key = OperationFlow.key(session, process.mechanism(), process.key());
-        Lease lease = gate.admit(session, kind.action(), key, message, kind.usage());
+        Lease lease = gate.admit(session, OperationFlow.action(kind), key, message, kind.usage());
         try {
             return opener.apply(key, lease);
         } catch (HsmException e) {

@@ -5,6 +5,7 @@ package org.ferrohsm.core.service;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.ferrohsm.core.audit.AuditAction;
 import org.ferrohsm.core.audit.Lease;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.fault.Fault;
@@ -65,7 +66,7 @@ final class OperationFlow {
                 mechanism.checkParameters(call.parameters());
             }
             HsmObject key = key(session, mechanism, handle);
-            Lease lease = gate.admit(session, kind.action(), key, call, kind.usage());
+            Lease lease = gate.admit(session, action(kind), key, call, kind.usage());
             session.begin(kind, opened(key, lease, () -> {
                 UsedNonces.Pair nonce = nonces.brought(session, key, call, kind.usage());
                 Operation operation = opener.open(factory, key, lease);
@@ -207,5 +208,16 @@ final class OperationFlow {
                 abort.accept(failure);
             }
         }
+    }
+
+    /** How an operation appears in the audit log. */
+    static AuditAction action(OperationKind kind) {
+        return switch (kind) {
+            case SIGN, SIGN_RECOVER, MESSAGE_SIGN -> AuditAction.SIGN;
+            case VERIFY, VERIFY_RECOVER, MESSAGE_VERIFY -> AuditAction.VERIFY;
+            case ENCRYPT, MESSAGE_ENCRYPT -> AuditAction.ENCRYPT;
+            case DECRYPT, MESSAGE_DECRYPT -> AuditAction.DECRYPT;
+            case DIGEST -> AuditAction.DIGEST_KEY;
+        };
     }
 }

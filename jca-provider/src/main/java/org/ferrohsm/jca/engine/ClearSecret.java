@@ -2,10 +2,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.jca.engine;
 
+import org.ferrohsm.client.Session;
 import org.ferrohsm.core.attribute.Template;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Cko;
-import org.ferrohsm.jca.cryptoki.Session;
 import org.ferrohsm.jca.key.KeyKind;
 import org.ferrohsm.jca.key.ObjectAttributes;
 

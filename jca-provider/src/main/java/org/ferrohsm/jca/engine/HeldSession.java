@@ -4,9 +4,9 @@ package org.ferrohsm.jca.engine;
 
 import java.lang.ref.Cleaner;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.ferrohsm.client.Session;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.operation.OperationKind;
-import org.ferrohsm.jca.cryptoki.Session;
 import org.ferrohsm.jca.token.Token;
 
 /**

@@ -5,8 +5,8 @@ package org.ferrohsm.jca.engine;
 import java.util.Arrays;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.ferrohsm.client.Session;
 import org.ferrohsm.core.operation.OperationKind;
-import org.ferrohsm.jca.cryptoki.Session;
 import org.ferrohsm.jca.token.Token;
 import org.jspecify.annotations.Nullable;
 

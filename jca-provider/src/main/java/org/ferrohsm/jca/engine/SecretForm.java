@@ -4,10 +4,10 @@ package org.ferrohsm.jca.engine;
 
 import java.util.Arrays;
 import javax.crypto.SecretKey;
+import org.ferrohsm.client.Session;
 import org.ferrohsm.core.attribute.Template;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Cko;
-import org.ferrohsm.jca.cryptoki.Session;
 import org.ferrohsm.jca.key.KeyKind;
 import org.ferrohsm.jca.key.KeyMaker;
 import org.ferrohsm.jca.key.KeyReader;

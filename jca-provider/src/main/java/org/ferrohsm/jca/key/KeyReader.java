@@ -6,10 +6,10 @@ import java.math.BigInteger;
 import java.security.PublicKey;
 import java.util.Optional;
 import java.util.stream.LongStream;
+import org.ferrohsm.client.Session;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.fault.Fault;
-import org.ferrohsm.jca.cryptoki.Session;
 import org.ferrohsm.jca.token.Token;
 
 /** Makes opaque keys of a token's objects, whoever made those. */

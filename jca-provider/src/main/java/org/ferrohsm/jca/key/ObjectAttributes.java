@@ -2,9 +2,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.jca.key;
 
+import org.ferrohsm.client.Session;
 import org.ferrohsm.core.attribute.AttributeValue;
 import org.ferrohsm.core.attribute.Template;
-import org.ferrohsm.jca.cryptoki.Session;
 import org.jspecify.annotations.Nullable;
 
 /** Attributes of one object as they were read together. */

@@ -4,11 +4,11 @@ package org.ferrohsm.jca.key;
 
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongFunction;
+import org.ferrohsm.client.Session;
 import org.ferrohsm.core.attribute.Template;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
-import org.ferrohsm.jca.cryptoki.Session;
 import org.ferrohsm.jca.token.Token;
 import org.jspecify.annotations.Nullable;
 

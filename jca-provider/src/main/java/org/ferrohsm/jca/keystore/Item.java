@@ -6,9 +6,9 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
+import org.ferrohsm.client.Session;
 import org.ferrohsm.core.attribute.Template;
 import org.ferrohsm.core.ck.Cka;
-import org.ferrohsm.jca.cryptoki.Session;
 import org.ferrohsm.jca.key.ObjectAttributes;
 import org.jspecify.annotations.Nullable;
 

@@ -8,13 +8,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import org.ferrohsm.client.Cryptoki;
+import org.ferrohsm.client.TokenInSlot;
+import org.ferrohsm.client.daemon.DaemonCryptoki;
 import org.ferrohsm.core.boot.ConfigKey;
 import org.ferrohsm.core.boot.HsmConfig;
 import org.ferrohsm.core.fault.Fault;
-import org.ferrohsm.jca.cryptoki.Cryptoki;
-import org.ferrohsm.jca.cryptoki.TokenInSlot;
-import org.ferrohsm.jca.daemon.DaemonCryptoki;
-import org.ferrohsm.jca.local.LocalCryptoki;
+import org.ferrohsm.embedded.LocalCryptoki;
 
 /** A way to tokens, and those of them that the provider uses. */
 final class Hsm {

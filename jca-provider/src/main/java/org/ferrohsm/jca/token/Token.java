@@ -10,12 +10,12 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.function.Supplier;
 import javax.security.auth.callback.CallbackHandler;
+import org.ferrohsm.client.Cryptoki;
+import org.ferrohsm.client.Session;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.secret.ClosedSecretException;
 import org.ferrohsm.core.secret.SecretBytes;
-import org.ferrohsm.jca.cryptoki.Cryptoki;
-import org.ferrohsm.jca.cryptoki.Session;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -89,7 +89,7 @@ final class HkdfFamily implements MechanismFamily {
         if (hkdf.saltType() == Ckf.CKF_HKDF_SALT_DATA) {
             return SecretBytes.copyOf(hkdf.salt());
         }
-        HsmObject key = hkdf.saltKey();
+        HsmObject key = (HsmObject) hkdf.saltKey();
         if (hkdf.saltType() != Ckf.CKF_HKDF_SALT_KEY || key == null) {
             throw Fault.MECHANISM_PARAM_INVALID.because("no salt of type " + hkdf.saltType());
         }

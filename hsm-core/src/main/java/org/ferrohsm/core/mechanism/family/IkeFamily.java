@@ -105,7 +105,7 @@ final class IkeFamily implements MechanismFamily {
         }
         MacFunction function = prf.under(base);
         return given.rekey()
-                ? Checks.secretValue(given.keys().get(0)).use(secret -> Prf.run(function, secret, nonces))
+                ? Checks.secretValue((HsmObject) given.keys().get(0)).use(secret -> Prf.run(function, secret, nonces))
                 : Prf.run(function, nonces);
     }
 
@@ -121,9 +121,9 @@ final class IkeFamily implements MechanismFamily {
         }
         MacFunction function = Prf.of(given.prf(), engines).under(base);
         if (given.hasPrevious()) {
-            function.update(Checks.secretValue(given.keys().get(1)));
+            function.update(Checks.secretValue((HsmObject) given.keys().get(1)));
         }
-        function.update(Checks.secretValue(given.keys().get(0)));
+        function.update(Checks.secretValue((HsmObject) given.keys().get(0)));
         return Prf.run(function, given.initiator(), given.responder(), new byte[] {given.number()});
     }
 
@@ -162,7 +162,7 @@ final class IkeFamily implements MechanismFamily {
             throw Fault.MECHANISM_PARAM_INVALID.because("no key");
         }
         byte[] seed = given.hasKey()
-                ? Checks.secretValue(given.keys().get(0)).use(key -> Bytes.joined(key, given.data()))
+                ? Checks.secretValue((HsmObject) given.keys().get(0)).use(key -> Bytes.joined(key, given.data()))
                 : given.data().clone();
         if (seed.length == 0 && !counted) {
             seed = new byte[1];

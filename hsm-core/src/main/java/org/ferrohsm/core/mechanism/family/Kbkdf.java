@@ -97,7 +97,7 @@ final class Kbkdf {
     private byte[] input(int i, byte[] iteration, boolean constant) {
         ByteArrayOutputStream input = new ByteArrayOutputStream();
         for (PrfField field : parameters.fields()) {
-            HsmObject key = field.key();
+            HsmObject key = (HsmObject) field.key();
             boolean iterates = field.type() == Ck.CK_SP800_108_ITERATION_VARIABLE;
             if (iterates && mode != Mode.COUNTER) {
                 input.writeBytes(constant ? new byte[0] : iteration);

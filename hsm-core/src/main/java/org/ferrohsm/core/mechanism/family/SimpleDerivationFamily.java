@@ -95,7 +95,7 @@ final class SimpleDerivationFamily implements MechanismFamily {
     }
 
     private static NewKey concatenated(HsmObject base, Template template, long keyType, OtherKeyParameters other) {
-        HsmObject second = other.key();
+        HsmObject second = (HsmObject) other.key();
         if (second == null) {
             throw Fault.MECHANISM_PARAM_INVALID.because("no other key");
         }

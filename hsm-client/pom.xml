@@ -1,0 +1,23 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0"
+         xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+
+  <parent>
+    <groupId>org.ferrohsm</groupId>
+    <artifactId>ferrohsm</artifactId>
+    <version>0.1.0-SNAPSHOT</version>
+  </parent>
+
+  <artifactId>hsm-client</artifactId>
+  <description>The Java interface to tokens, and its implementation over the daemon's socket</description>
+
+  <dependencies>
+    <dependency>
+      <groupId>org.ferrohsm</groupId>
+      <artifactId>pkcs11-wire</artifactId>
+    </dependency>
+  </dependencies>
+
+</project>

@@ -1,0 +1,167 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.client.daemon;
+
+import java.io.IOException;
+import java.net.StandardProtocolFamily;
+import java.net.UnixDomainSocketAddress;
+import java.nio.ByteBuffer;
+import java.nio.channels.SocketChannel;
+import java.nio.file.Path;
+import java.util.UUID;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.wire.Call;
+import org.ferrohsm.wire.WireReader;
+import org.ferrohsm.wire.WireWriter;
+import org.ferrohsm.wire.codec.ReturnValues;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One connection to the daemon, for one call at a time. A thread that was interrupted before its call is so again after it;
+ * an interruption in the middle ends the connection, since nobody would read the answer.
+ */
+final class Connection {
+    private final SocketChannel channel;
+    private final Frames frames;
+
+    /** An answer: a result, or the CKR_* of a failure. */
+    private record Answer<T>(@Nullable T result, long returnValue) {}
+
+    private record Reason(String words, @Nullable UUID request) {
+        static final Reason UNKNOWN = new Reason("", null);
+    }
+
+    /**
+     * Connects and agrees on the protocol.
+     *
+     * @throws IOException if nobody listens there, or speaks otherwise
+     */
+    Connection(Path socket) throws IOException {
+        channel = SocketChannel.open(StandardProtocolFamily.UNIX);
+        frames = new Frames(channel);
+        boolean interrupted = Thread.interrupted();
+        try {
+            channel.connect(UnixDomainSocketAddress.of(socket));
+            frames.greet();
+        } catch (IOException e) {
+            channel.close();
+            throw e;
+        } finally {
+            restore(interrupted);
+        }
+    }
+
+    /**
+     * Makes a call.
+     *
+     * @throws HsmException the daemon's fault with its own words; DEVICE_ERROR for an answer that nobody can understand
+     * @throws NotSentException if the connection has ended before
+     * @throws IOException if it ends in the middle: nobody knows what has happened
+     */
+    <T> T call(Call call, Consumer<WireWriter> request, Function<WireReader, T> answer) throws IOException {
+        boolean interrupted = Thread.interrupted();
+        try {
+            Answer<T> got = exchange(call, request, answer);
+            T result = got.result();
+            if (result != null) {
+                return result;
+            }
+            Reason reason = reason();
+            throw ReturnValues.failure(
+                    got.returnValue(), reason.words().isEmpty() ? call.name() : reason.words(), reason.request());
+        } finally {
+            restore(interrupted);
+        }
+    }
+
+    boolean isOpen() {
+        return channel.isOpen();
+    }
+
+    /** Makes this a connection without calls, which only shows whether the daemon is there. */
+    void listenOnly() throws IOException {
+        channel.configureBlocking(false);
+    }
+
+    /** Whether the other end is there, of a connection that listens only. */
+    boolean isAlive() {
+        try {
+            return channel.read(ByteBuffer.allocate(1)) == 0;
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    void close() {
+        try {
+            channel.close();
+        } catch (IOException e) {
+            throw Fault.GENERAL_ERROR.because("a connection to the daemon cannot be closed", e);
+        }
+    }
+
+    private <T> Answer<T> exchange(Call call, Consumer<WireWriter> request, Function<WireReader, T> answer)
+            throws IOException {
+        try {
+            frames.encode(call, request);
+            frames.send();
+            return decode(call, frames.receive(), answer);
+        } catch (IOException e) {
+            close();
+            throw e;
+        } finally {
+            frames.wipe();
+        }
+    }
+
+    private <T> Answer<T> decode(Call call, WireReader in, Function<WireReader, T> answer) {
+        try {
+            int id = in.u32();
+            if (id == Call.ERROR.id()) {
+                in.signature(Call.ERROR.response());
+                long returnValue = in.ulong();
+                in.end();
+                return new Answer<>(null, returnValue);
+            }
+            if (id != call.id()) {
+                throw Fault.DEVICE_ERROR.because("an answer to another call");
+            }
+            in.signature(call.response());
+            T result = answer.apply(in);
+            in.end();
+            return new Answer<>(result, 0);
+        } catch (HsmException e) {
+            close();
+            throw Fault.DEVICE_ERROR.because(
+                    "the daemon's answer to " + call + " is not understood: " + e.getMessage(), e);
+        }
+    }
+
+    /** Why the last call failed, as far as the daemon says so. */
+    private Reason reason() throws IOException {
+        Answer<Reason> answer = exchange(Call.C_FailureReason, out -> {}, in -> {
+            String words = in.text();
+            String request = in.text();
+            return new Reason(words, request.isEmpty() ? null : uuid(request));
+        });
+        Reason reason = answer.result();
+        return reason == null ? Reason.UNKNOWN : reason;
+    }
+
+    private static UUID uuid(String text) {
+        try {
+            return UUID.fromString(text);
+        } catch (IllegalArgumentException e) {
+            throw Fault.DEVICE_ERROR.because("a request without an id", e);
+        }
+    }
+
+    private static void restore(boolean interrupted) {
+        if (interrupted) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

@@ -1,0 +1,157 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.client.daemon;
+
+import java.io.EOFException;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.SocketChannel;
+import java.util.Arrays;
+import java.util.function.Consumer;
+import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.wire.Call;
+import org.ferrohsm.wire.Protocol;
+import org.ferrohsm.wire.WireReader;
+import org.ferrohsm.wire.WireWriter;
+
+/**
+ * The frames of one connection as its client has them (docs/spec/wire.md, "Daemon"). An answer's length is believed only as
+ * far as its bytes have come. What went and came is wiped after each call.
+ */
+final class Frames {
+    /** No longer request is taken by the daemon. */
+    private static final int LONGEST_REQUEST = 64 << 20;
+
+    /** An answer may be a little longer than the request, by a tag and its own header. */
+    private static final int LONGEST_ANSWER = LONGEST_REQUEST + (1 << 20);
+
+    private static final int HEADER = 12;
+    private static final int FIRST_CAPACITY = 16 << 10;
+    private static final int KEPT_CAPACITY = 256 << 10;
+
+    private final SocketChannel channel;
+    private ByteBuffer frame = ByteBuffer.allocateDirect(FIRST_CAPACITY);
+    private int number;
+    private int used;
+
+    Frames(SocketChannel channel) {
+        this.channel = channel;
+    }
+
+    /**
+     * Agrees on the current version of the protocol.
+     *
+     * @throws IOException if the other end has another
+     */
+    void greet() throws IOException {
+        int wanted = Protocol.CURRENT.version();
+        frame.clear().put((byte) wanted).flip();
+        flush();
+        frame.clear().limit(1);
+        fill();
+        if (frame.get(0) != wanted) {
+            throw new IOException("the other end speaks version " + frame.get(0) + " of the protocol, not " + wanted);
+        }
+    }
+
+    /**
+     * Encodes a request, of which nothing is sent yet.
+     *
+     * @throws org.ferrohsm.core.fault.HsmException DATA_LEN_RANGE if it is longer than the daemon takes
+     */
+    void encode(Call call, Consumer<WireWriter> parts) {
+        ByteBuffer message = frame.clear().slice(HEADER, frame.capacity() - HEADER);
+        WireWriter out = WireWriter.request(message, call);
+        parts.accept(out);
+        int length = out.end();
+        byte[] overflow = out.overflow(length);
+        if (length > LONGEST_REQUEST) {
+            throw Fault.DATA_LEN_RANGE.because("a request of " + length + " bytes; the daemon takes " + LONGEST_REQUEST
+                    + ", and more data in parts");
+        }
+        used = HEADER + length;
+        if (overflow != null) {
+            replace(used);
+            frame.put(HEADER, overflow);
+            Arrays.fill(overflow, (byte) 0);
+        }
+        number++;
+        frame.putInt(0, number).putInt(4, 0).putInt(8, length);
+    }
+
+    /**
+     * Sends what was encoded.
+     *
+     * @throws NotSentException if the connection has ended
+     */
+    void send() throws NotSentException {
+        frame.clear().limit(used);
+        try {
+            flush();
+        } catch (IOException e) {
+            throw new NotSentException(e);
+        }
+    }
+
+    /** Reads the answer, whose first part is the call's id. */
+    WireReader receive() throws IOException {
+        frame.clear().limit(HEADER);
+        fill();
+        int length = frame.getInt(8);
+        if (frame.getInt(0) != number || frame.getInt(4) != 0 || length < 0 || length > LONGEST_ANSWER) {
+            throw new IOException("the other end does not speak as the daemon does: a frame number " + frame.getInt(0)
+                    + " of " + Integer.toUnsignedString(length) + " bytes");
+        }
+        frame.clear();
+        int got = 0;
+        while (got < length) {
+            if (got == frame.capacity()) {
+                used = Math.max(used, got);
+                replace(Math.min(length, 2 * frame.capacity()));
+            }
+            frame.limit(Math.min(length, frame.capacity())).position(got);
+            fill();
+            got = frame.position();
+        }
+        used = Math.max(used, got);
+        return new WireReader(frame, length);
+    }
+
+    /** Overwrites request and answer, and gives back what an unusually long one took. */
+    void wipe() {
+        frame.clear();
+        for (int at = 0; at < used; at++) {
+            frame.put(at, (byte) 0);
+        }
+        used = 0;
+        if (frame.capacity() > KEPT_CAPACITY) {
+            frame = ByteBuffer.allocateDirect(FIRST_CAPACITY);
+        }
+    }
+
+    private void replace(int capacity) {
+        if (capacity > frame.capacity()) {
+            ByteBuffer larger = ByteBuffer.allocateDirect(capacity);
+            int kept = Math.min(used, frame.capacity());
+            larger.put(0, frame.clear(), 0, kept);
+            for (int at = 0; at < kept; at++) {
+                frame.put(at, (byte) 0);
+            }
+            frame = larger;
+        }
+    }
+
+    private void fill() throws IOException {
+        while (frame.hasRemaining()) {
+            if (channel.read(frame) < 0) {
+                throw new EOFException("the daemon has ended the connection");
+            }
+        }
+    }
+
+    private void flush() throws IOException {
+        while (frame.hasRemaining()) {
+            channel.write(frame);
+        }
+    }
+}

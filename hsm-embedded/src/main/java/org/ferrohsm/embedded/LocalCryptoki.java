@@ -1,0 +1,82 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.embedded;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.ferrohsm.client.Cryptoki;
+import org.ferrohsm.client.Session;
+import org.ferrohsm.client.TokenInSlot;
+import org.ferrohsm.core.boot.HsmConfig;
+import org.ferrohsm.core.ck.Ckf;
+import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.core.service.TokenInfo;
+import org.jspecify.annotations.Nullable;
+
+/** An application of the core in this process. */
+public final class LocalCryptoki implements Cryptoki {
+    private static final String SQL = "java.sql";
+    private static final long SESSION_FLAGS = Ckf.CKF_SERIAL_SESSION | Ckf.CKF_RW_SESSION;
+
+    private final HsmConfig config;
+    private final String applicationName;
+    private @Nullable LocalApplication application;
+
+    /** {@code applicationName}: as audit records name who acted. */
+    public LocalCryptoki(HsmConfig config, String applicationName) {
+        this.config = config;
+        this.applicationName = applicationName;
+    }
+
+    @Override
+    public List<TokenInSlot> tokens() {
+        LocalApplication current = application();
+        List<TokenInSlot> found = new ArrayList<>();
+        for (long slot : current.runtime().slots().slotIds(true)) {
+            TokenInfo info = current.runtime().slots().tokenInfo(current.core(), slot);
+            if (info.initialized()) {
+                found.add(new TokenInSlot(slot, info.label(), info.serial()));
+            }
+        }
+        return found;
+    }
+
+    @Override
+    public Session open(long slot) {
+        LocalApplication current = application();
+        return new LocalSession(current, current.runtime().sessions().open(current.core(), slot, SESSION_FLAGS));
+    }
+
+    @Override
+    public boolean outlivesApplication() {
+        return false;
+    }
+
+    @Override
+    public synchronized void close() {
+        LocalApplication last = application;
+        application = null;
+        if (last != null) {
+            last.close();
+        }
+    }
+
+    private synchronized LocalApplication application() {
+        LocalApplication current = application;
+        if (current == null) {
+            requireSql();
+            current = new LocalApplication(SharedRuntimes.open(config), applicationName);
+            application = current;
+        }
+        return current;
+    }
+
+    /** The JDK's own tools start without the module that the store needs, where the failure would be an Error. */
+    private static void requireSql() {
+        if (ModuleLayer.boot().findModule(SQL).isEmpty()) {
+            throw Fault.GENERAL_ERROR.because(
+                    "this JVM runs without the module java.sql: give it --add-modules=java.sql,"
+                            + " or -J--add-modules=java.sql if it is keytool or jarsigner");
+        }
+    }
+}

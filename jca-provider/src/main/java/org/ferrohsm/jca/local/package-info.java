@@ -1,7 +1,0 @@
-// SPDX-FileCopyrightText: The FerroHSM authors
-// SPDX-License-Identifier: Apache-2.0
-/** Tokens in this process: the core's services, called directly. */
-@NullMarked
-package org.ferrohsm.jca.local;
-
-import org.jspecify.annotations.NullMarked;
