@@ -207,7 +207,7 @@ class GeneralTest extends CliTest {
             assertEquals(!finding.get("status").asText().equals("OK"), finding.has("advice"), finding.toString());
         });
         String text = operator.succeeds("doctor").out();
-        assertTrue(text.contains("\"demo\", 1 objects as they were written"), text);
+        assertTrue(text.contains("\"demo\", 1 objects intact"), text);
     }
 
     @Test

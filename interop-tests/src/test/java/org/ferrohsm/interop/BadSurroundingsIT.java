@@ -38,7 +38,7 @@ class BadSurroundingsIT {
     void a_value_that_cannot_be_is_named() {
         Home home = new Home(folder);
         home.configure("pin.tries = many\n");
-        refused(home, "pin.tries = many is no number");
+        refused(home, "pin.tries = many is not a number");
     }
 
     @Test

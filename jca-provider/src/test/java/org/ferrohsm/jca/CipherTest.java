@@ -210,7 +210,7 @@ class CipherTest {
         one.doFinal();
         GeneralSecurityException refusal =
                 assertThrows(GeneralSecurityException.class, () -> other.doFinal(DATA, 0, 64));
-        assertTrue(String.valueOf(refusal.getMessage()).contains("take another IV"), refusal::toString);
+        assertTrue(String.valueOf(refusal.getMessage()).contains("use a new IV"), refusal::toString);
         other.init(Cipher.DECRYPT_MODE, key, spec);
     }
 

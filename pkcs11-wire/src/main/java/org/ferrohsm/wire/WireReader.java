@@ -43,7 +43,7 @@ public final class WireReader {
     /** The same, of any protocol. */
     public WireReader(ByteBuffer buffer, int length, Protocol protocol) {
         if (length < 0 || length > buffer.capacity()) {
-            throw malformed("a request of " + length + " bytes in a buffer of " + buffer.capacity());
+            throw malformed("a request of " + length + " bytes does not fit in a buffer of " + buffer.capacity());
         }
         this.buffer = buffer;
         this.end = length;
@@ -59,7 +59,7 @@ public final class WireReader {
     public void signature(String expected) {
         int length = count(1);
         if (length != expected.length() || !startsWith(expected)) {
-            throw malformed("a signature other than " + expected);
+            throw malformed("expected the signature " + expected);
         }
         at += length;
     }
@@ -122,7 +122,8 @@ public final class WireReader {
     public int count(int itemSize) {
         int count = u32();
         if (count < 0 || count > (end - at) / itemSize) {
-            throw malformed(Integer.toUnsignedLong(count) + " items where " + (end - at) + " bytes are left");
+            throw malformed(
+                    Integer.toUnsignedLong(count) + " items do not fit in the remaining " + (end - at) + " bytes");
         }
         return count;
     }
@@ -155,13 +156,14 @@ public final class WireReader {
         return switch (octet()) {
             case 1 -> block();
             case 0 -> noBytes(u32());
-            default -> throw malformed("neither bytes nor their absence");
+            default -> throw malformed("invalid presence flag for a byte array");
         };
     }
 
     private static byte @Nullable [] noBytes(int length) {
         if (length != 0) {
-            throw Fault.ARGUMENTS_BAD.because("a NULL pointer to " + Integer.toUnsignedLong(length) + " bytes");
+            throw Fault.ARGUMENTS_BAD.because(
+                    "the pointer is NULL, but the length is " + Integer.toUnsignedLong(length) + " bytes");
         }
         return null;
     }
@@ -180,7 +182,7 @@ public final class WireReader {
     public SecretBytes pin() {
         byte[] bytes = bytesOrNull();
         if (bytes == null) {
-            throw Fault.ARGUMENTS_BAD.because("a NULL pointer for a PIN, but the token has no PIN pad");
+            throw Fault.ARGUMENTS_BAD.because("the PIN is NULL, but the token has no PIN pad");
         }
         return SecretBytes.adopt(bytes);
     }
@@ -204,7 +206,7 @@ public final class WireReader {
                     .toString()
                     .stripTrailing();
         } catch (CharacterCodingException e) {
-            throw Fault.ARGUMENTS_BAD.because("a text that is not UTF-8", e);
+            throw Fault.ARGUMENTS_BAD.because("a string is not valid UTF-8", e);
         }
     }
 
@@ -227,7 +229,7 @@ public final class WireReader {
         return switch (octet()) {
             case 1 -> Output.of(blockOrEmpty());
             case 0 -> Output.lengthOnly(places(u32()));
-            default -> throw malformed("neither bytes nor their length");
+            default -> throw malformed("expected a byte array or its length");
         };
     }
 
@@ -240,7 +242,7 @@ public final class WireReader {
         boolean given = flag();
         int count = given ? count(Long.BYTES) : places(u32());
         if (!given && count != 0) {
-            throw malformed("the number of values without the values");
+            throw malformed("an array has a count but no values");
         }
         long[] values = new long[count];
         for (int i = 0; i < count; i++) {
@@ -258,13 +260,13 @@ public final class WireReader {
 
     private void need(int bytes) {
         if (bytes > end - at) {
-            throw malformed(bytes + " bytes wanted where " + (end - at) + " are left");
+            throw malformed("expected " + bytes + " bytes, but only " + (end - at) + " are left");
         }
     }
 
     private static int places(int number) {
         if (number < 0) {
-            throw malformed("room for " + Integer.toUnsignedLong(number) + " items");
+            throw malformed("invalid buffer size: " + Integer.toUnsignedLong(number) + " items");
         }
         return number;
     }

@@ -195,7 +195,7 @@ public final class WireWriter {
 
     private void grow(long least) {
         if (least > Integer.MAX_VALUE - HEADER) {
-            throw Fault.HOST_MEMORY.because("an answer of " + least + " bytes");
+            throw Fault.HOST_MEMORY.because("the message is too large: " + least + " bytes");
         }
         int capacity = (int) Math.min(Math.max(least, 2L * target.capacity()), Integer.MAX_VALUE - HEADER);
         byte[] larger = new byte[capacity];

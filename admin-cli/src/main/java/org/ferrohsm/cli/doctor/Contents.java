@@ -50,8 +50,7 @@ public final class Contents {
     private static Finding contents(TokenHealth token) {
         String check = "slot:" + token.slot();
         if (token.problem() == null) {
-            return Finding.ok(
-                    check, PlainText.quoted(token.label()) + ", " + token.objects() + " objects as they were written");
+            return Finding.ok(check, PlainText.quoted(token.label()) + ", " + token.objects() + " objects intact");
         }
         return Finding.error(check, token.problem(), "restore the store from a backup; other tokens can still be used");
     }

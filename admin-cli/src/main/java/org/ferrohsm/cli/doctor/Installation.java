@@ -58,7 +58,7 @@ public final class Installation {
         } catch (UnsatisfiedLinkError e) {
             return Finding.warning(
                     "PIN hashing",
-                    "in Java, which takes each program a second at its first login: " + e.getMessage(),
+                    "done in Java, which adds a second to each program's first login: " + e.getMessage(),
                     "install libargon2 (Debian: libargon2-1)");
         }
     }
@@ -67,7 +67,7 @@ public final class Installation {
     private static Finding archive(String check, String name, String jar, Path home) {
         Path folder = home.resolve("lib/java");
         Path archive = folder.resolve(name);
-        String advice = "run " + home.resolve("lib/archive.sh") + " as whoever may write there";
+        String advice = "run " + home.resolve("lib/archive.sh") + " as a user who can write to that folder";
         if (!Files.isReadable(archive)) {
             return Finding.warning(check, archive + " is missing: programs start slower", advice);
         }

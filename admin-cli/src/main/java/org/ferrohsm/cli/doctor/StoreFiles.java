@@ -68,7 +68,7 @@ public final class StoreFiles {
 
     private static Finding permissions(String check, Path file) {
         if (!Files.isReadable(file)) {
-            return Finding.error(check, file + " cannot be read", "run this as the user whose file it is");
+            return Finding.error(check, file + " cannot be read", "run this as the file's owner");
         }
         try {
             Set<PosixFilePermission> permissions = Files.getPosixFilePermissions(file);

@@ -37,7 +37,7 @@ public final class Account {
         return answer("id", "-u", "--", user)
                 .filter(answer -> answer.matches("[0-9]+"))
                 .orElseThrow(() -> new CliException(
-                        ExitCode.USAGE, "there is no user " + user + " on this machine: give the number"));
+                        ExitCode.USAGE, "there is no user " + user + " on this machine: use the numeric user id"));
     }
 
     /** What a command of the system says, empty if it fails or there is none. */

@@ -113,7 +113,7 @@ public final class PinSource {
                     option + " names the environment variable " + name + ", which is not set: export it");
         }
         // A wrong try would count.
-        Unreadable.refuse(value, "what the environment variable " + name + " holds");
+        Unreadable.refuse(value, "the environment variable " + name);
         return value.getBytes(StandardCharsets.UTF_8);
     }
 
@@ -137,7 +137,8 @@ public final class PinSource {
             return Arrays.copyOfRange(content, begin, end);
         } catch (IOException | IllegalArgumentException e) {
             throw new CliException(
-                    ExitCode.NOT_FOUND, option + " names " + path + ", which cannot be read: check its path and mode");
+                    ExitCode.NOT_FOUND,
+                    option + " names " + path + ", which cannot be read: check its path and permissions");
         } finally {
             Arrays.fill(content, (byte) 0);
         }

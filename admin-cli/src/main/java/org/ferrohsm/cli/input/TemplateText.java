@@ -135,7 +135,7 @@ public final class TemplateText {
     }
 
     private CliException unreadable(String wanted) {
-        return refused(wanted + " is needed where it says \"" + text.substring(at) + "\"");
+        return refused("expected " + wanted + " at \"" + text.substring(at) + "\"");
     }
 
     private CliException refused(String why) {

@@ -146,7 +146,7 @@ public record KeyFile(SecretBytes pkcs8, List<byte[]> certificates) implements A
             return new KeyFile(SecretBytes.adopt(key.getEncoded()), List.copyOf(certificates));
         } catch (IOException e) {
             throw e.getCause() instanceof UnrecoverableKeyException
-                    ? Fault.PIN_INCORRECT.because("the passphrase does not open " + name, e)
+                    ? Fault.PIN_INCORRECT.because("wrong passphrase for " + name, e)
                     : Fault.WRAPPED_KEY_INVALID.because(name + " is damaged: " + e.getMessage(), e);
         } catch (GeneralSecurityException e) {
             throw Fault.WRAPPED_KEY_INVALID.because(name + " cannot be read: " + e.getMessage(), e);

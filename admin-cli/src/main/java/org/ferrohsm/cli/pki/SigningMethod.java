@@ -169,7 +169,7 @@ public record SigningMethod(MechanismCall call, String algorithm, boolean isDsa)
             System.arraycopy(number(numbers, 1, width), 0, inside, width, width);
             return inside;
         } catch (IOException | IllegalArgumentException | ClassCastException | ArrayIndexOutOfBoundsException e) {
-            throw Fault.SIGNATURE_INVALID.because("this is not a signature by an EC key", e);
+            throw Fault.SIGNATURE_INVALID.because("this is not an ECDSA signature", e);
         }
     }
 

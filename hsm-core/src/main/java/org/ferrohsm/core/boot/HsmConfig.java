@@ -77,7 +77,7 @@ public final class HsmConfig {
         try {
             return Profile.named(value(ConfigKey.TOKEN_PROFILE));
         } catch (HsmException e) {
-            throw wrong(ConfigKey.TOKEN_PROFILE, "is neither default, strict nor compat");
+            throw wrong(ConfigKey.TOKEN_PROFILE, "must be default, strict or compat");
         }
     }
 
@@ -86,7 +86,7 @@ public final class HsmConfig {
         return switch (value(ConfigKey.SLOTS_FREE)) {
             case "true" -> true;
             case "false" -> false;
-            default -> throw wrong(ConfigKey.SLOTS_FREE, "is neither \"true\" nor \"false\"");
+            default -> throw wrong(ConfigKey.SLOTS_FREE, "must be true or false");
         };
     }
 
@@ -97,7 +97,7 @@ public final class HsmConfig {
             case "given" -> GcmIv.GIVEN;
             case "written" -> GcmIv.WRITTEN;
             case "appended" -> GcmIv.APPENDED;
-            default -> throw wrong(ConfigKey.GCM_IV, "is neither written, appended nor given");
+            default -> throw wrong(ConfigKey.GCM_IV, "must be written, appended or given");
         };
     }
 
@@ -120,7 +120,7 @@ public final class HsmConfig {
                 new LeaseTerms(
                         number(ConfigKey.AUDIT_LEASE_USES, 2, Integer.MAX_VALUE),
                         number(ConfigKey.AUDIT_LEASE_SECONDS, 1, Integer.MAX_VALUE));
-            default -> throw wrong(ConfigKey.AUDIT_MODE, "is neither \"lease\" nor \"per-use\"");
+            default -> throw wrong(ConfigKey.AUDIT_MODE, "must be lease or per-use");
         };
     }
 
@@ -137,7 +137,7 @@ public final class HsmConfig {
         return switch (value(ConfigKey.AUDIT_ANCHOR_WHEN_AWAY)) {
             case "continue" -> Anchoring.WhenAway.CONTINUE;
             case "stop" -> Anchoring.WhenAway.STOP;
-            default -> throw wrong(ConfigKey.AUDIT_ANCHOR_WHEN_AWAY, "is neither \"continue\" nor \"stop\"");
+            default -> throw wrong(ConfigKey.AUDIT_ANCHOR_WHEN_AWAY, "must be continue or stop");
         };
     }
 
@@ -219,7 +219,7 @@ public final class HsmConfig {
                 return number;
             }
         } catch (NumberFormatException e) {
-            throw wrong(key, "is no number");
+            throw wrong(key, "is not a number");
         }
         throw wrong(key, "is not between " + min + " and " + max);
     }

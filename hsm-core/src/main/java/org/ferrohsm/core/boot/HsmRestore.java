@@ -121,8 +121,8 @@ public final class HsmRestore {
             return file;
         } catch (IOException e) {
             throw Fault.ARGUMENTS_BAD.because(
-                    "the log up to the backup cannot be written to " + file + " (" + e
-                            + "): move away what is there, or let audit.anchor.folder name another folder",
+                    "cannot write the backup's audit log to " + file + " (" + e
+                            + "): move the existing file away, or set audit.anchor.folder to another folder",
                     e);
         }
     }
@@ -133,7 +133,7 @@ public final class HsmRestore {
         StateRoot stateRoot = new StateRoot(root, random);
         byte[] digest = manifest.record().event().requestHash();
         if (digest == null) {
-            throw new IllegalStateException("a manifest without a digest");
+            throw new IllegalStateException("the manifest has no digest");
         }
         Asker asker = new Asker(actor, Machine.account(), config.purpose(), null);
         for (TokenRow token : tx.tokens()) {

@@ -136,7 +136,8 @@ public final class Engines {
             try {
                 return opener.open(algorithm, provider);
             } catch (GeneralSecurityException e) {
-                throw Fault.FUNCTION_FAILED.because(provider.getName() + " no longer has " + type + " " + algorithm, e);
+                throw Fault.FUNCTION_FAILED.because(
+                        provider.getName() + " no longer provides " + type + " " + algorithm, e);
             }
         }
 
@@ -148,7 +149,7 @@ public final class Engines {
                     return opened;
                 }
             }
-            throw Fault.MECHANISM_INVALID.because("no engine has " + type + " " + algorithm);
+            throw Fault.MECHANISM_INVALID.because("no engine provides " + type + " " + algorithm);
         }
 
         /** A JDK that wants providers of ciphers to be signed throws SecurityException for one that is not. */
@@ -160,7 +161,7 @@ public final class Engines {
             } catch (NoSuchAlgorithmException | SecurityException e) {
                 return null;
             } catch (GeneralSecurityException e) {
-                throw Fault.FUNCTION_FAILED.because(provider.getName() + " fails at " + algorithm, e);
+                throw Fault.FUNCTION_FAILED.because(provider.getName() + " failed to run " + algorithm, e);
             }
         }
     }

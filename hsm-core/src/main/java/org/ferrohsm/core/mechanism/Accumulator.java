@@ -21,7 +21,7 @@ public final class Accumulator {
     /** Adds a part. */
     public void add(byte[] part, int offset, int count) {
         if (count > limit - length) {
-            throw tooLong.because("more than " + limit + " bytes");
+            throw tooLong.because("the input is too long: this operation takes at most " + limit + " bytes");
         }
         if (count > bytes.length - length) {
             int room = Math.min(limit, Math.max(length + count, 2 * bytes.length));

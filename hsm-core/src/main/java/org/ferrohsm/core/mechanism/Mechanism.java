@@ -392,7 +392,7 @@ public final class Mechanism {
             boolean makes = deriver != null || setDeriver != null || encapsulator != null;
             boolean uses = makes || signer != null || verifier != null || encryptor != null || wrapper != null;
             if ((makes && flow == null) || (uses && gives == null)) {
-                throw new IllegalStateException(Ckm.name(type) + " lacks its flow, or what it gives");
+                throw new IllegalStateException("the row for " + Ckm.name(type) + " has no flow or no operation");
             }
             return new Mechanism(this);
         }

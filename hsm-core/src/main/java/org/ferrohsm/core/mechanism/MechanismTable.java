@@ -34,7 +34,7 @@ public final class MechanismTable {
     public Mechanism require(long type) {
         Mechanism mechanism = rows().mechanisms.get(type);
         if (mechanism == null) {
-            throw Fault.MECHANISM_INVALID.because("there is no " + Ckm.name(type) + rows().absence);
+            throw Fault.MECHANISM_INVALID.because(Ckm.name(type) + " is not supported" + rows().absence);
         }
         return mechanism;
     }
@@ -53,7 +53,7 @@ public final class MechanismTable {
         KeyCodec codec = rows().codecs.get(keyType);
         if (codec == null) {
             throw Fault.ATTRIBUTE_VALUE_INVALID.because(
-                    "there are no keys of type " + Ckk.name(keyType) + rows().absence);
+                    "keys of type " + Ckk.name(keyType) + " are not supported" + rows().absence);
         }
         return codec;
     }

@@ -42,7 +42,7 @@ public final class WholeCipher implements CipherStream {
         Fault wrongLength = encrypting ? Fault.DATA_LEN_RANGE : Fault.ENCRYPTED_DATA_LEN_RANGE;
         return ofAnyLength(wrongLength, length -> length, data -> {
             if (data.length < least) {
-                throw wrongLength.because("less than " + least + " bytes");
+                throw wrongLength.because("the input is too short: this operation needs at least " + least + " bytes");
             }
             return work.apply(data);
         });

@@ -59,7 +59,7 @@ public record AttributeRule(
             case BYTES, BIG_INTEGER, TEXT -> !value.isTemplate();
         };
         if (!good) {
-            throw Fault.ATTRIBUTE_VALUE_INVALID.because(Cka.name(type) + " is no " + kind + ": " + value);
+            throw Fault.ATTRIBUTE_VALUE_INVALID.because(Cka.name(type) + " is not a valid " + kind + ": " + value);
         }
     }
 

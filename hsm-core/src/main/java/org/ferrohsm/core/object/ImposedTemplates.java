@@ -39,7 +39,8 @@ public final class ImposedTemplates {
             AttributeValue value = template.get(type);
             AttributeValue wanted = asked.get(type);
             if (value == null || (wanted != null && !wanted.equals(value))) {
-                throw Fault.TEMPLATE_INCONSISTENT.because("the key's " + name + " wants another " + Cka.name(type));
+                throw Fault.TEMPLATE_INCONSISTENT.because(
+                        "the key's " + name + " requires a different " + Cka.name(type));
             }
             both.put(type, value);
         }

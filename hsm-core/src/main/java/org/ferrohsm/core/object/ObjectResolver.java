@@ -67,7 +67,7 @@ public final class ObjectResolver {
         ObjectSchema schema = schemas.get(new Kind(objectClass, type));
         if (schema == null) {
             throw Fault.ATTRIBUTE_VALUE_INVALID.because(
-                    "objects of class " + Cko.name(objectClass) + " and type " + type + " cannot be made");
+                    "objects of class " + Cko.name(objectClass) + " and type " + type + " cannot be created");
         }
         return schema;
     }
@@ -95,13 +95,13 @@ public final class ObjectResolver {
         AttributeSet attributes = named.build();
         long objectClass = attributes.number(Cka.CKA_CLASS, -1);
         if (objectClass == -1) {
-            throw Fault.TEMPLATE_INCOMPLETE.because("CKA_CLASS is needed");
+            throw Fault.TEMPLATE_INCOMPLETE.because("CKA_CLASS is required");
         }
         boolean typed = TYPED_BY_KEY.contains(objectClass)
                 ? attributes.contains(Cka.CKA_KEY_TYPE)
                 : objectClass != Cko.CKO_CERTIFICATE || attributes.contains(Cka.CKA_CERTIFICATE_TYPE);
         if (!typed) {
-            throw Fault.TEMPLATE_INCOMPLETE.because("the object's type is needed");
+            throw Fault.TEMPLATE_INCOMPLETE.because("the template must specify the object's type");
         }
         return schema(attributes);
     }
@@ -145,7 +145,7 @@ public final class ObjectResolver {
             }
         }
         if (!missing.isEmpty()) {
-            throw Fault.TEMPLATE_INCOMPLETE.because("the template lacks " + String.join(", ", missing));
+            throw Fault.TEMPLATE_INCOMPLETE.because("the template is missing " + String.join(", ", missing));
         }
         plain.put(Cka.CKA_CLASS, schema.objectClass());
         if (schema.rule(Cka.CKA_KEY_TYPE) != null) {
@@ -169,7 +169,7 @@ public final class ObjectResolver {
         boolean trusted = before.flag(Cka.CKA_TRUSTED) && before.number(Cka.CKA_CLASS, -1) == Cko.CKO_CERTIFICATE;
         if (trusted && !bySo) {
             // Section 4.6.2: trusted certificates cannot be modified.
-            throw Fault.ATTRIBUTE_READ_ONLY.because("only the SO changes a trusted certificate");
+            throw Fault.ATTRIBUTE_READ_ONLY.because("only the SO can change a trusted certificate");
         }
         return apply(before, template, bySo, false);
     }
@@ -204,8 +204,8 @@ public final class ObjectResolver {
         known(schema(before), attribute).check(template);
         AttributeValue present = before.get(attribute);
         if (present != null && present.isTemplate() && !present.equals(template)) {
-            throw Fault.ATTRIBUTE_READ_ONLY.because("the key has a " + Cka.name(attribute)
-                    + " already, under which other keys have come in or have been derived: take a new key");
+            throw Fault.ATTRIBUTE_READ_ONLY.because("the key already has a " + Cka.name(attribute)
+                    + ", and keys may have been unwrapped or derived under it: create a new key");
         }
         return before.toBuilder().put(attribute, template).build();
     }
@@ -235,7 +235,7 @@ public final class ObjectResolver {
             }
             boolean free = rule.has(Note.CHANGEABLE) || (copying && rule.has(Note.COPY_CHANGEABLE));
             if (!free || moves(rule, old) || (rule.has(Note.SO_SETS) && !bySo)) {
-                throw Fault.ATTRIBUTE_READ_ONLY.because(Cka.name(type) + " cannot be changed so");
+                throw Fault.ATTRIBUTE_READ_ONLY.because(Cka.name(type) + " cannot be changed to this value");
             }
             after.put(type, value);
         }
@@ -268,7 +268,8 @@ public final class ObjectResolver {
     private static void refuseForbidden(
             ObjectSchema schema, AttributeRule rule, Origin origin, AttributeValue value, boolean bySo) {
         if (rule.has(Note.TOKEN_SETS) || (rule.has(Note.SO_SETS) && !bySo && value.asBoolean())) {
-            throw Fault.ATTRIBUTE_READ_ONLY.because(Cka.name(rule.type()) + " is not the caller's to set");
+            throw Fault.ATTRIBUTE_READ_ONLY.because(
+                    Cka.name(rule.type()) + " is set by the token: remove it from the template");
         }
         boolean forbidden = switch (origin) {
             case CREATE -> rule.has(Note.CREATE_FORBIDS);
@@ -279,7 +280,7 @@ public final class ObjectResolver {
                 || (rule.type() == Cka.CKA_KEY_TYPE && value.asLong() != schema.type());
         if (forbidden || another) {
             throw Fault.TEMPLATE_INCONSISTENT.because(
-                    Cka.name(rule.type()) + " does not go with the way in which the object is made");
+                    Cka.name(rule.type()) + " cannot be specified when an object is created this way");
         }
     }
 

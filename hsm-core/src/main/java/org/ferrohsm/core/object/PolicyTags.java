@@ -77,13 +77,13 @@ public final class PolicyTags {
         for (String tag : text.split(",", -1)) {
             if (!NAME.matcher(tag).matches() || !seen.add(tag)) {
                 throw Fault.ATTRIBUTE_VALUE_INVALID.because(
-                        "policy tags are different names separated by commas: lower-case letters, digits, dot, dash and"
-                                + " underscore");
+                        "policy tags must be distinct names separated by commas: lower-case letters, digits,"
+                                + " dot, dash and underscore");
             }
         }
         boolean readable = made.contains(Cka.CKA_SENSITIVE) || made.number(Cka.CKA_CLASS, -1) == Cko.CKO_DATA;
         if (readable && !made.flag(Cka.CKA_SENSITIVE)) {
-            throw Fault.TEMPLATE_INCONSISTENT.because("what has policy tags is sensitive");
+            throw Fault.TEMPLATE_INCONSISTENT.because("a key with policy tags must be sensitive");
         }
     }
 }

@@ -53,8 +53,8 @@ public sealed class CipherOperation extends Operation permits MessageCipher {
     public final Output finish(byte[] last, int room) {
         if (bare && last.length == 0 && inOne() && hasFreshNonce() && room != Output.QUERY) {
             throw Fault.OPERATION_NOT_INITIALIZED.because(
-                    "encrypting nothing with an IV of one's own cancels the operation;"
-                            + " for an empty message call C_EncryptFinal in place of C_Encrypt");
+                    "C_Encrypt with no data and a caller-supplied IV cancels the operation; to encrypt an"
+                            + " empty message, call C_EncryptFinal instead");
         }
         // What was approved is what is used, whatever the caller does to its array in between.
         byte[] data = withholds() ? last.clone() : last;

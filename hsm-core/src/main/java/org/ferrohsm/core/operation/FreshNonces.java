@@ -41,8 +41,8 @@ public final class FreshNonces {
         long fixed = parameters.fixedBits();
         long free = 8L * given.length - fixed;
         if (fixed < 0 || free < LEAST_FREE_BITS) {
-            throw Fault.MECHANISM_PARAM_INVALID.because("the token needs " + LEAST_FREE_BITS
-                    + " bits of the nonce that are not fixed: " + fixed + " of " + 8L * given.length + " are");
+            throw Fault.MECHANISM_PARAM_INVALID.because("the token must generate at least " + LEAST_FREE_BITS
+                    + " bits of the nonce, but " + fixed + " of " + 8L * given.length + " are fixed");
         }
         byte[] nonce = made(parameters.generator(), given.length);
         int whole = (int) fixed / Byte.SIZE;
@@ -66,7 +66,7 @@ public final class FreshNonces {
             int used = Math.min(START, length);
             System.arraycopy(count, START - used, nonce, length - used, used);
         } else {
-            throw Fault.MECHANISM_PARAM_INVALID.because("there is no nonce generator " + generator);
+            throw Fault.MECHANISM_PARAM_INVALID.because("unknown nonce generator " + generator);
         }
         return nonce;
     }

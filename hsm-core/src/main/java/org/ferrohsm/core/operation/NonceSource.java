@@ -41,7 +41,8 @@ public final class NonceSource {
         long bits = 8L * given.length;
         long fixed = parameters.fixedBits();
         if (fixed < 0 || fixed > bits) {
-            throw Fault.MECHANISM_PARAM_INVALID.because(fixed + " fixed bits in a nonce of " + bits);
+            throw Fault.MECHANISM_PARAM_INVALID.because(
+                    "cannot fix " + fixed + " bits in a nonce of " + bits + " bits");
         }
         int free = (int) (bits - fixed);
         BigInteger mask = BigInteger.ONE.shiftLeft(free).subtract(BigInteger.ONE);
@@ -53,7 +54,7 @@ public final class NonceSource {
     private BigInteger value(long generator, int free, BigInteger given) {
         if (generator == Ckg.CKG_GENERATE || generator == Ckg.CKG_GENERATE_RANDOM) {
             if (free < FEWEST_RANDOM_BITS) {
-                throw Fault.MECHANISM_PARAM_INVALID.because("a nonce with " + free + " random bits");
+                throw Fault.MECHANISM_PARAM_INVALID.because(free + " random bits are too few for a nonce");
             }
             return new BigInteger(free, random);
         }
@@ -67,12 +68,12 @@ public final class NonceSource {
             BigInteger start = base;
             return count(free).xor(start.and(BigInteger.ONE.shiftLeft(free).subtract(BigInteger.ONE)));
         }
-        throw Fault.MECHANISM_PARAM_INVALID.because("there is no nonce generator " + generator);
+        throw Fault.MECHANISM_PARAM_INVALID.because("unknown nonce generator " + generator);
     }
 
     private BigInteger count(int free) {
         if (counter.bitLength() > free) {
-            throw Fault.MECHANISM_PARAM_INVALID.because("all nonces of " + free + " counted bits are used up");
+            throw Fault.MECHANISM_PARAM_INVALID.because("the " + free + "-bit nonce counter is exhausted");
         }
         BigInteger value = counter;
         counter = counter.add(BigInteger.ONE);

@@ -27,7 +27,7 @@ public final class TaggedStream implements CipherStream {
      */
     public void expect(byte[] expected) {
         if (expected.length != tagLength) {
-            throw Fault.MECHANISM_PARAM_INVALID.because("a tag of " + expected.length + " bytes");
+            throw Fault.MECHANISM_PARAM_INVALID.because("invalid tag length: " + expected.length + " bytes");
         }
         tag = expected;
     }

@@ -35,7 +35,7 @@ final class WithheldStream implements CipherStream {
     @Override
     public byte[] update(byte[] input, int offset, int length) {
         if (length > MAX - taken.size()) {
-            throw Fault.DATA_LEN_RANGE.because("what must be approved has at most " + MAX + " bytes");
+            throw Fault.DATA_LEN_RANGE.because("an operation that needs approval takes at most " + MAX + " bytes");
         }
         taken.write(input, offset, length);
         return new byte[0];

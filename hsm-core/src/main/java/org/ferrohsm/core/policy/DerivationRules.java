@@ -66,13 +66,14 @@ final class DerivationRules {
         AttributeValue length = template.get(Cka.CKA_VALUE_LEN);
         boolean agreed = base.objectClass() == Cko.CKO_PRIVATE_KEY;
         if (length != null && agreed && Long.compareUnsigned(length.asLong(), LEAST_AGREED) < 0) {
-            throw Fault.TEMPLATE_INCONSISTENT.because("so much of the key is cut off that the rest can be guessed");
+            throw Fault.TEMPLATE_INCONSISTENT.because("the derived key would be short enough to guess");
         }
         // The specification warns of it: for other lengths of the keys, their bytes come back as an IV.
         boolean ivs = call.parameters() instanceof TlsKeyParameters keys && keys.ivBits() != 0;
         if (ivs && call.type() != Ckm.CKM_TLS12_KEY_SAFE_DERIVE && !isOpen(base)) {
-            throw Fault.MECHANISM_PARAM_INVALID.because("IVs of a key that cannot be read: for other lengths of the"
-                    + " keys they would be bytes of these (CKM_TLS12_KEY_SAFE_DERIVE makes none)");
+            throw Fault.MECHANISM_PARAM_INVALID.because(
+                    "IVs cannot be derived from an unreadable key, because they could reveal key bytes: use"
+                            + " CKM_TLS12_KEY_SAFE_DERIVE");
         }
     }
 
@@ -81,7 +82,7 @@ final class DerivationRules {
             MechanismCall call, Flow flow, List<HsmObject> sources, Template template, AttributeSet derived) {
         if (flow == Flow.CUTS || sources.size() != 2) {
             throw Fault.MECHANISM_INVALID.because(Ckm.name(call.type())
-                    + " would show a key that cannot be read: derive by a one-way function, such as CKM_HKDF_DERIVE");
+                    + " would reveal an unreadable key: use a one-way function, such as CKM_HKDF_DERIVE");
         }
         long whole = 0;
         for (HsmObject source : sources) {
@@ -93,8 +94,9 @@ final class DerivationRules {
         if (cut
                 || derived.number(Cka.CKA_KEY_TYPE, -1) != Ckk.CKK_GENERIC_SECRET
                 || !KeyRole.of(derived).equals(Set.of(KeyRole.DERIVATION))) {
-            throw Fault.TEMPLATE_INCONSISTENT.because("two keys of which one cannot be read are joined whole, as a"
-                    + " CKK_GENERIC_SECRET that derives and does nothing else: derive the key you need from that");
+            throw Fault.TEMPLATE_INCONSISTENT.because(
+                    "an unreadable key can only be concatenated in full, into a CKK_GENERIC_SECRET whose"
+                            + " only use is CKA_DERIVE: derive the key you need from that");
         }
     }
 

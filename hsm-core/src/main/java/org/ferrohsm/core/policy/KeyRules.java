@@ -48,22 +48,23 @@ final class KeyRules {
         Set<KeyRole> roles = KeyRole.of(key);
         boolean apart = policy.has(Rule.TRANSPORT_APART) && !policy.has(Rule.ONE_PURPOSE);
         if (apart && secret && roles.contains(KeyRole.TRANSPORT) && roles.size() > 1) {
-            throw inconsistent("a secret key that wraps or unwraps does nothing else");
+            throw inconsistent("a secret key that wraps or unwraps cannot have other uses");
         }
         if (policy.has(Rule.ONE_ROLE) && roles.size() > 1) {
-            throw inconsistent("each key has one role, not " + roles);
+            throw inconsistent("a key can have only one role, not " + roles);
         }
         if (origin != Origin.UNWRAP) {
             return;
         }
         if (policy.has(Rule.ONE_PURPOSE) && secret && KeyPurpose.ofNew(key) == KeyPurpose.FIRST_USE) {
-            throw inconsistent("an unwrapped key has one purpose: it works, wraps or derives");
+            throw inconsistent(
+                    "an unwrapped key can have only one purpose: encrypting and signing, wrapping, or deriving");
         }
         if (policy.has(Rule.STAYS_SENSITIVE) && !key.flag(Cka.CKA_SENSITIVE)) {
-            throw inconsistent("an unwrapped key is sensitive");
+            throw inconsistent("an unwrapped key must be sensitive: leave out CKA_SENSITIVE or set it to true");
         }
         if (policy.has(Rule.UNWRAPPED_DOES_NOT_WRAP) && key.flag(Cka.CKA_WRAP)) {
-            throw inconsistent("an unwrapped key does not wrap");
+            throw inconsistent("an unwrapped key cannot wrap other keys: leave out CKA_WRAP");
         }
     }
 
@@ -77,8 +78,9 @@ final class KeyRules {
                 ? key.number(Cka.CKA_MODULUS_BITS, Strength.RSA_LEAST)
                 : new BigInteger(1, modulus).bitLength();
         if (bits < Strength.RSA_LEAST) {
-            throw Fault.KEY_SIZE_RANGE.because("the token's security profile has no RSA keys of less than "
-                    + Strength.RSA_LEAST + " bits, not " + bits);
+            throw Fault.KEY_SIZE_RANGE.because(
+                    "the token's security profile requires RSA keys of at least " + Strength.RSA_LEAST + " bits, not "
+                            + bits + ": use a longer key, or a token with the profile compat");
         }
     }
 
@@ -88,18 +90,18 @@ final class KeyRules {
         }
         boolean open = before.number(Cka.CKA_CLASS, -1) == Cko.CKO_PUBLIC_KEY;
         if (policy.has(Rule.STAYS_PRIVATE) && !open && before.flag(Cka.CKA_PRIVATE) && !after.flag(Cka.CKA_PRIVATE)) {
-            throw Fault.ATTRIBUTE_READ_ONLY.because("a private key stays private in all its copies: without CKA_PRIVATE"
-                    + " it could be used without a login");
+            throw Fault.ATTRIBUTE_READ_ONLY.because(
+                    "a copy must keep CKA_PRIVATE, or it could be used without a login");
         }
         for (long use : MOVING) {
             boolean harmless = open && use != Cka.CKA_WRAP;
             if (policy.has(Rule.USES_NOT_GAINED) && !harmless && after.flag(use) && !before.flag(use)) {
-                throw Fault.ATTRIBUTE_READ_ONLY.because(Cka.name(use) + " can be given up, not gained");
+                throw Fault.ATTRIBUTE_READ_ONLY.because(Cka.name(use) + " can be turned off, but not on");
             }
         }
         PurposeRules.changed(policy, before, after);
         if (policy.has(Rule.ONE_ROLE) && KeyRole.of(after).size() > 1) {
-            throw Fault.ATTRIBUTE_READ_ONLY.because("each key has one role");
+            throw Fault.ATTRIBUTE_READ_ONLY.because("a key can have only one role");
         }
     }
 
@@ -115,7 +117,7 @@ final class KeyRules {
         Optional<LocalDate> end = CkDate.of(key.bytes(Cka.CKA_END_DATE));
         if (start.isPresent()
                 && LocalDate.ofInstant(clock.instant(), FIRST_ZONE).isBefore(start.get())) {
-            throw Fault.KEY_FUNCTION_NOT_PERMITTED.because("the key's CKA_START_DATE has not come");
+            throw Fault.KEY_FUNCTION_NOT_PERMITTED.because("the key's CKA_START_DATE is in the future");
         }
         if (end.isPresent()
                 && LocalDate.ofInstant(clock.instant(), LAST_ZONE).isAfter(end.get())

@@ -30,12 +30,12 @@ final class LengthRules {
         boolean shortTag = call.parameters() instanceof AeadParameters aead
                 && Long.compareUnsigned(aead.tagBits(), LEAST_TAG_BITS) < 0;
         if (policy.has(Rule.LONG_TAGS) && shortTag) {
-            throw Fault.MECHANISM_PARAM_INVALID.because("a tag has " + LEAST_TAG_BITS + " bits at least");
+            throw Fault.MECHANISM_PARAM_INVALID.because("the tag must have at least " + LEAST_TAG_BITS + " bits");
         }
         boolean shortMac = call.parameters() instanceof MacLengthParameters mac
                 && Long.compareUnsigned(mac.bytes(), LEAST_MAC_BYTES) < 0;
         if (policy.has(Rule.LONG_MACS) && shortMac) {
-            throw Fault.MECHANISM_PARAM_INVALID.because("a MAC has " + LEAST_MAC_BYTES + " bytes at least");
+            throw Fault.MECHANISM_PARAM_INVALID.because("the MAC must have at least " + LEAST_MAC_BYTES + " bytes");
         }
     }
 
@@ -44,7 +44,7 @@ final class LengthRules {
         SecretBytes value = key.secrets().get(Cka.CKA_VALUE);
         if (policy.has(Rule.NO_TRUNCATION) && value != null && value.length() < LEAST_DERIVED_BYTES) {
             throw Fault.TEMPLATE_INCONSISTENT.because(
-                    "a derived key has " + LEAST_DERIVED_BYTES + " bytes at least, not " + value.length());
+                    "a derived key must have at least " + LEAST_DERIVED_BYTES + " bytes, not " + value.length());
         }
     }
 }

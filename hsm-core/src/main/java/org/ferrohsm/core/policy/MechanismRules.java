@@ -14,7 +14,7 @@ final class MechanismRules {
 
     static void served(Policy policy, Mechanism mechanism) {
         if (!serves(policy, mechanism)) {
-            throw Fault.MECHANISM_INVALID.because("the token's security profile does not serve " + mechanism.name());
+            throw Fault.MECHANISM_INVALID.because("the token's security profile does not allow " + mechanism.name());
         }
     }
 
@@ -25,7 +25,8 @@ final class MechanismRules {
 
     static void use(Policy policy, MechanismCall call, long usage) {
         if (policy.has(Rule.NO_PKCS1_DECRYPTION) && call.type() == Ckm.CKM_RSA_PKCS && usage == Cka.CKA_DECRYPT) {
-            throw Fault.MECHANISM_INVALID.because("the token's security profile does not decrypt by PKCS#1 v1.5");
+            throw Fault.MECHANISM_INVALID.because(
+                    "the token's security profile does not allow PKCS#1 v1.5 decryption: use OAEP");
         }
         LengthRules.use(policy, call);
         NonceRules.refuseChosen(policy, call, usage);

@@ -41,21 +41,23 @@ final class NonceRules {
             if (setting == GcmIv.APPENDED) {
                 return setting;
             }
-            throw Fault.MECHANISM_PARAM_INVALID.because("the IV is empty. If the program leaves it to the token, set"
-                    + " gcm.iv = appended in the configuration: the token makes one, and it follows the ciphertext");
+            throw Fault.MECHANISM_PARAM_INVALID.because(
+                    "the IV is empty. If the program expects the token to generate it, set gcm.iv = appended"
+                            + " in the configuration: the IV then follows the ciphertext");
         }
         if (!Arrays.equals(gcm.iv(), ZEROS)) {
             return null;
         }
         if (setting == GcmIv.WRITTEN && !place) {
             throw Fault.MECHANISM_PARAM_INVALID.because(
-                    "gcm.iv = written, and this client cannot bring the IV back to the"
-                            + " program: let the program load libferrohsm-pkcs11.so, or set gcm.iv = appended");
+                    "gcm.iv = written is set, but this client cannot return the IV to the program: load"
+                            + " libferrohsm-pkcs11.so directly, or set gcm.iv = appended");
         }
         if (setting == GcmIv.UNKNOWN && policy.has(Rule.IV_ONCE)) {
-            throw Fault.MECHANISM_PARAM_INVALID.because("the IV is 12 zeros. If the program leaves it to the token, set"
-                    + " gcm.iv = written in the configuration (the token makes one and writes it over the zeros) or"
-                    + " gcm.iv = appended (it follows the ciphertext); if zeros are meant, set gcm.iv = given");
+            throw Fault.MECHANISM_PARAM_INVALID.because(
+                    "the IV is 12 zeros. If the program expects the token to generate it, set gcm.iv ="
+                            + " written in the configuration (the IV overwrites the zeros) or gcm.iv = appended (it"
+                            + " follows the ciphertext); to use the zeros, set gcm.iv = given");
         }
         return setting == GcmIv.WRITTEN || setting == GcmIv.APPENDED ? setting : null;
     }
@@ -71,15 +73,17 @@ final class NonceRules {
             return;
         }
         if (policy.has(Rule.WRAPPING_MECHANISMS) && usage == Cka.CKA_WRAP) {
-            throw Fault.MECHANISM_PARAM_INVALID.because("two keys that are wrapped with one IV show each other");
+            throw Fault.MECHANISM_PARAM_INVALID.because(
+                    "the token must generate the IV, because two keys wrapped with the same IV would reveal"
+                            + " each other");
         }
         if (policy.has(Rule.TOKEN_MAKES_IVS)) {
             throw Fault.MECHANISM_PARAM_INVALID.because(
                     usage == Cka.CKA_SIGN
-                            ? "the token's security profile takes no IVs from programs, and GMAC has no other: sign by another"
-                                    + " mechanism, such as CKM_AES_CMAC"
-                            : "the token makes the IVs: encrypt by messages that ask for one (C_MessageEncryptInit), or pass 12 zeros and"
-                                    + " set gcm.iv = written in the configuration");
+                            ? "GMAC needs an IV from the program, which the token's security profile does not allow:"
+                                    + " use another mechanism, such as CKM_AES_CMAC"
+                            : "the token must generate the IV: use C_MessageEncryptInit with an IV generator, or pass"
+                                    + " 12 zeros and set gcm.iv = written in the configuration");
         }
     }
 
@@ -100,6 +104,6 @@ final class NonceRules {
 
     static HsmException repeated() {
         return Fault.MECHANISM_PARAM_INVALID.because(
-                "something has been encrypted with this IV and this key, or a copy of it, before: take another IV");
+                "this IV has already been used with this key or a copy of it: use a new IV");
     }
 }

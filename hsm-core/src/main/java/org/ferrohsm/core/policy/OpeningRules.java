@@ -40,13 +40,13 @@ final class OpeningRules {
         byte[] usual = IVS.get(call.type());
         if (usual != null && call.parameters() instanceof RawParameters iv && !Arrays.equals(usual, iv.bytes())) {
             throw Fault.MECHANISM_PARAM_INVALID.because(
-                    "a sensitive key is wrapped with the IV that the standard has: leave it out");
+                    "a sensitive key must be wrapped with the default IV: leave out the parameter");
         }
         if (call.type() == Ckm.CKM_RSA_AES_KEY_WRAP
                 && policy.firstUses().opener(wrappingKey, call.type()) != call.type()) {
             throw Fault.KEY_NOT_WRAPPABLE.because(
-                    "the wrapping key's private half unwraps by CKM_RSA_PKCS_OAEP, which would"
-                            + " open the first part by itself: take another key pair for CKM_RSA_AES_KEY_WRAP");
+                    "this key pair already unwraps with CKM_RSA_PKCS_OAEP, which could recover the temporary"
+                            + " AES key: use another key pair for CKM_RSA_AES_KEY_WRAP");
         }
     }
 
@@ -58,8 +58,8 @@ final class OpeningRules {
                 && key.objectClass() == Cko.CKO_PRIVATE_KEY
                 && policy.firstUses().opener(key, mechanism) != mechanism) {
             throw Fault.MECHANISM_INVALID.because(
-                    "keys have been wrapped for this key pair by CKM_RSA_AES_KEY_WRAP, of which"
-                            + " CKM_RSA_PKCS_OAEP would open a part: take another key pair for it");
+                    "this key pair is already used with CKM_RSA_AES_KEY_WRAP, whose temporary AES key OAEP"
+                            + " could recover: use another key pair for CKM_RSA_PKCS_OAEP");
         }
     }
 }

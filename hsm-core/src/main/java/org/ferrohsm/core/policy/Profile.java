@@ -48,7 +48,7 @@ public enum Profile {
                 .filter(profile -> profile.toString().equals(name))
                 .findFirst()
                 .orElseThrow(() -> Fault.ARGUMENTS_BAD.because(
-                        "there is no security profile \"" + name + "\": take default, strict or compat"));
+                        "there is no security profile \"" + name + "\": use default, strict or compat"));
     }
 
     /** The name that people write. */

@@ -61,7 +61,7 @@ final class PurposeRules {
         }
         for (long use : USES) {
             if (after.flag(use) && !before.flag(use)) {
-                throw Fault.ATTRIBUTE_READ_ONLY.because(Cka.name(use) + " of this key can be given up, not gained");
+                throw Fault.ATTRIBUTE_READ_ONLY.because(Cka.name(use) + " of this key can be turned off, but not on");
             }
         }
     }
@@ -72,8 +72,8 @@ final class PurposeRules {
         boolean wrapsAlone = purpose == KeyPurpose.TRANSPORT || purpose == KeyPurpose.FIRST_USE;
         if (key.flag(Cka.CKA_WRAP) && (readable || !wrapsAlone)) {
             throw Fault.ATTRIBUTE_READ_ONLY.because(
-                    "a secret key that wraps can be trusted only if it cannot be read and was made"
-                            + " with no other use than CKA_WRAP and CKA_UNWRAP");
+                    "a secret wrapping key can be trusted only if it is unreadable and was created with no"
+                            + " uses other than CKA_WRAP and CKA_UNWRAP");
         }
     }
 
@@ -107,8 +107,8 @@ final class PurposeRules {
     static void wrap(Policy policy, HsmObject key) {
         if (policy.has(Rule.ONE_PURPOSE) && toWrap(policy, key) == KeyPurpose.TRANSPORT) {
             throw Fault.KEY_NOT_WRAPPABLE.because(
-                    "a key that wraps or unwraps, or is the copy of one, is not wrapped itself, because it could come"
-                            + " back to decrypt what it has wrapped: make another key for what is to leave");
+                    "a wrapping key, or a copy of one, cannot be wrapped, because it could be unwrapped"
+                            + " again to decrypt the keys it wrapped: create another key for export");
         }
     }
 
@@ -154,10 +154,10 @@ final class PurposeRules {
         String does = switch (purpose) {
             case TRANSPORT -> "wraps and unwraps other keys";
             case DERIVATION -> "derives other keys";
-            case AUTHENTICATION -> "makes MACs by CKM_AES_CMAC or CKM_AES_XCBC_MAC";
+            case AUTHENTICATION -> "computes MACs with CKM_AES_CMAC or CKM_AES_XCBC_MAC";
             default -> "encrypts or signs";
         };
-        return "the key " + does
-                + " and does nothing else, because a sensitive key has one purpose: make another key for this";
+        return "the key already " + does
+                + ", and a sensitive key can have only one purpose: create another key for this";
     }
 }

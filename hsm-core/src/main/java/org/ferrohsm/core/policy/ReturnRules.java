@@ -45,14 +45,12 @@ final class ReturnRules {
 
     private static void requireReturn(KeyPurpose purpose, KeyPurpose back) {
         if (purpose == KeyPurpose.DERIVATION && back != purpose) {
-            throw notWrappable(
-                    "it derives keys, and would come back to sign with: wrap it by a key whose CKA_UNWRAP_TEMPLATE"
-                            + " has CKA_DERIVE, as `ferrohsm key template` gives it");
+            throw notWrappable("a derivation key could be unwrapped again as a signing key: use a wrapping key whose"
+                    + " CKA_UNWRAP_TEMPLATE has CKA_DERIVE (see `ferrohsm key template`)");
         }
         if (purpose != back) {
-            throw notWrappable(
-                    "it encrypts or signs, and would come back for something else, as the CKA_UNWRAP_TEMPLATE of the"
-                            + " wrapping key says");
+            throw notWrappable("the key encrypts or signs, but the wrapping key's CKA_UNWRAP_TEMPLATE would give it"
+                    + " another purpose: use another wrapping key");
         }
     }
 
@@ -60,8 +58,8 @@ final class ReturnRules {
         AttributeValue value = key.get(attribute);
         boolean silent = value == null || (!value.isTemplate() && value.length() == 0);
         if (!silent && !Objects.equals(value, back.get(attribute))) {
-            throw notWrappable("it would come back without its " + Cka.name(attribute)
-                    + ": wrap it by a key whose CKA_UNWRAP_TEMPLATE has the same");
+            throw notWrappable("the key would lose its " + Cka.name(attribute)
+                    + " when unwrapped: use a wrapping key whose CKA_UNWRAP_TEMPLATE has the same value");
         }
     }
 
@@ -70,11 +68,10 @@ final class ReturnRules {
         if (policy.has(Rule.STAYS_PRIVATE)
                 && !loggedIn
                 && unwrappingKey.attributes().flag(Cka.CKA_TRUSTED)) {
-            throw Fault.KEY_FUNCTION_NOT_PERMITTED.because("a key that the SO trusts unwraps only after a login");
+            throw Fault.KEY_FUNCTION_NOT_PERMITTED.because("log in to unwrap with a trusted key");
         }
         if (policy.has(Rule.STAYS_PRIVATE) && !isOpen(unwrappingKey) && !key.flag(Cka.CKA_PRIVATE)) {
-            throw Fault.TEMPLATE_INCONSISTENT.because(
-                    "an unwrapped key is private, since it may have been so before: leave out CKA_PRIVATE");
+            throw Fault.TEMPLATE_INCONSISTENT.because("an unwrapped key must be private: leave out CKA_PRIVATE");
         }
         boolean secret = key.number(Cka.CKA_CLASS, -1) == Cko.CKO_SECRET_KEY;
         if (!policy.has(Rule.COMES_BACK_ALIKE) || !secret || isOpen(unwrappingKey)) {
@@ -83,9 +80,9 @@ final class ReturnRules {
         KeyPurpose purpose = KeyPurpose.ofNew(key);
         if (purpose != KeyPurpose.ANY && purpose != comesBackTo(template(unwrappingKey, Cka.CKA_UNWRAP_TEMPLATE))) {
             throw Fault.TEMPLATE_INCONSISTENT.because(
-                    "a key comes in to encrypt or to sign, and to derive or to unwrap only if the CKA_UNWRAP_TEMPLATE of the"
-                            + " key that unwraps it says so (`ferrohsm key template`), since the same wrapped key could otherwise"
-                            + " come in twice for both");
+                    "an unwrapped key can derive or unwrap only if the unwrapping key's CKA_UNWRAP_TEMPLATE"
+                            + " says so (see `ferrohsm key template`); otherwise one key could be unwrapped twice, for"
+                            + " two purposes");
         }
     }
 
@@ -99,9 +96,8 @@ final class ReturnRules {
                 && isTrue(template.get(Cka.CKA_SENSITIVE))
                 && KeyPurpose.ofNew(key) != comesBackTo(template)) {
             throw Fault.TEMPLATE_INCONSISTENT.because(
-                    "the CKA_DECAPSULATE_TEMPLATE of the private key says what such keys are for, since one could come in twice"
-                            + " for two purposes: they unwrap if it has CKA_UNWRAP, derive if it has CKA_DERIVE, else"
-                            + " they encrypt or sign");
+                    "the private key's CKA_DECAPSULATE_TEMPLATE fixes the purpose of decapsulated keys: they"
+                            + " unwrap if it has CKA_UNWRAP, derive if it has CKA_DERIVE, and otherwise encrypt or sign");
         }
     }
 

@@ -67,9 +67,8 @@ final class SourceRules {
         for (Template template : templates) {
             if (KeyPurpose.ofNew(derived) != ReturnRules.comesBackTo(template)) {
                 throw Fault.TEMPLATE_INCONSISTENT.because(
-                        "the CKA_DERIVE_TEMPLATE of the key says what is derived from it,"
-                                + " since the same key could be had for two purposes: keys that derive if it has CKA_DERIVE, that"
-                                + " unwrap if it has CKA_UNWRAP, else keys that encrypt or sign");
+                        "the key's CKA_DERIVE_TEMPLATE fixes the purpose of derived keys: they derive if it has"
+                                + " CKA_DERIVE, unwrap if it has CKA_UNWRAP, and otherwise encrypt or sign");
             }
         }
         for (HsmObject source : sources) {
@@ -99,20 +98,20 @@ final class SourceRules {
                 ? (hkdf != null && !hkdf.expand()) || (parameters instanceof IkePrfParameters ike && ike.dataAsKey())
                 : hkdf == null;
         if (twoSteps && (master || !isBase)) {
-            throw oneStep("extract first, then expand what that gives");
+            throw oneStep("extract first, then expand the result");
         }
         if (asData && !master) {
             throw oneStep("extract and expand in one call, or only expand");
         }
         if (parameters instanceof TlsDerivationParameters tls && HANDSHAKE.contains(text(tls.label()))) {
-            throw oneStep("take another label, since this is one of a MAC in the handshake");
+            throw oneStep("use another label, since this one belongs to a handshake MAC");
         }
         if (flow != Flow.ONE_WAY) {
-            throw oneStep("join it to no other");
+            throw oneStep("do not concatenate it with another key");
         }
         SecretBytes value = source.secrets().get(Cka.CKA_VALUE);
         if (value != null && value.length() > LONGEST_MASTER) {
-            throw oneStep("take one of " + LONGEST_MASTER + " bytes at most");
+            throw oneStep("use a key of at most " + LONGEST_MASTER + " bytes");
         }
     }
 
@@ -122,8 +121,7 @@ final class SourceRules {
 
     private static HsmException oneStep(String what) {
         return Fault.TEMPLATE_INCONSISTENT.because(
-                "the CKA_DERIVE_TEMPLATE of the key keeps inside what is derived from it, which could be computed from a key that is"
-                        + " made on the way: " + what);
+                "this call could reveal derived keys that the key's CKA_DERIVE_TEMPLATE protects: " + what);
     }
 
     private static Template protection(List<Template> templates) {

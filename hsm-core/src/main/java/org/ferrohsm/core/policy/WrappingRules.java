@@ -46,7 +46,8 @@ final class WrappingRules {
     static void wrapBy(Policy policy, long mechanism) {
         if (policy.has(Rule.WRAPPING_MECHANISMS) && !MECHANISMS.contains(mechanism)) {
             throw Fault.MECHANISM_INVALID.because(
-                    Ckm.name(mechanism) + " does not protect the integrity of what it wraps");
+                    Ckm.name(mechanism) + " does not protect the integrity of wrapped keys: use CKM_AES_KEY_WRAP_KWP or"
+                            + " CKM_RSA_PKCS_OAEP");
         }
     }
 
@@ -55,24 +56,25 @@ final class WrappingRules {
         AttributeSet inner = key.attributes();
         boolean trusted = outer.flag(Cka.CKA_TRUSTED);
         if (policy.has(Rule.TRUSTED_WRAPS) && !trusted) {
-            throw Fault.KEY_NOT_WRAPPABLE.because("only a key that the SO trusts wraps others");
+            throw Fault.KEY_NOT_WRAPPABLE.because(
+                    "the wrapping key must be trusted by the SO: see `ferrohsm key trust`");
         }
         if (policy.has(Rule.TRANSPORT_STAYS)
                 && !policy.has(Rule.ONE_PURPOSE)
                 && (inner.flag(Cka.CKA_WRAP) || inner.flag(Cka.CKA_UNWRAP))
                 && key.objectClass() == Cko.CKO_SECRET_KEY) {
-            throw Fault.KEY_NOT_WRAPPABLE.because("a secret key that wraps or unwraps is not wrapped itself");
+            throw Fault.KEY_NOT_WRAPPABLE.because("a secret key that wraps or unwraps cannot be wrapped");
         }
         if (policy.has(Rule.WRAPPING_KEY_UNKNOWN)
                 && inner.flag(Cka.CKA_SENSITIVE)
                 && !trusted
                 && !unknown(wrappingKey)) {
             throw Fault.KEY_NOT_WRAPPABLE.because(
-                    "a sensitive key is wrapped by a sensitive key that was generated here,"
-                            + " or by one that the SO trusts");
+                    "a sensitive key can only be wrapped with a sensitive key generated in this token, or"
+                            + " with a key that the SO trusts");
         }
         if (policy.has(Rule.WRAPPING_KEY_STRONG) && Strength.of(key) > Strength.toWrap(wrappingKey)) {
-            throw Fault.WRAPPING_KEY_SIZE_RANGE.because("the wrapping key is weaker than the key");
+            throw Fault.WRAPPING_KEY_SIZE_RANGE.because("the wrapping key is weaker than the key to be wrapped");
         }
         PurposeRules.wrap(policy, key);
         ReturnRules.wrap(policy, wrappingKey, key);

@@ -47,10 +47,10 @@ final class Argon2id {
         }
         int error = compute(cost.memoryKib(), cost.passes(), cost.lanes(), pin, salt, hash);
         if (error == NO_MEMORY) {
-            throw Fault.HOST_MEMORY.because("hashing a PIN takes " + cost.memoryKib() + " KiB, which are not free");
+            throw Fault.HOST_MEMORY.because("not enough memory: hashing a PIN takes " + cost.memoryKib() + " KiB");
         }
         if (error != 0) {
-            throw Fault.GENERAL_ERROR.because("libargon2 refuses with " + error);
+            throw Fault.GENERAL_ERROR.because("libargon2 failed with error " + error);
         }
     }
 
@@ -66,8 +66,8 @@ final class Argon2id {
         try {
             argon2.generateBytes(pin, hash);
         } catch (OutOfMemoryError e) {
-            throw Fault.HOST_MEMORY.because("hashing a PIN takes " + cost.memoryKib()
-                    + " KiB of Java heap, which is not free: give the JVM more (-Xmx)");
+            throw Fault.HOST_MEMORY.because(
+                    "not enough memory: hashing a PIN takes " + cost.memoryKib() + " KiB of Java heap; raise -Xmx");
         }
     }
 

@@ -57,7 +57,7 @@ public final class EncryptedPkcs8 {
             byte[] encrypted = cipher(Cipher.ENCRYPT_MODE, passphrase, cost).doFinal(pkcs8);
             return element(SEQUENCE, algorithm, element(OCTET_STRING, encrypted));
         } catch (GeneralSecurityException | IOException e) {
-            throw Fault.GENERAL_ERROR.because("the Java runtime could not encrypt a key by PBES2", e);
+            throw Fault.GENERAL_ERROR.because("the Java runtime could not encrypt a key with PBES2", e);
         }
     }
 
@@ -94,22 +94,22 @@ public final class EncryptedPkcs8 {
             AlgorithmParameters parameters = info.getAlgParameters();
             if (parameters == null || !parameters.toString().equals(ALGORITHM)) {
                 throw Fault.DATA_INVALID.because(
-                        "the key is encrypted otherwise than by PBES2 with " + "PBKDF2-HMAC-SHA-256 and AES-256-CBC");
+                        "unsupported key encryption: expected PBES2 with PBKDF2-HMAC-SHA-256 and AES-256-CBC");
             }
             PBEParameterSpec cost = parameters.getParameterSpec(PBEParameterSpec.class);
             if (cost.getIterationCount() > MAX_ITERATIONS) {
-                throw Fault.DATA_INVALID.because("the key asks for more than " + MAX_ITERATIONS + " rounds");
+                throw Fault.DATA_INVALID.because("the key's iteration count exceeds " + MAX_ITERATIONS);
             }
             byte[] pkcs8 = cipher(Cipher.DECRYPT_MODE, passphrase, cost).doFinal(info.getEncryptedData());
             if (!isSequence(pkcs8)) {
                 Arrays.fill(pkcs8, (byte) 0);
-                throw Fault.PIN_INCORRECT.because("the passphrase is not the key's");
+                throw Fault.PIN_INCORRECT.because("the passphrase is wrong");
             }
             return pkcs8;
         } catch (IOException e) {
-            throw Fault.DATA_INVALID.because("this is no encrypted private key", e);
+            throw Fault.DATA_INVALID.because("this is not an encrypted private key", e);
         } catch (GeneralSecurityException e) {
-            throw Fault.PIN_INCORRECT.because("the passphrase is not the key's", e);
+            throw Fault.PIN_INCORRECT.because("the passphrase is wrong", e);
         }
     }
 

@@ -56,7 +56,8 @@ public final class Envelope {
      */
     public static byte[] open(SecretBytes key, byte[] aad, byte[] sealed, String what) {
         return tryOpen(key, aad, sealed)
-                .orElseThrow(() -> Fault.DEVICE_ERROR.because(what + " does not open: it has been changed or damaged"));
+                .orElseThrow(() ->
+                        Fault.DEVICE_ERROR.because(what + " cannot be decrypted: it has been changed or damaged"));
     }
 
     /** As {@link #open}, empty where that throws. */
@@ -74,7 +75,7 @@ public final class Envelope {
                 Arrays.fill(plaintext, (byte) 0);
                 return Optional.empty();
             } catch (GeneralSecurityException e) {
-                throw Fault.GENERAL_ERROR.because("the Java runtime could not open with AES-256-GCM", e);
+                throw Fault.GENERAL_ERROR.because("the Java runtime could not decrypt with AES-256-GCM", e);
             }
         });
     }

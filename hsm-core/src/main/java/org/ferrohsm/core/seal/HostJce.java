@@ -38,7 +38,8 @@ public final class HostJce {
         Provider provider = Security.getProvider(name);
         if (provider == null) {
             throw Fault.GENERAL_ERROR.because("the provider " + name
-                    + " has been taken off this Java runtime's list (java.security); FerroHSM needs it to unseal");
+                    + " has been removed from this Java runtime (java.security); FerroHSM needs it to decrypt"
+                    + " the store");
         }
         return provider;
     }

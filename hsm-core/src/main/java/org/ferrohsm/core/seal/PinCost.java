@@ -43,7 +43,8 @@ public record PinCost(int memoryKib, int passes, int lanes) {
      */
     PinCost stored() {
         if (!acceptable()) {
-            throw Fault.DEVICE_ERROR.because("the store asks for a PIN hash with " + this + ": it has been changed");
+            throw Fault.DEVICE_ERROR.because(
+                    "the store has invalid PIN hash parameters (" + this + "): it has been changed");
         }
         return this;
     }

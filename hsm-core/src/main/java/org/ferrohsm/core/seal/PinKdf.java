@@ -67,7 +67,7 @@ public final class PinKdf {
     public SecretBytes unwrap(SecretBytes pin, byte[] blob, byte[] aad) {
         if (blob.length <= HEADER_LENGTH || blob[0] != FORMAT) {
             throw Fault.DEVICE_ERROR.because(
-                    "a PIN's wrapped key is of no known format: it has been changed or damaged");
+                    "a PIN's wrapped key has an unknown format: it has been changed or damaged");
         }
         ByteBuffer in = ByteBuffer.wrap(blob, 1, HEADER_LENGTH - 1);
         PinCost stored = new PinCost(in.getInt(), in.get() & 0xff, in.get() & 0xff).stored();
@@ -78,7 +78,7 @@ public final class PinKdf {
         try (SecretBytes key = wrappingKey(pin, salt, stored)) {
             return Envelope.tryOpen(key, associated(header, aad), envelope)
                     .map(SecretBytes::adopt)
-                    .orElseThrow(() -> Fault.PIN_INCORRECT.because("the PIN is not right"));
+                    .orElseThrow(() -> Fault.PIN_INCORRECT.because("the PIN is wrong"));
         }
     }
 

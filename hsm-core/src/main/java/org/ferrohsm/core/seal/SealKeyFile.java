@@ -57,7 +57,9 @@ public final class SealKeyFile implements SealKeySource {
             return read();
         } catch (NoSuchFileException e) {
             throw Fault.GENERAL_ERROR.because(
-                    "there is no seal key at " + file + ": put it back from your backup, or name its place", e);
+                    "there is no seal key at " + file
+                            + ": restore it from your backup, or set seal.key.file to its path",
+                    e);
         } catch (IOException e) {
             throw unreadable(e);
         }
@@ -83,7 +85,7 @@ public final class SealKeyFile implements SealKeySource {
     private SealKey read() throws IOException {
         PosixFileAttributes found = Files.readAttributes(file, PosixFileAttributes.class);
         if (!found.isRegularFile()) {
-            throw Fault.GENERAL_ERROR.because("the seal key " + file + " is no plain file: name another place");
+            throw Fault.GENERAL_ERROR.because("the seal key " + file + " is not a regular file: check seal.key.file");
         }
         Set<PosixFilePermission> mode = found.permissions();
         if (mode.stream().anyMatch(OTHERS::contains)) {
@@ -104,7 +106,8 @@ public final class SealKeyFile implements SealKeySource {
     private void create(SecureRandom random) {
         Path folder = file.getParent();
         if (folder == null) {
-            throw Fault.GENERAL_ERROR.because("the seal key cannot be " + file + ": name a file");
+            throw Fault.GENERAL_ERROR.because(
+                    "the seal key cannot be " + file + ": set seal.key.file to the path of a file");
         }
         Path temporary = folder.resolve("." + file.getFileName() + "." + Long.toHexString(random.nextLong()));
         try {
@@ -112,9 +115,10 @@ public final class SealKeyFile implements SealKeySource {
                     folder, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
             Set<PosixFilePermission> mode = Files.getPosixFilePermissions(folder);
             if (mode.stream().anyMatch(WRITABLE_BY_OTHERS::contains)) {
-                throw Fault.GENERAL_ERROR.because("other users may write into " + folder + " ("
-                        + PosixFilePermissions.toString(mode) + "), where the seal key is to be made: run chmod go-w "
-                        + folder + ", or name another place");
+                throw Fault.GENERAL_ERROR.because(
+                        "other users can write to " + folder + " (" + PosixFilePermissions.toString(mode)
+                                + "), where the seal key would be created: run chmod go-w " + folder
+                                + ", or change seal.key.file");
             }
             try {
                 writeNew(temporary, random);
@@ -160,13 +164,13 @@ public final class SealKeyFile implements SealKeySource {
 
     private HsmException unreadable(IOException cause) {
         return Fault.GENERAL_ERROR.because(
-                "the seal key " + file + " cannot be read (" + cause + "): check its owner and its mode", cause);
+                "the seal key " + file + " cannot be read (" + cause + "): check its owner and permissions", cause);
     }
 
     private HsmException unwritable(Exception cause) {
         return Fault.GENERAL_ERROR.because(
-                "the seal key cannot be made at " + file + " (" + cause
-                        + "): name a place on a local file system that this user can write to",
+                "the seal key cannot be created at " + file + " (" + cause
+                        + "): set seal.key.file to a writable path on a local file system",
                 cause);
     }
 }

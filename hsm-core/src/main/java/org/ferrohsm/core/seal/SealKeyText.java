@@ -47,8 +47,9 @@ final class SealKeyText {
     static SecretBytes parse(byte[] text, Path file) {
         int length = text.length > 0 && text[text.length - 1] == '\n' ? text.length - 1 : text.length;
         if (length < HEADER.length || !Arrays.equals(text, 0, HEADER.length, HEADER, 0, HEADER.length)) {
-            throw Fault.GENERAL_ERROR.because(file
-                    + " is no FerroHSM seal key (it does not begin with ferrohsm-seal-key-v1:): name the right file");
+            throw Fault.GENERAL_ERROR.because(
+                    file + " is not a FerroHSM seal key (it does not begin with ferrohsm-seal-key-v1:): check"
+                            + " seal.key.file");
         }
         if (length != LENGTH - 1) {
             throw damaged(file);
@@ -80,6 +81,6 @@ final class SealKeyText {
     }
 
     private static HsmException damaged(Path file) {
-        return Fault.GENERAL_ERROR.because("the seal key " + file + " is damaged: put it back from your backup");
+        return Fault.GENERAL_ERROR.because("the seal key " + file + " is damaged: restore it from your backup");
     }
 }

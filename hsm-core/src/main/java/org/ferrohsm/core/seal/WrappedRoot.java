@@ -62,7 +62,7 @@ record WrappedRoot(UUID storeId, int version, byte[] fingerprint, byte[] header,
         if (!Arrays.equals(found, fingerprint)) {
             throw Fault.GENERAL_ERROR.because("the seal key " + seal.origin() + " (fingerprint " + hex(found)
                     + ") is not the one that " + store + " was sealed with (" + hex(fingerprint)
-                    + "): name that key's place, or another store");
+                    + "): set seal.key.file to the right key, or use another store");
         }
         try (SecretBytes key = wrappingKey(seal, storeId)) {
             return SecretBytes.adopt(Envelope.tryOpen(key, header, envelope).orElseThrow(() -> damaged(store)));

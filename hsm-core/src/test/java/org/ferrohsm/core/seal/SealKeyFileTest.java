@@ -99,7 +99,7 @@ class SealKeyFileTest {
     @Test
     void a_folder_in_the_key_s_place_is_refused() throws IOException {
         Path file = Files.createDirectory(folder.resolve("seal.key"));
-        assertRefused(file, "is no plain file");
+        assertRefused(file, "is not a regular file");
     }
 
     @Test
@@ -110,7 +110,7 @@ class SealKeyFileTest {
                 new ProcessBuilder("mkfifo", "-m", "600", file.toString())
                         .start()
                         .waitFor());
-        assertRefused(file, "is no plain file");
+        assertRefused(file, "is not a regular file");
     }
 
     @Test
@@ -130,9 +130,9 @@ class SealKeyFileTest {
     void a_file_that_is_no_seal_key_is_refused() throws IOException {
         Path file = made();
         write(file, "-----BEGIN PRIVATE KEY-----\n");
-        assertRefused(file, "is no FerroHSM seal key");
+        assertRefused(file, "is not a FerroHSM seal key");
         write(file, "");
-        assertRefused(file, "is no FerroHSM seal key");
+        assertRefused(file, "is not a FerroHSM seal key");
     }
 
     @Test
@@ -166,7 +166,7 @@ class SealKeyFileTest {
     @Test
     void an_unwritable_place_is_refused_with_what_to_do() {
         Path file = Path.of("/proc/none/seal.key");
-        assertFault(Fault.GENERAL_ERROR, () -> SealKey.loadOrCreate(file, RANDOM), "name a place");
+        assertFault(Fault.GENERAL_ERROR, () -> SealKey.loadOrCreate(file, RANDOM), "set seal.key.file");
     }
 
     @Test

@@ -141,7 +141,7 @@ class ForgedFieldsTest {
         assertTrue(changes.size() > 20, "only " + changes.size());
         for (FieldChange change : changes) {
             outsider.seal(BOOK, change.bytes());
-            assertFault(Fault.DEVICE_ERROR, () -> governed.sign(session, key, "data"), "row book, does not open");
+            assertFault(Fault.DEVICE_ERROR, () -> governed.sign(session, key, "data"), "row book, cannot be decrypted");
         }
         put(BOOK, good);
         assertEquals(64, governed.sign(session, key, "data").length);
@@ -178,7 +178,7 @@ class ForgedFieldsTest {
             }
             byte[] book = insider.stored(BOOK);
             put(BOOK, good);
-            assertFault(Fault.DEVICE_ERROR, () -> governed.sign(session, key, "data"), "row book, does not open");
+            assertFault(Fault.DEVICE_ERROR, () -> governed.sign(session, key, "data"), "row book, cannot be decrypted");
             put(BOOK, book);
             put(row, good);
         }

@@ -169,11 +169,11 @@ class KeysFromBeforeTest {
                         Template.builder().put(Cka.CKA_ID, new byte[] {1}).build());
         assertEquals(16, sign(signs, Ckm.CKM_AES_CMAC).length);
         // It would show what the cipher makes of a block, which opens what GCM has wrapped.
-        assertFault(Fault.KEY_FUNCTION_NOT_PERMITTED, () -> sign(signs, Ckm.CKM_AES_MAC), "make another key");
+        assertFault(Fault.KEY_FUNCTION_NOT_PERMITTED, () -> sign(signs, Ckm.CKM_AES_MAC), "create another key");
         assertFault(
                 Fault.KEY_NOT_WRAPPABLE,
                 () -> fixture.hsm.keys().wrap(session, KEY_WRAP, secret("wraps"), signs, Output.UNLIMITED),
-                "make another key");
+                "create another key");
     }
 
     @Test
@@ -185,7 +185,7 @@ class KeysFromBeforeTest {
         assertFault(
                 Fault.KEY_FUNCTION_NOT_PERMITTED,
                 () -> fixture.hsm.crypto().encryptInit(session, CBC, both),
-                "make another key");
+                "create another key");
     }
 
     @Test
@@ -193,7 +193,7 @@ class KeysFromBeforeTest {
         long both = secret("signs and derives");
         derive(both, true);
         assertFault(Fault.TEMPLATE_INCONSISTENT, () -> derive(both, false));
-        assertFault(Fault.KEY_FUNCTION_NOT_PERMITTED, () -> sign(both, Ckm.CKM_SHA256_HMAC), "make another key");
+        assertFault(Fault.KEY_FUNCTION_NOT_PERMITTED, () -> sign(both, Ckm.CKM_SHA256_HMAC), "create another key");
     }
 
     @Test
@@ -248,7 +248,7 @@ class KeysFromBeforeTest {
         assertFault(
                 Fault.MECHANISM_INVALID,
                 () -> unwrap(pair(), "zone, wrapped", Cka.CKA_DECRYPT),
-                "take another key pair");
+                "use another key pair");
     }
 
     @Test

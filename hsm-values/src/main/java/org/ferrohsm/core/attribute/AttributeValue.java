@@ -66,7 +66,7 @@ public final class AttributeValue {
      */
     public boolean asBoolean() {
         if (bytes.length != 1) {
-            throw Fault.ATTRIBUTE_VALUE_INVALID.because("a boolean of " + bytes.length + " bytes");
+            throw Fault.ATTRIBUTE_VALUE_INVALID.because("a boolean attribute must be 1 byte long, not " + bytes.length);
         }
         return bytes[0] != 0;
     }
@@ -78,7 +78,8 @@ public final class AttributeValue {
      */
     public long asLong() {
         if (bytes.length != 8) {
-            throw Fault.ATTRIBUTE_VALUE_INVALID.because("a number of " + bytes.length + " bytes");
+            throw Fault.ATTRIBUTE_VALUE_INVALID.because(
+                    "invalid length for a CK_ULONG attribute: " + bytes.length + " bytes");
         }
         return ByteBuffer.wrap(bytes).getLong();
     }
@@ -99,7 +100,8 @@ public final class AttributeValue {
      */
     public long[] asMechanisms() {
         if (bytes.length % 8 != 0) {
-            throw Fault.ATTRIBUTE_VALUE_INVALID.because("a mechanism list of " + bytes.length + " bytes");
+            throw Fault.ATTRIBUTE_VALUE_INVALID.because(
+                    "invalid length for a mechanism list: " + bytes.length + " bytes");
         }
         long[] types = new long[bytes.length / 8];
         ByteBuffer.wrap(bytes).asLongBuffer().get(types);
@@ -113,7 +115,7 @@ public final class AttributeValue {
      */
     public Template asTemplate() {
         if (template == null) {
-            throw Fault.ATTRIBUTE_VALUE_INVALID.because("a nested template is needed");
+            throw Fault.ATTRIBUTE_VALUE_INVALID.because("the value must be a nested template");
         }
         return template;
     }

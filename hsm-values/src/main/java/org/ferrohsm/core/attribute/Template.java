@@ -84,7 +84,7 @@ public final class Template {
         public Builder put(long type, AttributeValue value) {
             AttributeValue before = values.putIfAbsent(type, value);
             if (before != null && !before.equals(value)) {
-                throw Fault.TEMPLATE_INCONSISTENT.because(Cka.name(type) + " stands twice with different values");
+                throw Fault.TEMPLATE_INCONSISTENT.because(Cka.name(type) + " appears twice with different values");
             }
             return this;
         }

@@ -35,7 +35,7 @@ final class ConfigFile {
             }
             ConfigKey key = key(where, setting.key());
             if (values.put(key, new Line(where, setting)) != null) {
-                throw Fault.ARGUMENTS_BAD.because(where + " gives " + key.key() + " a second time");
+                throw Fault.ARGUMENTS_BAD.because(where + " sets " + key.key() + " a second time");
             }
         }
         return values;

@@ -94,18 +94,18 @@ public final class ConfigValues {
         try {
             return Path.of(value(key));
         } catch (InvalidPathException e) {
-            throw wrong(key, "is no possible path");
+            throw wrong(key, "is not a valid path");
         }
     }
 
     /** The failure for a value that cannot be used. */
     public HsmException wrong(ConfigKey key, String what) {
-        return Fault.ARGUMENTS_BAD.because("the configuration's " + key.key() + " = " + value(key) + " " + what);
+        return Fault.ARGUMENTS_BAD.because("the setting " + key.key() + " = " + value(key) + " " + what);
     }
 
     private void check() {
         if (!MODES.contains(value(ConfigKey.MODE))) {
-            throw wrong(ConfigKey.MODE, "is neither \"auto\" nor \"embedded\" nor \"daemon\"");
+            throw wrong(ConfigKey.MODE, "must be auto, embedded or daemon");
         }
     }
 
@@ -127,7 +127,7 @@ public final class ConfigValues {
         } catch (IOException e) {
             throw Fault.ARGUMENTS_BAD.because(
                     "the configuration file " + file
-                            + " cannot be read: check its path and mode, or let FERROHSM_CONF name another",
+                            + " cannot be read: check its path and permissions, or set FERROHSM_CONF to another file",
                     e);
         }
     }

@@ -86,20 +86,20 @@ final class Places {
             if (!exists(meant)) {
                 return written;
             }
-            throw wording.refuse("means " + meant + ", and there is also "
-                    + Path.of(written).toAbsolutePath() + ", which it once meant: move one of them away");
+            throw wording.refuse("means " + meant + ", but " + Path.of(written).toAbsolutePath()
+                    + " also exists, which an earlier version used for this setting: move one of them away");
         }
         Matcher variable = VARIABLE.matcher(meant);
         while (variable.find()) {
             if (!KNOWN.matcher(variable.group()).matches() && !exists(meant)) {
-                throw wording.refuse("has " + variable.group()
-                        + ", which nothing fills in: there are ~/, ${config}, ${data}, ${runtime} and ${host}");
+                throw wording.refuse("uses the unknown variable " + variable.group()
+                        + ": use ~/, ${config}, ${data}, ${runtime} or ${host}");
             }
         }
         boolean isWhole = meant.isEmpty() || meant.startsWith("/") || meant.startsWith("${");
         if (!isWhole && (wording.isInFile() || meant.startsWith("~")) && !exists(meant)) {
-            throw wording.refuse(
-                    "has " + meant + ", which would be another file in each working folder: write the whole path");
+            throw wording.refuse("has the relative path " + meant
+                    + ", which would depend on the working folder: use an absolute path");
         }
         return meant;
     }

@@ -34,7 +34,7 @@ public record Output(byte @Nullable [] bytes, int length) {
      */
     public byte[] require() {
         if (bytes == null) {
-            throw new IllegalStateException("no output but its length");
+            throw new IllegalStateException("only the length of the output is available");
         }
         return bytes;
     }

@@ -39,7 +39,7 @@ public final class SmallText {
         try (InputStream in = Files.newInputStream(file)) {
             byte[] content = in.readNBytes(MAX + 1);
             if (content.length > MAX) {
-                throw Fault.ARGUMENTS_BAD.because(file + " is too long for what it should hold");
+                throw Fault.ARGUMENTS_BAD.because(file + " is too long (over 1 MiB): check that it is the right file");
             }
             return content;
         }
@@ -72,7 +72,7 @@ public final class SmallText {
             long line = 1
                     + out.flip().chars().filter(character -> character == '\n').count();
             throw Fault.ARGUMENTS_BAD.because(
-                    name + " has letters in line " + line + " that are not UTF-8: save it as UTF-8");
+                    name + " has characters in line " + line + " that are not UTF-8: save it as UTF-8");
         }
         return out.flip().toString();
     }

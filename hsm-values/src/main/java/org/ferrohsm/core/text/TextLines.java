@@ -128,7 +128,7 @@ public final class TextLines implements Closeable {
             }
             return line.substring(0, end);
         } catch (CharacterCodingException e) {
-            throw Fault.ARGUMENTS_BAD.because(name + " is not a text in UTF-8: save it as UTF-8", e);
+            throw Fault.ARGUMENTS_BAD.because(name + " is not UTF-8 text: save it as UTF-8", e);
         }
     }
 

@@ -67,7 +67,7 @@ public final class MechanismReader {
     private static MechanismParameters parameters(long type, ParameterLayout layout, WireReader in) {
         ParameterReader reader = READERS.get(layout);
         if (reader == null) {
-            throw Fault.MECHANISM_INVALID.because("there is no " + Ckm.name(type));
+            throw Fault.MECHANISM_INVALID.because(Ckm.name(type) + " is not supported");
         }
         return reader.read(in);
     }

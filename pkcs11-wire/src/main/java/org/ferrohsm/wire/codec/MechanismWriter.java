@@ -45,7 +45,8 @@ public final class MechanismWriter {
         if (given) {
             ParameterWriter writer = WRITERS.get(layout);
             if (writer == null) {
-                throw Fault.MECHANISM_INVALID.because("nobody can write the parameters of " + Ckm.name(call.type()));
+                throw Fault.MECHANISM_INVALID.because(
+                        "the parameters of " + Ckm.name(call.type()) + " cannot be encoded");
             }
             writer.write(call.parameters(), out);
         }

@@ -29,7 +29,7 @@ public final class MessageParameterCodec {
             case NONE -> NoParameters.INSTANCE;
             case BYTES -> new RawParameters(in.blockOrEmpty());
             case MESSAGE -> message(in);
-            default -> throw Fault.DEVICE_ERROR.because("malformed message: a parameter of form " + form);
+            default -> throw Fault.DEVICE_ERROR.because("malformed message: unknown parameter form " + form);
         };
     }
 

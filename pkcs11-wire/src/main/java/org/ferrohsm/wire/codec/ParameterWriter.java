@@ -21,8 +21,8 @@ interface ParameterWriter {
     static <P extends MechanismParameters> ParameterWriter of(Class<P> type, BiConsumer<P, WireWriter> writer) {
         return (parameters, out) -> {
             if (!type.isInstance(parameters)) {
-                throw Fault.MECHANISM_PARAM_INVALID.because(
-                        parameters.getClass().getSimpleName() + " where " + type.getSimpleName() + " are needed");
+                throw Fault.MECHANISM_PARAM_INVALID.because("expected " + type.getSimpleName() + ", not "
+                        + parameters.getClass().getSimpleName());
             }
             writer.accept(type.cast(parameters), out);
         };

@@ -56,7 +56,7 @@ public final class TemplateReader {
 
     private static Template template(int count, WireReader in, int depth) {
         if (count > ATTRIBUTES_MAX) {
-            throw Fault.ARGUMENTS_BAD.because("a template of " + count + " attributes");
+            throw Fault.ARGUMENTS_BAD.because("the template has too many attributes: " + count);
         }
         if (count == 0) {
             return Template.EMPTY;
@@ -105,7 +105,7 @@ public final class TemplateReader {
 
     private static AttributeValue nested(long type, int length, WireReader in, int depth) {
         if (depth > DEPTH_MAX) {
-            throw Fault.ATTRIBUTE_VALUE_INVALID.because("templates nested more than " + DEPTH_MAX + " deep");
+            throw Fault.ATTRIBUTE_VALUE_INVALID.because("templates are nested more than " + DEPTH_MAX + " deep");
         }
         int count = in.count(LEAST_SIZE);
         require((long) length == (long) ATTRIBUTE_SIZE * count, type, length);
@@ -116,7 +116,8 @@ public final class TemplateReader {
         byte[] bytes = in.block();
         if (bytes == null) {
             if (length != 0) {
-                throw Fault.ARGUMENTS_BAD.because(Cka.name(type) + " is a NULL pointer to " + length + " bytes");
+                throw Fault.ARGUMENTS_BAD.because(
+                        Cka.name(type) + " has a NULL pointer, but a length of " + length + " bytes");
             }
             return AttributeValue.empty();
         }

@@ -26,7 +26,7 @@ public record Wanted(long type, long room, List<Wanted> nested) {
 
     private static List<Wanted> list(int count, WireReader in, int depth) {
         if (depth > DEPTH_MAX) {
-            throw Fault.ATTRIBUTE_VALUE_INVALID.because("templates nested more than " + DEPTH_MAX + " deep");
+            throw Fault.ATTRIBUTE_VALUE_INVALID.because("templates are nested more than " + DEPTH_MAX + " deep");
         }
         List<Wanted> list = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {
@@ -43,7 +43,7 @@ public record Wanted(long type, long room, List<Wanted> nested) {
         int count = in.count(SIZE);
         if (count != room / TemplateReader.ATTRIBUTE_SIZE) {
             throw Fault.DEVICE_ERROR.because(
-                    "malformed message: " + count + " attributes in room for " + room + " bytes");
+                    "malformed message: " + count + " attributes do not fit in " + room + " bytes");
         }
         return list(count, in, depth + 1);
     }

@@ -51,7 +51,8 @@ final class AesCtsFamily implements MechanismFamily {
         CipherKey key = CipherKey.of(object, BlockCipher.AES, engines);
         byte[] iv = Checks.parameters(RawParameters.class, parameters).bytes();
         if (iv.length != BLOCK) {
-            throw Fault.MECHANISM_PARAM_INVALID.because("an IV of " + iv.length + " bytes");
+            throw Fault.MECHANISM_PARAM_INVALID.because(
+                    "invalid IV length for this mechanism: " + iv.length + " bytes");
         }
         return WholeCipher.keepingLength(
                 encrypting, BLOCK, data -> encrypting ? encrypt(key, iv, data) : decrypt(key, iv, data));

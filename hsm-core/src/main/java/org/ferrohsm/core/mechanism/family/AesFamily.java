@@ -95,10 +95,10 @@ final class AesFamily implements MechanismFamily {
         GcmParameters gcm = Checks.parameters(GcmParameters.class, parameters);
         long tagBits = gcm.tagBits();
         if (tagBits < MIN_TAG_BITS || tagBits > MAX_TAG_BITS || tagBits % 8 != 0) {
-            throw Fault.MECHANISM_PARAM_INVALID.because("a tag of " + tagBits + " bits");
+            throw Fault.MECHANISM_PARAM_INVALID.because("invalid GCM tag length: " + tagBits + " bits");
         }
         if (gcm.iv().length == 0) {
-            throw Fault.MECHANISM_PARAM_INVALID.because("an empty IV");
+            throw Fault.MECHANISM_PARAM_INVALID.because("the IV is empty");
         }
         return gcm;
     }
@@ -115,7 +115,7 @@ final class AesFamily implements MechanismFamily {
     private Gmac gmac(HsmObject key, MechanismParameters parameters) {
         GcmParameters gcm = checkedGcm(parameters);
         if (gcm.aad().length != 0) {
-            throw Fault.MECHANISM_PARAM_INVALID.because("what GMAC authenticates are the data");
+            throw Fault.MECHANISM_PARAM_INVALID.because("GMAC takes no AAD parameter: pass the AAD as the data");
         }
         return new Gmac(key(key), gcm);
     }

@@ -17,7 +17,8 @@ final class AesKwp {
     /** The length in bytes of a temporary key of so many bits, or MECHANISM_PARAM_INVALID. */
     static int keyLength(long bits) {
         if (bits != 128 && bits != 192 && bits != 256) {
-            throw Fault.MECHANISM_PARAM_INVALID.because("a temporary AES key of " + bits + " bits");
+            throw Fault.MECHANISM_PARAM_INVALID.because(
+                    "the temporary AES key must have 128, 192 or 256 bits, not " + bits);
         }
         return (int) bits / 8;
     }
@@ -33,13 +34,13 @@ final class AesKwp {
     /** What is wrapped in {@code wrapped}, or WRAPPED_KEY_INVALID. */
     static SecretBytes unwrap(SecretBytes temporary, byte[] wrapped, Engines engines) {
         if (wrapped.length < 2 * SEMIBLOCK || wrapped.length % SEMIBLOCK != 0) {
-            throw Fault.WRAPPED_KEY_LEN_RANGE.because("a wrapped key of " + wrapped.length + " bytes");
+            throw Fault.WRAPPED_KEY_LEN_RANGE.because("invalid length for a wrapped key: " + wrapped.length + " bytes");
         }
         return SecretBytes.adopt(run(temporary, Cipher.DECRYPT_MODE, wrapped, Fault.WRAPPED_KEY_INVALID, engines));
     }
 
     private static byte[] run(SecretBytes temporary, int direction, byte[] input, Fault otherwise, Engines engines) {
-        return EngineCall.orFault(otherwise, "the key does not wrap or unwrap", () -> {
+        return EngineCall.orFault(otherwise, "AES key wrap failed: the key is wrong or the data is damaged", () -> {
             Cipher cipher = engines.cipher(TRANSFORMATION);
             cipher.init(direction, new LentKey("AES", temporary));
             return cipher.doFinal(input);

@@ -93,7 +93,7 @@ final class AesWrapFamily implements MechanismFamily {
                 Arrays.fill(again, (byte) 0);
                 if (!same) {
                     Arrays.fill(key, (byte) 0);
-                    throw Fault.WRAPPED_KEY_INVALID.because("the padding is not that of PKCS #7");
+                    throw Fault.WRAPPED_KEY_INVALID.because("invalid PKCS#7 padding");
                 }
                 return key;
             }
@@ -124,7 +124,8 @@ final class AesWrapFamily implements MechanismFamily {
         @Override
         public byte[] wrap(HsmObject wrappingKey, SecretBytes serialised, MechanismParameters parameters) {
             if (serialised.length() < minInput) {
-                throw Fault.KEY_SIZE_RANGE.because("a key of " + serialised.length() + " bytes cannot be wrapped");
+                throw Fault.KEY_SIZE_RANGE.because(
+                        "this mechanism cannot wrap a key of " + serialised.length() + " bytes");
             }
             CipherKey key = CipherKey.of(wrappingKey, BlockCipher.AES, engines);
             return serialised.use(bytes -> {
@@ -141,7 +142,8 @@ final class AesWrapFamily implements MechanismFamily {
         public SecretBytes unwrap(HsmObject unwrappingKey, byte[] wrapped, MechanismParameters parameters) {
             CipherKey key = CipherKey.of(unwrappingKey, BlockCipher.AES, engines);
             if (wrapped.length % SEMIBLOCK != 0 || wrapped.length < Math.max(2 * SEMIBLOCK, minInput + SEMIBLOCK)) {
-                throw Fault.WRAPPED_KEY_LEN_RANGE.because("a wrapped key of " + wrapped.length + " bytes");
+                throw Fault.WRAPPED_KEY_LEN_RANGE.because(
+                        "invalid length for a wrapped key: " + wrapped.length + " bytes");
             }
             byte[] whole = run(key, Cipher.DECRYPT_MODE, parameters, wrapped, Fault.WRAPPED_KEY_INVALID);
             return SecretBytes.adopt(padding.removed(whole));
@@ -155,12 +157,12 @@ final class AesWrapFamily implements MechanismFamily {
         private byte[] run(
                 CipherKey key, int direction, MechanismParameters parameters, byte[] input, Fault otherwise) {
             IvParameterSpec iv = iv(parameters);
-            return EngineCall.orFault(otherwise, "the key does not wrap or unwrap", () -> {
+            return EngineCall.orFault(otherwise, "AES key wrap failed: the key is wrong or the data is damaged", () -> {
                 Cipher cipher = engines.cipher(transformation);
                 try {
                     cipher.init(direction, key.secret(), iv);
                 } catch (InvalidAlgorithmParameterException e) {
-                    throw Fault.MECHANISM_PARAM_INVALID.because("the engine refuses the IV", e);
+                    throw Fault.MECHANISM_PARAM_INVALID.because("the engine rejected the IV", e);
                 }
                 return cipher.doFinal(input);
             });
@@ -172,7 +174,8 @@ final class AesWrapFamily implements MechanismFamily {
             }
             byte[] iv = Checks.parameters(RawParameters.class, parameters).bytes();
             if (iv.length != ivLength) {
-                throw Fault.MECHANISM_PARAM_INVALID.because("an IV of " + iv.length + " bytes");
+                throw Fault.MECHANISM_PARAM_INVALID.because(
+                        "invalid IV length for this mechanism: " + iv.length + " bytes");
             }
             return new IvParameterSpec(iv);
         }

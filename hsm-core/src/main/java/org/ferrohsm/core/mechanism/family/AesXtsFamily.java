@@ -55,7 +55,8 @@ final class AesXtsFamily implements MechanismFamily {
         Checks.key(key, Cko.CKO_SECRET_KEY, SecretKeyType.AES_XTS.number());
         byte[] unit = Checks.parameters(RawParameters.class, parameters).bytes();
         if (unit.length != Xts.BLOCK) {
-            throw Fault.MECHANISM_PARAM_INVALID.because("a data unit number of " + unit.length + " bytes");
+            throw Fault.MECHANISM_PARAM_INVALID.because(
+                    "the data unit number must be 16 bytes long, not " + unit.length);
         }
         Xts xts = key.prepared(Xts.class, k -> new Xts(k.secret(Cka.CKA_VALUE), engines));
         return WholeCipher.keepingLength(encrypting, Xts.BLOCK, data -> xts.run(encrypting, unit, data));

@@ -143,7 +143,7 @@ final class BlockRows {
     }
 
     private byte[] checkValue(SecretBytes value) {
-        return EngineCall.orFault(Fault.FUNCTION_FAILED, "no check value", () -> {
+        return EngineCall.orFault(Fault.FUNCTION_FAILED, "could not compute the check value", () -> {
             Cipher cipher = engines.cipher(BlockMode.ECB.transformation(block));
             cipher.init(Cipher.ENCRYPT_MODE, CipherKey.lent(value, block));
             return cipher.doFinal(new byte[block.block()]);
@@ -166,7 +166,8 @@ final class BlockRows {
 
     private IvParameterSpec iv(byte[] iv) {
         if (iv.length != block.block()) {
-            throw Fault.MECHANISM_PARAM_INVALID.because("an IV of " + iv.length + " bytes");
+            throw Fault.MECHANISM_PARAM_INVALID.because(
+                    "invalid IV length for this mechanism: " + iv.length + " bytes");
         }
         return new IvParameterSpec(iv);
     }
@@ -175,7 +176,7 @@ final class BlockRows {
         CtrParameters counter = Checks.parameters(CtrParameters.class, parameters);
         long bits = counter.counterBits();
         if (bits < 1 || bits > 8L * block.block()) {
-            throw Fault.MECHANISM_PARAM_INVALID.because("a counter of " + bits + " bits");
+            throw Fault.MECHANISM_PARAM_INVALID.because("invalid counter size: " + bits + " bits");
         }
         CipherStream stream = stream(key, BlockMode.CTR, iv(counter.block()), encrypting);
         return new BoundedStream(stream, bytesUntilWrap((int) bits, counter.block()));
@@ -206,11 +207,13 @@ final class BlockRows {
             @Nullable AlgorithmParameterSpec spec,
             byte[] data) {
         if (data.length == 0 || data.length % block.block() != 0) {
-            throw Fault.MECHANISM_PARAM_INVALID.because(data.length + " bytes are not whole blocks");
+            throw Fault.MECHANISM_PARAM_INVALID.because(
+                    "the data length, " + data.length + " bytes, is not a multiple of the block size");
         }
         int length = DerivedKey.length(template, keyType, data.length);
         if (length > data.length) {
-            throw Fault.DATA_LEN_RANGE.because(data.length + " bytes of data do not make a key of " + length);
+            throw Fault.DATA_LEN_RANGE.because(
+                    data.length + " bytes of data are too few to derive a key of " + length + " bytes");
         }
         return DerivedKey.cut(template, keyType, stream(base, mode, spec, true).finish(data, 0, data.length));
     }

@@ -56,7 +56,8 @@ final class BlockStream implements CipherStream {
         this.tagBytes = tagBytes;
         this.spare = key.ciphers(mode, encrypting);
         this.reusable = !(spec instanceof GCMParameterSpec gcm) || gcm.getIV().length == USUAL_GCM_IV;
-        this.cipher = EngineCall.orFault(Fault.FUNCTION_FAILED, "the cipher cannot start", () -> started(key, spec));
+        this.cipher =
+                EngineCall.orFault(Fault.FUNCTION_FAILED, "could not initialise the cipher", () -> started(key, spec));
         if (aad.length > 0) {
             cipher.updateAAD(aad);
         }
@@ -87,7 +88,7 @@ final class BlockStream implements CipherStream {
         try {
             cipher.init(direction, key.secret(), spec);
         } catch (InvalidAlgorithmParameterException e) {
-            throw Fault.MECHANISM_PARAM_INVALID.because("the engine refuses the parameter", e);
+            throw Fault.MECHANISM_PARAM_INVALID.because("the engine rejected the parameter", e);
         }
         return cipher;
     }
@@ -124,7 +125,7 @@ final class BlockStream implements CipherStream {
             return NOTHING;
         }
         byte[] output = EngineCall.orFault(
-                Fault.FUNCTION_FAILED, "the cipher fails", () -> cipher.update(input, offset, length));
+                Fault.FUNCTION_FAILED, "the cipher failed", () -> cipher.update(input, offset, length));
         if (output == null) {
             return NOTHING;
         }
@@ -137,7 +138,10 @@ final class BlockStream implements CipherStream {
         taken += length;
         checkLength();
         Fault otherwise = encrypting ? Fault.FUNCTION_FAILED : Fault.ENCRYPTED_DATA_INVALID;
-        byte[] output = EngineCall.orFault(otherwise, "the data do not decrypt", () -> doFinal(input, offset, length));
+        byte[] output = EngineCall.orFault(
+                otherwise,
+                "decryption failed: the key or the parameters are wrong, or the data is damaged",
+                () -> doFinal(input, offset, length));
         if (reusable) {
             spare.giveBack(cipher);
         }
@@ -162,10 +166,11 @@ final class BlockStream implements CipherStream {
         boolean ragged = mode.isBlockwise() && taken % block != 0;
         if (encrypting) {
             if (ragged && !mode.isPadded()) {
-                throw Fault.DATA_LEN_RANGE.because(taken + " bytes are not whole blocks");
+                throw Fault.DATA_LEN_RANGE.because(
+                        "the data length, " + taken + " bytes, is not a multiple of the block size");
             }
         } else if (ragged || (mode.isPadded() && taken == 0) || taken < tagBytes) {
-            throw Fault.ENCRYPTED_DATA_LEN_RANGE.because(taken + " bytes cannot be a ciphertext");
+            throw Fault.ENCRYPTED_DATA_LEN_RANGE.because("invalid ciphertext length: " + taken + " bytes");
         }
     }
 }

@@ -45,7 +45,7 @@ final class BoundedStream implements CipherStream {
     private void count(int length) {
         left -= length;
         if (left < 0) {
-            throw Fault.DATA_LEN_RANGE.because("the counter would come round");
+            throw Fault.DATA_LEN_RANGE.because("the counter would overflow: use more counter bits or less data");
         }
     }
 }

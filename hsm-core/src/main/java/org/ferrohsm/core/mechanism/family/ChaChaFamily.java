@@ -109,7 +109,7 @@ final class ChaChaFamily implements MechanismFamily {
         StreamCipherParameters given = Checks.parameters(StreamCipherParameters.class, parameters);
         Supplier<SkippingStreamCipher> variant = variants.get(given.nonce().length);
         if (variant == null) {
-            throw Fault.MECHANISM_PARAM_INVALID.because("a nonce of " + given.nonce().length + " bytes");
+            throw Fault.MECHANISM_PARAM_INVALID.because("invalid nonce length: " + given.nonce().length + " bytes");
         }
         return StreamCipherStream.open(variant.get(), key.secret(Cka.CKA_VALUE), given);
     }
@@ -125,23 +125,24 @@ final class ChaChaFamily implements MechanismFamily {
         ChaChaPolyParameters given = Checks.parameters(ChaChaPolyParameters.class, parameters);
         String algorithm = AUTHENTICATED.get(given.nonce().length);
         if (algorithm == null) {
-            throw Fault.MECHANISM_PARAM_INVALID.because("a nonce of " + given.nonce().length + " bytes");
+            throw Fault.MECHANISM_PARAM_INVALID.because("invalid nonce length: " + given.nonce().length + " bytes");
         }
         Fault wrongLength = encrypting ? Fault.DATA_LEN_RANGE : Fault.ENCRYPTED_DATA_LEN_RANGE;
         Fault otherwise = encrypting ? Fault.FUNCTION_FAILED : Fault.ENCRYPTED_DATA_INVALID;
         return WholeCipher.ofAnyLength(wrongLength, length -> length + (encrypting ? TAG : -TAG), input -> {
             if (!encrypting && input.length < TAG) {
-                throw wrongLength.because("less than a tag");
+                throw wrongLength.because("the ciphertext is shorter than its tag");
             }
-            return EngineCall.orFault(otherwise, "the data do not decrypt", () -> {
-                Cipher cipher = engines.cipher(algorithm);
-                cipher.init(
-                        encrypting ? Cipher.ENCRYPT_MODE : Cipher.DECRYPT_MODE,
-                        new LentKey("ChaCha20", key.secret(Cka.CKA_VALUE)),
-                        new IvParameterSpec(given.nonce()));
-                cipher.updateAAD(given.aad());
-                return cipher.doFinal(input);
-            });
+            return EngineCall.orFault(
+                    otherwise, "decryption failed: the key or the parameters are wrong, or the data is damaged", () -> {
+                        Cipher cipher = engines.cipher(algorithm);
+                        cipher.init(
+                                encrypting ? Cipher.ENCRYPT_MODE : Cipher.DECRYPT_MODE,
+                                new LentKey("ChaCha20", key.secret(Cka.CKA_VALUE)),
+                                new IvParameterSpec(given.nonce()));
+                        cipher.updateAAD(given.aad());
+                        return cipher.doFinal(input);
+                    });
         });
     }
 }

@@ -51,7 +51,7 @@ final class ChainedMac implements MacFunction {
         this.ifWhole = whole;
         this.ifPadded = padded;
         CipherKey keyed = chained;
-        this.chain = EngineCall.orFault(Fault.FUNCTION_FAILED, "the MAC cannot start", () -> {
+        this.chain = EngineCall.orFault(Fault.FUNCTION_FAILED, "could not initialise the MAC", () -> {
             Cipher cipher = engines.cipher(BlockMode.CBC.transformation(keyed.block()));
             cipher.init(Cipher.ENCRYPT_MODE, keyed.secret(), new IvParameterSpec(new byte[block]));
             return cipher;
@@ -113,8 +113,8 @@ final class ChainedMac implements MacFunction {
             pending[end - block + i] ^= mask[i];
         }
         int last = end;
-        byte[] output =
-                EngineCall.orFault(Fault.FUNCTION_FAILED, "the MAC fails", () -> chain.doFinal(pending, 0, last));
+        byte[] output = EngineCall.orFault(
+                Fault.FUNCTION_FAILED, "could not compute the MAC", () -> chain.doFinal(pending, 0, last));
         held = 0;
         any = false;
         return Arrays.copyOfRange(output, output.length - block, output.length);

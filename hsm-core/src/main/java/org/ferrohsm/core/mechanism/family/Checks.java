@@ -20,14 +20,15 @@ final class Checks {
     /** KEY_TYPE_INCONSISTENT unless {@code key} is of this class and type. */
     static void key(HsmObject key, long objectClass, long keyType) {
         if (key.objectClass() != objectClass || key.keyType() != keyType) {
-            throw Fault.KEY_TYPE_INCONSISTENT.because("a key of another class or type than " + Ckk.name(keyType));
+            throw Fault.KEY_TYPE_INCONSISTENT.because(
+                    "wrong key class or type: the mechanism needs a " + Ckk.name(keyType) + " key");
         }
     }
 
     /** The value of a secret key, or KEY_TYPE_INCONSISTENT. */
     static SecretBytes secretValue(HsmObject key) {
         if (key.objectClass() != Cko.CKO_SECRET_KEY) {
-            throw Fault.KEY_TYPE_INCONSISTENT.because("a key of another class than a secret key");
+            throw Fault.KEY_TYPE_INCONSISTENT.because("the mechanism needs a secret key");
         }
         return key.secret(Cka.CKA_VALUE);
     }
@@ -42,7 +43,7 @@ final class Checks {
     /** The parameters as the kind that is needed, or MECHANISM_PARAM_INVALID. */
     static <T extends MechanismParameters> T parameters(Class<T> kind, MechanismParameters parameters) {
         if (!kind.isInstance(parameters)) {
-            throw Fault.MECHANISM_PARAM_INVALID.because(kind.getSimpleName() + " is needed, not "
+            throw Fault.MECHANISM_PARAM_INVALID.because("the mechanism takes " + kind.getSimpleName() + ", not "
                     + parameters.getClass().getSimpleName());
         }
         return kind.cast(parameters);
@@ -61,7 +62,7 @@ final class Checks {
     private static AttributeValue required(Template template, long type) {
         AttributeValue value = template.get(type);
         if (value == null) {
-            throw Fault.TEMPLATE_INCOMPLETE.because(Cka.name(type) + " is needed");
+            throw Fault.TEMPLATE_INCOMPLETE.because(Cka.name(type) + " is required");
         }
         return value;
     }

@@ -71,7 +71,7 @@ final class CipherKey {
 
     /** Whole blocks through ECB. */
     byte[] blocks(boolean encrypting, byte[] input) {
-        return EngineCall.orFault(Fault.FUNCTION_FAILED, "the cipher fails", () -> {
+        return EngineCall.orFault(Fault.FUNCTION_FAILED, "the cipher failed", () -> {
             Spare<Cipher> spare = ciphers(BlockMode.ECB, encrypting);
             Cipher cipher = spare.take();
             cipher.init(encrypting ? Cipher.ENCRYPT_MODE : Cipher.DECRYPT_MODE, secret);

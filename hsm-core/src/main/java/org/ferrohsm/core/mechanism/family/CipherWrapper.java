@@ -64,9 +64,11 @@ final class CipherWrapper implements KeyWrapper {
     /** What a decryption says of its data, said of a wrapped key. */
     private static HsmException unwrapping(HsmException decrypting) {
         return switch (decrypting.fault()) {
-            case ENCRYPTED_DATA_INVALID -> Fault.WRAPPED_KEY_INVALID.because("it is not what was wrapped", decrypting);
+            case ENCRYPTED_DATA_INVALID ->
+                Fault.WRAPPED_KEY_INVALID.because(
+                        "unwrapping failed: the key is wrong or the data is damaged", decrypting);
             case ENCRYPTED_DATA_LEN_RANGE ->
-                Fault.WRAPPED_KEY_LEN_RANGE.because("a wrapped key has another length", decrypting);
+                Fault.WRAPPED_KEY_LEN_RANGE.because("the wrapped key has the wrong length", decrypting);
             default -> decrypting;
         };
     }

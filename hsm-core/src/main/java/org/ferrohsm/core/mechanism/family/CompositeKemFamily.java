@@ -106,7 +106,7 @@ final class CompositeKemFamily implements MechanismFamily {
                 XWingPublicKeyParameters.class,
                 k -> EngineCall.orFault(
                         Fault.PUBLIC_KEY_INVALID,
-                        "no public key of X-Wing",
+                        "invalid X-Wing public key",
                         () -> new XWingPublicKeyParameters(k.attributes().bytes(Cka.CKA_VALUE))));
     }
 

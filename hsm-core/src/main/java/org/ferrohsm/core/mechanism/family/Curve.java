@@ -101,22 +101,22 @@ final class Curve {
     byte[] point(byte[] point, Fault malformed) {
         byte[] raw = isBare(point) ? point : Der.content(Der.OCTET_STRING, point, malformed);
         if (raw.length == 1 && raw[0] == 0) {
-            throw Fault.PUBLIC_KEY_INVALID.because("the point at infinity");
+            throw Fault.PUBLIC_KEY_INVALID.because("the point at infinity is not a valid public key");
         }
         int width = width();
         if (raw.length == 1 + width && (raw[0] == 2 || raw[0] == 3)) {
             return EngineCall.orFault(
                     Fault.PUBLIC_KEY_INVALID,
-                    "no point of " + jcaName + " has that coordinate",
+                    "no point on " + jcaName + " has that coordinate",
                     () -> domain().getCurve().decodePoint(raw).getEncoded(false));
         }
         if (raw.length != 1 + 2 * width || raw[0] != 4) {
-            throw malformed.because("no point of " + jcaName);
+            throw malformed.because("invalid point encoding for " + jcaName);
         }
         BigInteger x = new BigInteger(1, Arrays.copyOfRange(raw, 1, 1 + width));
         BigInteger y = new BigInteger(1, Arrays.copyOfRange(raw, 1 + width, 1 + 2 * width));
         if (x.compareTo(prime) >= 0 || y.compareTo(prime) >= 0 || !isOnCurve(x, y)) {
-            throw Fault.PUBLIC_KEY_INVALID.because("a point that is not on " + jcaName);
+            throw Fault.PUBLIC_KEY_INVALID.because("the point is not on " + jcaName);
         }
         return raw;
     }

@@ -136,7 +136,7 @@ final class Curves {
                 && (ecParams[0] == Der.OBJECT_IDENTIFIER || ecParams[0] == Der.PRINTABLE_STRING)
                 && ecParams[1] == ecParams.length - 2;
         return (named ? Fault.CURVE_NOT_SUPPORTED : Fault.DOMAIN_PARAMS_INVALID)
-                .because("CKA_EC_PARAMS names no curve of that key type");
+                .because("CKA_EC_PARAMS does not name a supported curve for this key type");
     }
 
     /** The curve of keys with this AlgorithmIdentifier, or WRAPPED_KEY_INVALID. */
@@ -146,6 +146,6 @@ final class Curves {
                 return curve;
             }
         }
-        throw Fault.WRAPPED_KEY_INVALID.because("no key on a curve that is known here");
+        throw Fault.WRAPPED_KEY_INVALID.because("the key is not on a supported curve");
     }
 }

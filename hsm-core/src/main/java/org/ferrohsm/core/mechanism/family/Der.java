@@ -90,7 +90,7 @@ final class Der {
         byte[] next(int tag) {
             need(2);
             if ((encoded[at] & 0xff) != tag) {
-                throw otherwise.because("DER tag " + (encoded[at] & 0xff) + " where " + tag + " is needed");
+                throw otherwise.because("expected DER tag " + tag + ", found " + (encoded[at] & 0xff));
             }
             int length = encoded[at + 1] & 0xff;
             at += 2;
@@ -113,13 +113,13 @@ final class Der {
         /** Nothing may follow. */
         void end() {
             if (at != encoded.length) {
-                throw otherwise.because("bytes after the end of a DER element");
+                throw otherwise.because("unexpected data after a DER element");
             }
         }
 
         private int longLength(int count) {
             if (count == 0 || count > 2) {
-                throw otherwise.because("a DER length of " + count + " bytes");
+                throw otherwise.because("unsupported DER length field of " + count + " bytes");
             }
             need(count);
             int length = 0;
@@ -127,14 +127,14 @@ final class Der {
                 length = length << 8 | (encoded[at++] & 0xff);
             }
             if (length < (count == 1 ? 0x80 : 0x100)) {
-                throw otherwise.because("a DER length that is not the shortest");
+                throw otherwise.because("a DER length is not minimally encoded");
             }
             return length;
         }
 
         private void need(int count) {
             if (count > encoded.length - at) {
-                throw otherwise.because("a DER element that ends too early");
+                throw otherwise.because("a DER element is truncated");
             }
         }
     }

@@ -24,16 +24,16 @@ final class DerivedKey {
     static int length(Template template, long keyType, int natural) {
         SecretKeyType type = SecretKeyType.of(keyType);
         if (type == null) {
-            throw Fault.TEMPLATE_INCONSISTENT.because("no key of type " + Ckk.name(keyType) + " can be derived");
+            throw Fault.TEMPLATE_INCONSISTENT.because("keys of type " + Ckk.name(keyType) + " cannot be derived");
         }
         AttributeValue given = template.get(Cka.CKA_VALUE_LEN);
         if (given == null && !type.hasOneLength() && !type.isOfAnyLength()) {
-            throw Fault.TEMPLATE_INCOMPLETE.because("CKA_VALUE_LEN is needed");
+            throw Fault.TEMPLATE_INCOMPLETE.because("CKA_VALUE_LEN is required");
         }
         long silent = type.hasOneLength() ? type.max() : natural;
         long length = given == null ? silent : given.asLong();
         if (!type.isLength(length)) {
-            throw Fault.KEY_SIZE_RANGE.because("a key of " + length + " bytes");
+            throw Fault.KEY_SIZE_RANGE.because("invalid length for this key type: " + length + " bytes");
         }
         return (int) length;
     }
@@ -53,7 +53,7 @@ final class DerivedKey {
         try {
             int length = length(template, keyType, material.length);
             if (length > material.length) {
-                throw Fault.TEMPLATE_INCONSISTENT.because("more bytes than the derivation gives");
+                throw Fault.TEMPLATE_INCONSISTENT.because("the requested key is longer than the derivation's output");
             }
             return of(keyType, SecretBytes.adopt(Arrays.copyOf(material, length)));
         } finally {

@@ -30,16 +30,18 @@ final class DhAgreement {
     /** The secret, as wide as the prime; PUBLIC_KEY_INVALID for a public value outside of the group. */
     SecretBytes secret(HsmObject mine, FiniteFieldGroup group, BigInteger theirs) {
         if (!group.contains(theirs)) {
-            throw Fault.PUBLIC_KEY_INVALID.because("a public value out of range");
+            throw Fault.PUBLIC_KEY_INVALID.because("the public value is out of range");
         }
         Prepared prepared = mine.prepared(Prepared.class, key -> prepare(key, group));
-        byte[] secret = EngineCall.orFault(Fault.PUBLIC_KEY_INVALID, "no agreement with that value", () -> {
-            KeyFactory factory = engines.keyFactory(DH);
-            KeyAgreement agreement = engines.keyAgreement(DH);
-            agreement.init(prepared.key);
-            agreement.doPhase(factory.generatePublic(new DHPublicKeySpec(theirs, group.prime(), group.base())), true);
-            return agreement.generateSecret();
-        });
+        byte[] secret =
+                EngineCall.orFault(Fault.PUBLIC_KEY_INVALID, "key agreement failed with this public value", () -> {
+                    KeyFactory factory = engines.keyFactory(DH);
+                    KeyAgreement agreement = engines.keyAgreement(DH);
+                    agreement.init(prepared.key);
+                    agreement.doPhase(
+                            factory.generatePublic(new DHPublicKeySpec(theirs, group.prime(), group.base())), true);
+                    return agreement.generateSecret();
+                });
         try (SecretBytes agreed = SecretBytes.adopt(secret)) {
             return agreed.use(bytes -> SecretBytes.adopt(BigIntegers.bytes(BigIntegers.of(bytes), width(group))));
         }
@@ -53,7 +55,7 @@ final class DhAgreement {
     private Prepared prepare(HsmObject key, FiniteFieldGroup group) {
         return EngineCall.orFault(
                 Fault.FUNCTION_FAILED,
-                "the engine refuses the key",
+                "the engine rejected the key",
                 () -> new Prepared(engines.keyFactory(DH)
                         .generatePrivate(new DHPrivateKeySpec(
                                 BigIntegers.of(key.secret(Cka.CKA_VALUE)), group.prime(), group.base()))));

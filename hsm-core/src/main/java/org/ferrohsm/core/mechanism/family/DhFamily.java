@@ -110,7 +110,7 @@ final class DhFamily implements MechanismFamily {
         }
         long bits = asked.asLong();
         if (bits < LEAST_EXPONENT_BITS || bits >= prime) {
-            throw Fault.ATTRIBUTE_VALUE_INVALID.because("CKA_VALUE_BITS is " + Long.toUnsignedString(bits) + ": take "
+            throw Fault.ATTRIBUTE_VALUE_INVALID.because("CKA_VALUE_BITS is " + Long.toUnsignedString(bits) + ": use "
                     + LEAST_EXPONENT_BITS + " to " + (prime - 1) + " for this prime");
         }
         return (int) bits;
@@ -119,7 +119,7 @@ final class DhFamily implements MechanismFamily {
     private AsymmetricCipherKeyPair generate(DHParameters group) {
         DHKeyPairGenerator generator = new DHKeyPairGenerator();
         generator.init(new DHKeyGenerationParameters(engines.random(), group));
-        return EngineCall.orFault(Fault.FUNCTION_FAILED, "no key pair", generator::generateKeyPair);
+        return EngineCall.orFault(Fault.FUNCTION_FAILED, "key pair generation failed", generator::generateKeyPair);
     }
 
     private NewKeyPair generateInSubgroup(
@@ -150,7 +150,7 @@ final class DhFamily implements MechanismFamily {
             Template template,
             long keyType) {
         if (base.objectClass() != Cko.CKO_PRIVATE_KEY || !codec.keyTypes().contains(base.keyType())) {
-            throw Fault.KEY_TYPE_INCONSISTENT.because("no private key of this group");
+            throw Fault.KEY_TYPE_INCONSISTENT.because("the private key does not belong to this group");
         }
         FiniteFieldGroup group = codec.group(base.attributes());
         int length = DerivedKey.length(template, keyType, DhAgreement.width(group));

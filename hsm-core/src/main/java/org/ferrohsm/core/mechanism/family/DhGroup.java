@@ -24,12 +24,12 @@ record DhGroup(BigInteger prime, BigInteger base) implements FiniteFieldGroup {
     @Override
     public void check() {
         if (prime.bitLength() < MIN_BITS || prime.bitLength() > MAX_BITS) {
-            throw Fault.KEY_SIZE_RANGE.because("a prime of " + prime.bitLength() + " bits");
+            throw Fault.KEY_SIZE_RANGE.because("unsupported prime size: " + prime.bitLength() + " bits");
         }
         if (!contains(base)
                 || !prime.isProbablePrime(CERTAINTY)
                 || !prime.shiftRight(1).isProbablePrime(CERTAINTY)) {
-            throw Fault.DOMAIN_PARAMS_INVALID.because("no safe prime with a base in its range");
+            throw Fault.DOMAIN_PARAMS_INVALID.because("the prime is not a safe prime, or the base is out of range");
         }
     }
 

@@ -227,8 +227,8 @@ enum DigestAlgorithm {
         return Stream.of(values())
                 .filter(one -> !one.legacy() && (one.hmac == mechanism || one.digest == mechanism))
                 .findFirst()
-                .orElseThrow(() ->
-                        Fault.MECHANISM_PARAM_INVALID.because(Ckm.name(mechanism) + " is no pseudorandom function"));
+                .orElseThrow(() -> Fault.MECHANISM_PARAM_INVALID.because(
+                        Ckm.name(mechanism) + " is not a supported pseudorandom function"));
     }
 
     /** JCA name of the digest. */

@@ -105,7 +105,7 @@ final class DsaFamily implements MechanismFamily {
         DSAKeyPairGenerator generator = new DSAKeyPairGenerator();
         generator.init(new DSAKeyGenerationParameters(engines.random(), group.engineForm()));
         AsymmetricCipherKeyPair pair =
-                EngineCall.orFault(Fault.FUNCTION_FAILED, "no key pair", generator::generateKeyPair);
+                EngineCall.orFault(Fault.FUNCTION_FAILED, "key pair generation failed", generator::generateKeyPair);
         return new NewKeyPair(
                 CODEC.publicKey(group, ((DSAPublicKeyParameters) pair.getPublic()).getY()),
                 CODEC.privateKey(group, ((DSAPrivateKeyParameters) pair.getPrivate()).getX()));
@@ -120,7 +120,7 @@ final class DsaFamily implements MechanismFamily {
     }
 
     private byte[] sign(DSAPrivateKeyParameters key, byte[] digest, int width) {
-        BigInteger[] halves = EngineCall.orFault(Fault.FUNCTION_FAILED, "no signature", () -> {
+        BigInteger[] halves = EngineCall.orFault(Fault.FUNCTION_FAILED, "signing failed", () -> {
             DSASigner signer = new DSASigner();
             signer.init(true, new ParametersWithRandom(key, engines.random()));
             return signer.generateSignature(digest);
@@ -138,21 +138,22 @@ final class DsaFamily implements MechanismFamily {
         return new WholeVerifier(MAX_DIGEST, (digest, signature) -> {
             checkedDigest(digest);
             if (signature.length != 2 * width) {
-                throw Fault.SIGNATURE_LEN_RANGE.because("a signature of " + signature.length + " bytes");
+                throw Fault.SIGNATURE_LEN_RANGE.because(
+                        "invalid signature length for this key: " + signature.length + " bytes");
             }
             DSASigner verifier = new DSASigner();
             verifier.init(false, prepared);
             BigInteger r = BigIntegers.of(Arrays.copyOf(signature, width));
             BigInteger s = BigIntegers.of(Arrays.copyOfRange(signature, width, 2 * width));
             if (!verifier.verifySignature(digest, r, s)) {
-                throw Fault.SIGNATURE_INVALID.because("the signature is another's");
+                throw Fault.SIGNATURE_INVALID.because("the signature does not match");
             }
         });
     }
 
     private static byte[] checkedDigest(byte[] digest) {
         if (!DIGESTS.contains(digest.length)) {
-            throw Fault.DATA_LEN_RANGE.because("no digest has " + digest.length + " bytes");
+            throw Fault.DATA_LEN_RANGE.because("invalid digest length: " + digest.length + " bytes");
         }
         return digest;
     }

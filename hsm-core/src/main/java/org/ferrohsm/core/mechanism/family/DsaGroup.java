@@ -26,7 +26,8 @@ record DsaGroup(BigInteger prime, BigInteger subprime, BigInteger base) implemen
         int bits = prime.bitLength();
         int subBits = subprime.bitLength();
         if (!(bits == MIN_BITS && (subBits == 224 || subBits == 256)) && !(bits == MAX_BITS && subBits == 256)) {
-            throw Fault.KEY_SIZE_RANGE.because("primes of " + bits + " and " + subBits + " bits");
+            throw Fault.KEY_SIZE_RANGE.because(
+                    "unsupported prime and subprime sizes: " + bits + " and " + subBits + " bits");
         }
         checkOrder(prime, subprime, base);
     }
@@ -37,7 +38,8 @@ record DsaGroup(BigInteger prime, BigInteger subprime, BigInteger base) implemen
                 || !hasOrder(prime, subprime, base)
                 || !subprime.isProbablePrime(CERTAINTY)
                 || !prime.isProbablePrime(CERTAINTY)) {
-            throw Fault.DOMAIN_PARAMS_INVALID.because("no base of a prime order modulo a prime");
+            throw Fault.DOMAIN_PARAMS_INVALID.because(
+                    "the domain parameters do not describe a subgroup of prime order");
         }
     }
 

@@ -99,7 +99,8 @@ final class EcFamily implements MechanismFamily {
         if (generator == null) {
             return pair(curve, ecParams, curve.randomScalar(engines.random()));
         }
-        KeyPair pair = EngineCall.orFault(Fault.FUNCTION_FAILED, "no key pair", generator::generateKeyPair);
+        KeyPair pair =
+                EngineCall.orFault(Fault.FUNCTION_FAILED, "key pair generation failed", generator::generateKeyPair);
         byte[] info = pair.getPublic().getEncoded();
         byte[] point = Arrays.copyOfRange(info, info.length - 1 - 2 * curve.width(), info.length);
         return pair(curve, ecParams, point, ((ECPrivateKey) pair.getPrivate()).getS());
@@ -136,10 +137,11 @@ final class EcFamily implements MechanismFamily {
         int width = prepared.curve().width();
         return new WholeVerifier(MAX_DIGEST, (digest, signature) -> {
             if (signature.length == 0 || signature.length % 2 != 0 || signature.length > 2 * width) {
-                throw Fault.SIGNATURE_LEN_RANGE.because("a signature of " + signature.length + " bytes");
+                throw Fault.SIGNATURE_LEN_RANGE.because(
+                        "invalid signature length for this key: " + signature.length + " bytes");
             }
             if (!prepared.verify(leftmost(digest, width), signature)) {
-                throw Fault.SIGNATURE_INVALID.because("the signature is another's");
+                throw Fault.SIGNATURE_INVALID.because("the signature does not match");
             }
         });
     }
@@ -147,7 +149,7 @@ final class EcFamily implements MechanismFamily {
     /** The bytes of a digest that hold its leftmost bits; the engine cuts the last of them to the order's length. */
     private static byte[] leftmost(byte[] digest, int width) {
         if (digest.length == 0) {
-            throw Fault.DATA_LEN_RANGE.because("an empty digest");
+            throw Fault.DATA_LEN_RANGE.because("the digest is empty");
         }
         return digest.length <= width ? digest : Arrays.copyOf(digest, width);
     }

@@ -45,12 +45,12 @@ final class EcKeyCodec implements KeyCodec {
     public NewKey complete(long objectClass, AttributeSet attributes, SecretAttributes secrets) {
         byte[] ecParams = attributes.bytes(Cka.CKA_EC_PARAMS);
         if (ecParams.length == 0) {
-            throw Fault.TEMPLATE_INCOMPLETE.because("CKA_EC_PARAMS is needed");
+            throw Fault.TEMPLATE_INCOMPLETE.because("CKA_EC_PARAMS is required");
         }
         Curve curve = Curves.of(ecParams);
         if (objectClass == Cko.CKO_PUBLIC_KEY) {
             if (!attributes.contains(Cka.CKA_EC_POINT)) {
-                throw Fault.TEMPLATE_INCOMPLETE.because("CKA_EC_POINT is needed");
+                throw Fault.TEMPLATE_INCOMPLETE.because("CKA_EC_POINT is required");
             }
             byte[] point = curve.point(attributes.bytes(Cka.CKA_EC_POINT), Fault.ATTRIBUTE_VALUE_INVALID);
             return new NewKey(
@@ -61,7 +61,7 @@ final class EcKeyCodec implements KeyCodec {
         }
         SecretBytes given = secrets.get(Cka.CKA_VALUE);
         if (given == null) {
-            throw Fault.TEMPLATE_INCOMPLETE.because("CKA_VALUE is needed");
+            throw Fault.TEMPLATE_INCOMPLETE.because("CKA_VALUE is required");
         }
         NewKey key = privateKey(curve, ecParams, BigIntegers.of(given), Fault.ATTRIBUTE_VALUE_INVALID);
         given.close();
@@ -118,7 +118,7 @@ final class EcKeyCodec implements KeyCodec {
 
     private static NewKey privateKey(Curve curve, byte[] ecParams, BigInteger scalar, Fault otherwise) {
         if (scalar.signum() == 0 || scalar.compareTo(curve.order()) >= 0) {
-            throw otherwise.because("a private value that is not between 1 and the order of " + curve.jcaName());
+            throw otherwise.because("the private value must be between 1 and the order of " + curve.jcaName());
         }
         return privateKey(curve, ecParams, pointOf(curve, scalar), scalar);
     }

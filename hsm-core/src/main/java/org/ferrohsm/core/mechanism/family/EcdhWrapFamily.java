@@ -93,7 +93,8 @@ final class EcdhWrapFamily implements MechanismFamily {
             } else {
                 int pointLength = Ecdh.pointLength(unwrappingKey);
                 if (wrapped.length <= pointLength) {
-                    throw Fault.WRAPPED_KEY_LEN_RANGE.because("a wrapped key of " + wrapped.length + " bytes");
+                    throw Fault.WRAPPED_KEY_LEN_RANGE.because(
+                            "invalid length for a wrapped key: " + wrapped.length + " bytes");
                 }
                 point = Arrays.copyOf(wrapped, pointLength);
                 rest = Arrays.copyOfRange(wrapped, pointLength, wrapped.length);

@@ -69,7 +69,7 @@ final class EdwardsCurve extends OctetCurve {
     @Override
     byte[] checked(byte[] point) {
         if (!arithmetic.isOfFullOrder(point)) {
-            throw Fault.PUBLIC_KEY_INVALID.because("no point of the right order for " + jcaName);
+            throw Fault.PUBLIC_KEY_INVALID.because("the point is not in the prime-order subgroup of " + jcaName);
         }
         return point;
     }

@@ -69,7 +69,7 @@ final class EdwardsFamily implements MechanismFamily {
         EdwardsCurve curve = EdwardsCurve.of(ecParams);
         KeyPair pair = EngineCall.orFault(
                 Fault.FUNCTION_FAILED,
-                "no key pair",
+                "key pair generation failed",
                 () -> engines.keyPairGenerator(curve.jcaName()).generateKeyPair());
         byte[] info = pair.getPublic().getEncoded();
         byte[] point = Arrays.copyOfRange(info, info.length - curve.width(), info.length);
@@ -85,7 +85,7 @@ final class EdwardsFamily implements MechanismFamily {
 
     private Signer signer(HsmObject key, MechanismParameters parameters) {
         EdwardsKeys.Private prepared = EdwardsKeys.privateKey(key, engines);
-        return EngineCall.orFault(Fault.FUNCTION_FAILED, "no signature", () -> {
+        return EngineCall.orFault(Fault.FUNCTION_FAILED, "signing failed", () -> {
             if (isPure(parameters)) {
                 return new Running(prepared.curve(), prepared.signatures().take(), prepared.signatures());
             }
@@ -97,7 +97,7 @@ final class EdwardsFamily implements MechanismFamily {
 
     private Verifier verifier(HsmObject key, MechanismParameters parameters) {
         EdwardsKeys.Public prepared = EdwardsKeys.publicKey(key, engines);
-        return EngineCall.orFault(Fault.FUNCTION_FAILED, "no verification", () -> {
+        return EngineCall.orFault(Fault.FUNCTION_FAILED, "could not verify the signature", () -> {
             Signature signature =
                     isPure(parameters) ? engines.signature(prepared.curve().jcaName()) : variant(parameters);
             signature.initVerify(prepared.key());
@@ -117,9 +117,10 @@ final class EdwardsFamily implements MechanismFamily {
     private Signature variant(MechanismParameters given) {
         EddsaParameters parameters = Checks.parameters(EddsaParameters.class, given);
         if (parameters.context().length > MAX_CONTEXT) {
-            throw Fault.MECHANISM_PARAM_INVALID.because("a context of " + parameters.context().length + " bytes");
+            throw Fault.MECHANISM_PARAM_INVALID.because(
+                    "the context must be at most 255 bytes long, not " + parameters.context().length);
         }
-        return EngineCall.orFault(Fault.MECHANISM_PARAM_INVALID, "no engine has this variant of EdDSA", () -> {
+        return EngineCall.orFault(Fault.MECHANISM_PARAM_INVALID, "no engine supports this variant of EdDSA", () -> {
             Signature signature = engines.signature("EdDSA");
             signature.setParameter(new EdDSAParameterSpec(parameters.prehash(), parameters.context()));
             return signature;
@@ -127,7 +128,7 @@ final class EdwardsFamily implements MechanismFamily {
     }
 
     private static void update(Signature signature, byte[] data, int offset, int length) {
-        EngineCall.orFault(Fault.FUNCTION_FAILED, "the data are refused", () -> {
+        EngineCall.orFault(Fault.FUNCTION_FAILED, "the engine rejected the data", () -> {
             signature.update(data, offset, length);
             return signature;
         });
@@ -142,7 +143,7 @@ final class EdwardsFamily implements MechanismFamily {
 
         @Override
         public byte[] sign() {
-            byte[] made = EngineCall.orFault(Fault.FUNCTION_FAILED, "no signature", signature::sign);
+            byte[] made = EngineCall.orFault(Fault.FUNCTION_FAILED, "signing failed", signature::sign);
             spare.giveBack(signature);
             return made;
         }
@@ -163,12 +164,13 @@ final class EdwardsFamily implements MechanismFamily {
         @Override
         public void verify(byte[] signature) {
             if (signature.length != curve.signatureLength()) {
-                throw Fault.SIGNATURE_LEN_RANGE.because("a signature of " + signature.length + " bytes");
+                throw Fault.SIGNATURE_LEN_RANGE.because(
+                        "invalid signature length for this key: " + signature.length + " bytes");
             }
             boolean good = EngineCall.orFault(
-                    Fault.SIGNATURE_INVALID, "the engine refuses the signature", () -> engine.verify(signature));
+                    Fault.SIGNATURE_INVALID, "the engine rejected the signature", () -> engine.verify(signature));
             if (!good) {
-                throw Fault.SIGNATURE_INVALID.because("the signature is another's");
+                throw Fault.SIGNATURE_INVALID.because("the signature does not match");
             }
         }
     }

@@ -25,7 +25,7 @@ final class EdwardsKeyCodec extends OctetKeyCodec<EdwardsCurve> {
             byte[] point = curve.publicKey(seed);
             if (!Arrays.equals(bytes, width, bytes.length, point, 0, point.length)) {
                 seed.close();
-                throw Fault.ATTRIBUTE_VALUE_INVALID.because("the public key behind the seed is another's");
+                throw Fault.ATTRIBUTE_VALUE_INVALID.because("the public key after the seed does not match the seed");
             }
             return seed;
         });

@@ -35,13 +35,13 @@ final class EdwardsKeys {
             try (SecretBytes info = curve.privateKeyInfo(k.secret(Cka.CKA_VALUE))) {
                 made = info.use(bytes -> EngineCall.orFault(
                         Fault.FUNCTION_FAILED,
-                        "the engine refuses the key",
+                        "the engine rejected the key",
                         () -> engines.keyFactory(curve.jcaName()).generatePrivate(new PKCS8EncodedKeySpec(bytes))));
             }
             return new Private(
                     curve,
                     made,
-                    new Spare<>(() -> EngineCall.orFault(Fault.FUNCTION_FAILED, "no signature", () -> {
+                    new Spare<>(() -> EngineCall.orFault(Fault.FUNCTION_FAILED, "signing failed", () -> {
                         Signature signature = engines.signature(curve.jcaName());
                         signature.initSign(made);
                         return signature;
@@ -59,7 +59,7 @@ final class EdwardsKeys {
                     curve,
                     EngineCall.orFault(
                             Fault.PUBLIC_KEY_INVALID,
-                            "the engine refuses the point",
+                            "the engine rejected the point",
                             () -> engines.keyFactory(curve.jcaName())
                                     .generatePublic(new X509EncodedKeySpec(curve.subjectPublicKeyInfo(point)))));
         });

@@ -49,7 +49,7 @@ final class EngineEcKeys {
                 try {
                     return EngineCall.orFault(
                             Fault.FUNCTION_FAILED,
-                            "the engine refuses the key",
+                            "the engine rejected the key",
                             () -> new Private(
                                     curve,
                                     engines.keyFactory("EC").generatePrivate(new PKCS8EncodedKeySpec(encoded)),
@@ -64,7 +64,7 @@ final class EngineEcKeys {
     static EcKeys.Public publicKey(Curve curve, byte[] point, Engines engines) {
         return EngineCall.orFault(
                 Fault.PUBLIC_KEY_INVALID,
-                "the engine refuses the point",
+                "the engine rejected the point",
                 () -> new Public(curve, publicOf(curve, point, engines), engines));
     }
 
@@ -75,7 +75,7 @@ final class EngineEcKeys {
     private record Private(Curve curve, PrivateKey key, Engines engines) implements EcKeys.Private, EngineForm {
         @Override
         public byte[] sign(byte[] digest) {
-            return EngineCall.orFault(Fault.FUNCTION_FAILED, "no signature", () -> {
+            return EngineCall.orFault(Fault.FUNCTION_FAILED, "signing failed", () -> {
                 Signature signature = engines.signature(ECDSA);
                 signature.initSign(key);
                 signature.update(digest);
@@ -85,7 +85,7 @@ final class EngineEcKeys {
 
         @Override
         public SecretBytes agree(byte[] point) {
-            return EngineCall.orFault(Fault.PUBLIC_KEY_INVALID, "no agreement with that point", () -> {
+            return EngineCall.orFault(Fault.PUBLIC_KEY_INVALID, "key agreement failed with this point", () -> {
                 PublicKey theirs = publicOf(curve, point, engines);
                 KeyAgreement agreement = engines.keyAgreement("ECDH");
                 agreement.init(key);
@@ -100,7 +100,7 @@ final class EngineEcKeys {
         public boolean verify(byte[] digest, byte[] halves) {
             return EngineCall.orFault(
                     Fault.SIGNATURE_INVALID,
-                    "the engine refuses the signature",
+                    "the engine rejected the signature",
                     () -> verifyDer(digest, EcdsaSignature.toDer(halves)));
         }
 

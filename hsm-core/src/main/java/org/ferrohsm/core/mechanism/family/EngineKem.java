@@ -51,7 +51,8 @@ record EngineKem(
         Checks.noParameters(parameters);
         EncapsulatedSecretExtractor prepared = extractor.apply(privateKey);
         if (ciphertext.length != prepared.getEncapsulationLength()) {
-            throw Fault.WRAPPED_KEY_LEN_RANGE.because("a ciphertext of " + ciphertext.length + " bytes");
+            throw Fault.WRAPPED_KEY_LEN_RANGE.because(
+                    "invalid ciphertext length for this key: " + ciphertext.length + " bytes");
         }
         int bytes = keyLength(template, keyType);
         return key(prepared.extractSecret(ciphertext), bytes);
@@ -62,7 +63,7 @@ record EngineKem(
         boolean whole = !template.contains(Cka.CKA_VALUE_LEN) && type != null && type.isLength(SECRET_LENGTH);
         int length = whole ? SECRET_LENGTH : DerivedKey.length(template, keyType, SECRET_LENGTH);
         if (length > SECRET_LENGTH) {
-            throw Fault.TEMPLATE_INCONSISTENT.because("more bytes than the shared secret has");
+            throw Fault.TEMPLATE_INCONSISTENT.because("the requested key is longer than the shared secret");
         }
         return length;
     }

@@ -100,7 +100,7 @@ abstract class FiniteFieldKeyCodec<G extends FiniteFieldGroup> implements KeyCod
             require(attributes, Cka.CKA_VALUE);
             BigInteger value = BigIntegers.of(attributes.bytes(Cka.CKA_VALUE));
             if (!group.contains(value)) {
-                throw Fault.PUBLIC_KEY_INVALID.because("a public value outside of the group");
+                throw Fault.PUBLIC_KEY_INVALID.because("the public value is not in the group");
             }
             key = publicKey(group, value);
         } else {
@@ -121,12 +121,12 @@ abstract class FiniteFieldKeyCodec<G extends FiniteFieldGroup> implements KeyCod
     }
 
     private static HsmException missing(long type) {
-        return Fault.TEMPLATE_INCOMPLETE.because(Cka.name(type) + " is needed");
+        return Fault.TEMPLATE_INCOMPLETE.because(Cka.name(type) + " is required");
     }
 
     private BigInteger inRange(G group, BigInteger value, Fault otherwise) {
         if (value.signum() <= 0 || value.compareTo(group.privateBound()) >= 0) {
-            throw otherwise.because("a private value out of range");
+            throw otherwise.because("the private value is out of range");
         }
         return value;
     }
@@ -177,7 +177,7 @@ abstract class FiniteFieldKeyCodec<G extends FiniteFieldGroup> implements KeyCod
                 Der.content(Der.SEQUENCE, identifier, Fault.WRAPPED_KEY_INVALID), Fault.WRAPPED_KEY_INVALID);
         byte[] oid = Der.element(Der.OBJECT_IDENTIFIER, parts.next(Der.OBJECT_IDENTIFIER));
         if (!Arrays.equals(oid, algorithm)) {
-            throw Fault.WRAPPED_KEY_INVALID.because("a key of another algorithm");
+            throw Fault.WRAPPED_KEY_INVALID.because("the key is for a different algorithm");
         }
         Der.Reader numbers = new Der.Reader(parts.next(Der.SEQUENCE), Fault.WRAPPED_KEY_INVALID);
         return group((long type) -> numbers.next(Der.INTEGER));

@@ -21,7 +21,7 @@ final class Gmac implements Signer, Verifier {
     /** MECHANISM_PARAM_INVALID if the engine refuses the parameters. */
     Gmac(CipherKey key, GcmParameters gcm) {
         this.length = (int) (gcm.tagBits() / 8);
-        this.cipher = EngineCall.orFault(Fault.MECHANISM_PARAM_INVALID, "the engine refuses the parameter", () -> {
+        this.cipher = EngineCall.orFault(Fault.MECHANISM_PARAM_INVALID, "the engine rejected the parameter", () -> {
             Cipher made = key.ciphers(BlockMode.GCM, true).make();
             made.init(Cipher.ENCRYPT_MODE, key.secret(), new GCMParameterSpec(WHOLE_TAG_BITS, gcm.iv()));
             return made;
@@ -35,7 +35,7 @@ final class Gmac implements Signer, Verifier {
 
     @Override
     public byte[] sign() {
-        byte[] whole = EngineCall.orFault(Fault.FUNCTION_FAILED, "the MAC fails", cipher::doFinal);
+        byte[] whole = EngineCall.orFault(Fault.FUNCTION_FAILED, "could not compute the MAC", cipher::doFinal);
         return Arrays.copyOf(whole, length);
     }
 

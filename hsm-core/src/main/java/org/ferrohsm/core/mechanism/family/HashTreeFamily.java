@@ -45,16 +45,16 @@ final class HashTreeFamily implements MechanismFamily {
                 Prepared.class,
                 k -> EngineCall.orFault(
                         Fault.PUBLIC_KEY_INVALID,
-                        "no public key of that algorithm",
+                        "the public key is not valid for this algorithm",
                         () -> new Prepared(
                                 scheme.verifier().apply(k.attributes().bytes(Cka.CKA_VALUE)))));
         return new WholeVerifier(MAX_MESSAGE, (data, signature) -> {
             boolean good = EngineCall.orFault(
                     Fault.SIGNATURE_INVALID,
-                    "the engine refuses the signature",
+                    "the engine rejected the signature",
                     () -> prepared.verifier.test(data, signature));
             if (!good) {
-                throw Fault.SIGNATURE_INVALID.because("the signature is another's");
+                throw Fault.SIGNATURE_INVALID.because("the signature does not match");
             }
         });
     }

@@ -32,21 +32,21 @@ final class HashTreeKeyCodec implements KeyCodec {
     @Override
     public NewKey complete(long objectClass, AttributeSet attributes, SecretAttributes secrets) {
         if (!attributes.contains(Cka.CKA_VALUE)) {
-            throw Fault.TEMPLATE_INCOMPLETE.because("CKA_VALUE is needed");
+            throw Fault.TEMPLATE_INCOMPLETE.because("CKA_VALUE is required");
         }
         byte[] value = attributes.bytes(Cka.CKA_VALUE);
         if (value.length < MIN_LENGTH) {
-            throw Fault.ATTRIBUTE_VALUE_INVALID.because("a public key of " + value.length + " bytes");
+            throw Fault.ATTRIBUTE_VALUE_INVALID.because("invalid public key length: " + value.length + " bytes");
         }
         EngineCall.orFault(
                 Fault.PUBLIC_KEY_INVALID,
-                "no public key of that algorithm",
+                "the public key is not valid for this algorithm",
                 () -> scheme.verifier().apply(value));
         AttributeSet names = scheme.names().apply(ByteBuffer.wrap(value));
         for (long type : names.asMap().keySet()) {
             AttributeValue given = attributes.get(type);
             if (given != null && !given.equals(names.get(type))) {
-                throw Fault.ATTRIBUTE_VALUE_INVALID.because(Cka.name(type) + " is not that of the public key");
+                throw Fault.ATTRIBUTE_VALUE_INVALID.because(Cka.name(type) + " does not match the public key");
             }
         }
         return new NewKey(
@@ -73,11 +73,11 @@ final class HashTreeKeyCodec implements KeyCodec {
 
     @Override
     public SecretBytes serialise(HsmObject key) {
-        throw Fault.KEY_NOT_WRAPPABLE.because("a public key");
+        throw Fault.KEY_NOT_WRAPPABLE.because("public keys cannot be wrapped");
     }
 
     @Override
     public NewKey parse(long objectClass, SecretBytes serialised) {
-        throw Fault.WRAPPED_KEY_INVALID.because("private keys with a state are not taken");
+        throw Fault.WRAPPED_KEY_INVALID.because("stateful private keys are not supported");
     }
 }

@@ -69,11 +69,11 @@ record HashTreeScheme(
         try {
             HSSPublicKeyParameters key = HSSPublicKeyParameters.getInstance(value);
             if (key.getEncoded().length != value.length) {
-                throw new IllegalArgumentException("bytes after the end of the key");
+                throw new IllegalArgumentException("unexpected data after the key");
             }
             return key;
         } catch (IOException e) {
-            throw new IllegalArgumentException("no HSS public key", e);
+            throw new IllegalArgumentException("invalid HSS public key", e);
         }
     }
 

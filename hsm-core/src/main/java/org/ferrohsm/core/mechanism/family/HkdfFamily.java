@@ -60,7 +60,7 @@ final class HkdfFamily implements MechanismFamily {
         HkdfParameters hkdf = Checks.parameters(HkdfParameters.class, parameters);
         SecretBytes value = Checks.secretValue(base);
         if (!hkdf.extract() && !hkdf.expand()) {
-            throw Fault.MECHANISM_PARAM_INVALID.because("neither extraction nor expansion");
+            throw Fault.MECHANISM_PARAM_INVALID.because("set bExtract, bExpand or both");
         }
         Prf prf = Prf.of(DigestAlgorithm.ofPrf(hkdf.hash()).hmac(), engines);
         if (!hkdf.extract()) {
@@ -91,7 +91,8 @@ final class HkdfFamily implements MechanismFamily {
         }
         HsmObject key = (HsmObject) hkdf.saltKey();
         if (hkdf.saltType() != Ckf.CKF_HKDF_SALT_KEY || key == null) {
-            throw Fault.MECHANISM_PARAM_INVALID.because("no salt of type " + hkdf.saltType());
+            throw Fault.MECHANISM_PARAM_INVALID.because(
+                    "the salt of type " + hkdf.saltType() + " is missing or not supported");
         }
         return Checks.secretValue(key).copy();
     }
@@ -99,7 +100,7 @@ final class HkdfFamily implements MechanismFamily {
     private static byte[] expanded(Prf prf, SecretBytes key, byte[] info, Template template, long keyType) {
         int length = DerivedKey.length(template, keyType, prf.length());
         if (length > MAX_BLOCKS * prf.length()) {
-            throw Fault.KEY_SIZE_RANGE.because("more bytes than the expansion gives");
+            throw Fault.KEY_SIZE_RANGE.because("the requested key is longer than the expansion can produce");
         }
         MacFunction function = prf.under(key);
         byte[] output = new byte[length];

@@ -37,7 +37,7 @@ final class HmacKey {
         if (digest.hmacName().isEmpty()) {
             return new BouncyCastleMac(new HMac(new Blake2bDigest(8 * digest.length())), key);
         }
-        return EngineCall.orFault(Fault.FUNCTION_FAILED, "the MAC cannot start", () -> {
+        return EngineCall.orFault(Fault.FUNCTION_FAILED, "could not initialise the MAC", () -> {
             Mac mac = engines.mac(digest.hmacName());
             /* HMAC fills a short key up with zeros, and the JCA has no empty keys. */
             mac.init(

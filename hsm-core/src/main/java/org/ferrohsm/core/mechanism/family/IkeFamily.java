@@ -91,10 +91,10 @@ final class IkeFamily implements MechanismFamily {
 
     private byte[] first(HsmObject base, IkePrfParameters given) {
         if (given.dataAsKey() && given.rekey()) {
-            throw Fault.ARGUMENTS_BAD.because("data as the key, and a new key");
+            throw Fault.ARGUMENTS_BAD.because("bDataAsKey and bRekey cannot both be set");
         }
         if (given.rekey() && given.keys().isEmpty()) {
-            throw Fault.MECHANISM_PARAM_INVALID.because("no new key");
+            throw Fault.MECHANISM_PARAM_INVALID.because("bRekey requires a key in hNewKey");
         }
         Prf prf = Prf.of(given.prf(), engines);
         byte[] nonces = Bytes.joined(given.initiator(), given.responder());
@@ -111,13 +111,13 @@ final class IkeFamily implements MechanismFamily {
 
     private static void requireWhole(Template template, byte[] key) {
         if (template.contains(Cka.CKA_VALUE_LEN) && Checks.number(template, Cka.CKA_VALUE_LEN) != key.length) {
-            throw Fault.KEY_SIZE_RANGE.because("the key has as many bytes as the function gives");
+            throw Fault.KEY_SIZE_RANGE.because("CKA_VALUE_LEN must equal the output length of the PRF");
         }
     }
 
     private byte[] next(HsmObject base, Ike1PrfParameters given) {
         if (given.keys().size() != given.keyHandles().size()) {
-            throw Fault.MECHANISM_PARAM_INVALID.because("keys are missing");
+            throw Fault.MECHANISM_PARAM_INVALID.because("a key that the parameter refers to is missing");
         }
         MacFunction function = Prf.of(given.prf(), engines).under(base);
         if (given.hasPrevious()) {
@@ -132,7 +132,7 @@ final class IkeFamily implements MechanismFamily {
         Checks.number(template, Cka.CKA_VALUE_LEN);
         int length = DerivedKey.length(template, keyType, block);
         if (length > MAX_BLOCKS * block) {
-            throw Fault.KEY_SIZE_RANGE.because("more bytes than the expansion gives");
+            throw Fault.KEY_SIZE_RANGE.because("the requested key is longer than the expansion can produce");
         }
         return length;
     }
@@ -159,7 +159,7 @@ final class IkeFamily implements MechanismFamily {
     /** Blocks that each follow from the one before; {@code counted} if each has its number in it. */
     private byte[] expanded(HsmObject base, IkeExpansionParameters given, boolean counted, int length) {
         if (given.hasKey() && given.keys().isEmpty()) {
-            throw Fault.MECHANISM_PARAM_INVALID.because("no key");
+            throw Fault.MECHANISM_PARAM_INVALID.because("the key that the parameter refers to is missing");
         }
         byte[] seed = given.hasKey()
                 ? Checks.secretValue((HsmObject) given.keys().get(0)).use(key -> Bytes.joined(key, given.data()))

@@ -98,7 +98,7 @@ final class ImplicitRejection {
     }
 
     private Mac hmac(byte[] key) {
-        return EngineCall.orFault(Fault.FUNCTION_FAILED, "the MAC cannot start", () -> {
+        return EngineCall.orFault(Fault.FUNCTION_FAILED, "could not initialise the MAC", () -> {
             Mac mac = engines.mac(Hash.SHA256.hmacName());
             mac.init(new SecretKeySpec(key, "HMAC"));
             return mac;

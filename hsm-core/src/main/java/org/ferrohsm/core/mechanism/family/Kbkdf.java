@@ -36,9 +36,9 @@ final class Kbkdf {
         this.keyBits = keyBits;
         this.blockBits = blockBits;
         boolean counts = mode == Mode.COUNTER;
-        require(count(Ck.CK_SP800_108_ITERATION_VARIABLE) == 1, "one iteration variable");
-        require(count(Ck.CK_SP800_108_COUNTER) <= (counts ? 0 : 1), "a counter too many");
-        require(count(Ck.CK_SP800_108_DKM_LENGTH) <= 1, "one length");
+        require(count(Ck.CK_SP800_108_ITERATION_VARIABLE) == 1, "exactly one iteration variable");
+        require(count(Ck.CK_SP800_108_COUNTER) <= (counts ? 0 : 1), "at most one counter, and none in counter mode");
+        require(count(Ck.CK_SP800_108_DKM_LENGTH) <= 1, "at most one DKM length field");
         require(mode == Mode.FEEDBACK || parameters.iv().length == 0, "no IV");
         parameters.fields().forEach(this::check);
     }
@@ -61,12 +61,12 @@ final class Kbkdf {
                         : type == Ck.CK_SP800_108_BYTE_ARRAY
                                 || type == Ck.CK_SP800_108_ITERATION_VARIABLE
                                 || (type == Ck.CK_SP800_108_KEY_HANDLE && field.key() != null),
-                "fields of the kinds that the mode has");
+                "field types that are valid in this mode");
         require(
                 type != Ck.CK_SP800_108_DKM_LENGTH
                         || field.lengthMethod() == Ck.CK_SP800_108_DKM_LENGTH_SUM_OF_KEYS
                         || field.lengthMethod() == Ck.CK_SP800_108_DKM_LENGTH_SUM_OF_SEGMENTS,
-                "a length that is defined");
+                "a valid DKM length method");
     }
 
     private static void require(boolean fulfilled, String wanted) {
@@ -121,7 +121,7 @@ final class Kbkdf {
     private static byte[] number(PrfField field, long value) {
         int width = (int) field.widthBits() / 8;
         if (width < Long.BYTES && value >>> (8 * width) != 0) {
-            throw Fault.KEY_SIZE_RANGE.because("more output than a field of " + 8 * width + " bits can count");
+            throw Fault.KEY_SIZE_RANGE.because("the output is too long for a " + 8 * width + "-bit field");
         }
         byte[] bytes = new byte[width];
         for (int i = 0; i < width; i++) {

@@ -90,7 +90,7 @@ final class KbkdfFamily implements MechanismFamily {
                 blocks += (lengths[i] + block - 1) / block;
             }
             if (blocks * block > Integer.MAX_VALUE / 8) {
-                throw Fault.KEY_SIZE_RANGE.because("too many bytes at once");
+                throw Fault.KEY_SIZE_RANGE.because("too much key material was requested in one call");
             }
             byte[] output = new Kbkdf(mode, prf, kbkdf, 8 * bytes, 8 * blocks * block).run(base, (int) blocks);
             List<NewKey> keys = new ArrayList<>();

@@ -70,7 +70,7 @@ final class KeyDerivation {
 
     private static SecretBytes part(SecretBytes secret, int from, int length, Fault tooLong) {
         if (length > secret.length()) {
-            throw tooLong.because("more bytes than the agreed secret has");
+            throw tooLong.because("the requested key is longer than the shared secret");
         }
         return secret.use(bytes -> SecretBytes.adopt(Arrays.copyOfRange(bytes, from, from + length)));
     }

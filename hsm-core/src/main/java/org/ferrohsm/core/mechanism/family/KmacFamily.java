@@ -49,7 +49,7 @@ final class KmacFamily implements MechanismFamily {
         KmacParameters parameters =
                 given instanceof KmacParameters kmac ? kmac : new KmacParameters(0, strength / 4, new byte[0]);
         if (parameters.length() < MIN_LENGTH || parameters.length() > MAX_LENGTH) {
-            throw Fault.MECHANISM_PARAM_INVALID.because("a MAC of " + parameters.length() + " bytes");
+            throw Fault.MECHANISM_PARAM_INVALID.because("invalid MAC length: " + parameters.length() + " bytes");
         }
         int length = (int) parameters.length();
         Checks.key(key, Cko.CKO_SECRET_KEY, Ckk.CKK_GENERIC_SECRET);

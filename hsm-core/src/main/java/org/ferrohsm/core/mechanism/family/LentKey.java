@@ -46,6 +46,6 @@ final class LentKey implements SecretKey {
     }
 
     private void readObject(ObjectInputStream stream) throws InvalidObjectException {
-        throw new InvalidObjectException("a key does not leave the token this way");
+        throw new InvalidObjectException("the key cannot be serialised");
     }
 }

@@ -27,7 +27,7 @@ final class MacOperation implements Signer, Verifier {
     static int length(MechanismParameters parameters, int whole) {
         long length = Checks.parameters(MacLengthParameters.class, parameters).bytes();
         if (length < 1 || length > whole) {
-            throw Fault.MECHANISM_PARAM_INVALID.because("a MAC of " + length + " bytes");
+            throw Fault.MECHANISM_PARAM_INVALID.because("invalid MAC length: " + length + " bytes");
         }
         return (int) length;
     }
@@ -52,10 +52,10 @@ final class MacOperation implements Signer, Verifier {
     /** SIGNATURE_LEN_RANGE or SIGNATURE_INVALID unless {@code given} is the expected MAC. */
     static void requireEqual(byte[] expected, byte[] given) {
         if (given.length != expected.length) {
-            throw Fault.SIGNATURE_LEN_RANGE.because("a MAC of " + given.length + " bytes");
+            throw Fault.SIGNATURE_LEN_RANGE.because("invalid MAC length: " + given.length + " bytes");
         }
         if (!MessageDigest.isEqual(expected, given)) {
-            throw Fault.SIGNATURE_INVALID.because("the MAC is another");
+            throw Fault.SIGNATURE_INVALID.because("the MAC does not match");
         }
     }
 

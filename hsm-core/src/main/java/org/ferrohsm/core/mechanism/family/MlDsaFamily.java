@@ -117,7 +117,7 @@ final class MlDsaFamily implements MechanismFamily {
             try {
                 return signer.generateMuSignature(mu);
             } catch (CryptoException e) {
-                throw Fault.FUNCTION_FAILED.because("no signature", e);
+                throw Fault.FUNCTION_FAILED.because("signing failed", e);
             }
         }
 
@@ -137,12 +137,13 @@ final class MlDsaFamily implements MechanismFamily {
         public void verify(byte[] signature) {
             byte[] mu = message.finish();
             if (signature.length != key.signatureLength()) {
-                throw Fault.SIGNATURE_LEN_RANGE.because("a signature of " + signature.length + " bytes");
+                throw Fault.SIGNATURE_LEN_RANGE.because(
+                        "invalid signature length for this key: " + signature.length + " bytes");
             }
             MLDSASigner engine = new MLDSASigner();
             engine.init(false, key.key());
             if (!engine.verifyMuSignature(mu, signature)) {
-                throw Fault.SIGNATURE_INVALID.because("the signature is another's");
+                throw Fault.SIGNATURE_INVALID.because("the signature does not match");
             }
         }
     }

@@ -59,7 +59,7 @@ final class MlDsaKeys {
     private static byte[] publicOf(MLDSAParameters parameters, byte[] expanded) {
         byte[] value = new MLDSAPrivateKeyParameters(parameters, expanded).getPublicKey();
         if (!Arrays.equals(hashOf(value), hashIn(expanded))) {
-            throw new IllegalArgumentException("the private key holds the hash of another public key");
+            throw new IllegalArgumentException("the public key hash in the private key does not match");
         }
         return value;
     }
@@ -102,7 +102,7 @@ final class MlDsaKeys {
             byte[] value = k.attributes().bytes(Cka.CKA_VALUE);
             return EngineCall.orFault(
                     Fault.PUBLIC_KEY_INVALID,
-                    "no public key of that parameter set",
+                    "the public key is not valid for this parameter set",
                     () -> new Public(
                             new MLDSAPublicKeyParameters(parameters(k), value), hashOf(value), signatureLength(k)));
         });

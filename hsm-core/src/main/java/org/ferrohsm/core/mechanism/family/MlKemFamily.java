@@ -100,7 +100,7 @@ final class MlKemFamily implements MechanismFamily {
                 MLKEMPublicKeyParameters.class,
                 k -> EngineCall.orFault(
                         Fault.PUBLIC_KEY_INVALID,
-                        "no public key of that parameter set",
+                        "the public key is not valid for this parameter set",
                         () -> new MLKEMPublicKeyParameters(
                                 parameters(k), k.attributes().bytes(Cka.CKA_VALUE))));
     }

@@ -49,7 +49,7 @@ final class MontgomeryCurve extends OctetCurve {
     SecretBytes agree(SecretBytes scalar, byte[] point) {
         byte[] secret = new byte[width()];
         if (!scalar.use(bytes -> function.apply(bytes, 0, point, 0, secret, 0))) {
-            throw Fault.PUBLIC_KEY_INVALID.because("a point of low order");
+            throw Fault.PUBLIC_KEY_INVALID.because("the point has low order");
         }
         return SecretBytes.adopt(secret);
     }

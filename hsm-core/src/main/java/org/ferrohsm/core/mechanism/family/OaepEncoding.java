@@ -34,12 +34,13 @@ final class OaepEncoding {
     static OaepEncoding of(MechanismParameters given, Engines engines) {
         OaepParameters parameters = Checks.parameters(OaepParameters.class, given);
         Hash hash = Hash.ofMechanism(parameters.hash())
-                .orElseThrow(() -> Fault.MECHANISM_PARAM_INVALID.because("no hash for OAEP"));
+                .orElseThrow(() -> Fault.MECHANISM_PARAM_INVALID.because("unsupported hash for OAEP"));
         Hash mask = Hash.ofMgf(parameters.mgf())
-                .orElseThrow(() -> Fault.MECHANISM_PARAM_INVALID.because("no mask generation function for OAEP"));
+                .orElseThrow(
+                        () -> Fault.MECHANISM_PARAM_INVALID.because("unsupported mask generation function for OAEP"));
         boolean unlabelled = parameters.source() == 0 && parameters.label().length == 0;
         if (parameters.source() != Ckz.CKZ_DATA_SPECIFIED && !unlabelled) {
-            throw Fault.MECHANISM_PARAM_INVALID.because("no source of the encoding parameter for OAEP");
+            throw Fault.MECHANISM_PARAM_INVALID.because("unsupported source of the OAEP encoding parameter");
         }
         return new OaepEncoding(hash, new Mgf1(mask, engines), parameters.label(), engines);
     }
@@ -88,7 +89,8 @@ final class OaepEncoding {
         }
         good &= ~seeking;
         if (good == 0) {
-            throw otherwise.because("the padding is not that of OAEP with these parameters");
+            throw otherwise.because(
+                    "OAEP decryption failed: the key or the parameters are wrong, or the data is damaged");
         }
         return Arrays.copyOfRange(block, separator + 1, block.length);
     }

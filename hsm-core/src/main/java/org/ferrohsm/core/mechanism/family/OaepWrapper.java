@@ -42,7 +42,8 @@ final class OaepWrapper implements KeyWrapper {
         OaepEncoding encoding = OaepEncoding.of(parameters, engines);
         RsaKeys.Public prepared = RsaKeys.publicKey(wrappingKey, engines);
         if (serialised.length() > encoding.capacity(prepared.bytes())) {
-            throw Fault.KEY_SIZE_RANGE.because("a key of " + serialised.length() + " bytes does not fit");
+            throw Fault.KEY_SIZE_RANGE.because(
+                    "a key of " + serialised.length() + " bytes is too long for this wrapping key");
         }
         return serialised.use(bytes -> encrypt(prepared, encoding, bytes));
     }
@@ -52,7 +53,7 @@ final class OaepWrapper implements KeyWrapper {
         OaepEncoding encoding = OaepEncoding.of(parameters, engines);
         RsaKeys.Private prepared = RsaKeys.privateKey(unwrappingKey, engines);
         if (wrapped.length != prepared.bytes()) {
-            throw Fault.WRAPPED_KEY_LEN_RANGE.because("a wrapped key of " + wrapped.length + " bytes");
+            throw Fault.WRAPPED_KEY_LEN_RANGE.because("invalid length for a wrapped key: " + wrapped.length + " bytes");
         }
         return SecretBytes.adopt(decrypt(prepared, encoding, wrapped, Fault.WRAPPED_KEY_INVALID));
     }

@@ -75,7 +75,7 @@ abstract class OctetCurve {
     final byte[] point(byte[] ecPoint, Fault malformed) {
         byte[] raw = ecPoint.length == width ? ecPoint : Der.content(Der.OCTET_STRING, ecPoint, malformed);
         if (raw.length != width) {
-            throw malformed.because("a point of " + raw.length + " bytes");
+            throw malformed.because("invalid point length: " + raw.length + " bytes");
         }
         return raw;
     }

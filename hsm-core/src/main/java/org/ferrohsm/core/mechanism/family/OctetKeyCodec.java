@@ -52,7 +52,7 @@ abstract class OctetKeyCodec<C extends OctetCurve> implements KeyCodec {
      */
     SecretBytes given(C curve, SecretBytes value) {
         if (value.length() != curve.width()) {
-            throw Fault.ATTRIBUTE_VALUE_INVALID.because("a private key of " + value.length() + " bytes");
+            throw Fault.ATTRIBUTE_VALUE_INVALID.because("invalid private key length: " + value.length() + " bytes");
         }
         return value.copy();
     }
@@ -66,7 +66,7 @@ abstract class OctetKeyCodec<C extends OctetCurve> implements KeyCodec {
     public final NewKey complete(long objectClass, AttributeSet attributes, SecretAttributes secrets) {
         byte[] ecParams = attributes.bytes(Cka.CKA_EC_PARAMS);
         if (ecParams.length == 0) {
-            throw Fault.TEMPLATE_INCOMPLETE.because("CKA_EC_PARAMS is needed");
+            throw Fault.TEMPLATE_INCOMPLETE.because("CKA_EC_PARAMS is required");
         }
         C curve = OctetCurve.named(curves, ecParams);
         NewKey key = objectClass == Cko.CKO_PUBLIC_KEY
@@ -77,7 +77,7 @@ abstract class OctetKeyCodec<C extends OctetCurve> implements KeyCodec {
 
     private static NewKey completePublic(OctetCurve curve, byte[] ecParams, AttributeSet attributes) {
         if (!attributes.contains(Cka.CKA_EC_POINT)) {
-            throw Fault.TEMPLATE_INCOMPLETE.because("CKA_EC_POINT is needed");
+            throw Fault.TEMPLATE_INCOMPLETE.because("CKA_EC_POINT is required");
         }
         byte[] point = curve.point(attributes.bytes(Cka.CKA_EC_POINT), Fault.ATTRIBUTE_VALUE_INVALID);
         return publicKey(curve, ecParams, curve.checked(point));
@@ -86,7 +86,7 @@ abstract class OctetKeyCodec<C extends OctetCurve> implements KeyCodec {
     private NewKey completePrivate(C curve, byte[] ecParams, SecretAttributes secrets) {
         SecretBytes value = secrets.get(Cka.CKA_VALUE);
         if (value == null) {
-            throw Fault.TEMPLATE_INCOMPLETE.because("CKA_VALUE is needed");
+            throw Fault.TEMPLATE_INCOMPLETE.because("CKA_VALUE is required");
         }
         SecretBytes privateKey = given(curve, value);
         secrets.close();
@@ -118,10 +118,10 @@ abstract class OctetKeyCodec<C extends OctetCurve> implements KeyCodec {
     public final NewKey parse(long objectClass, SecretBytes serialised) {
         return Pkcs8.read(serialised, (algorithm, key) -> {
             C curve = OctetCurve.ofAlgorithm(curves, algorithm)
-                    .orElseThrow(() -> Fault.WRAPPED_KEY_INVALID.because("a key of another algorithm"));
+                    .orElseThrow(() -> Fault.WRAPPED_KEY_INVALID.because("the key is for a different algorithm"));
             byte[] bytes = Der.content(Der.OCTET_STRING, key, Fault.WRAPPED_KEY_INVALID);
             if (bytes.length != curve.width()) {
-                throw Fault.WRAPPED_KEY_INVALID.because("a private key of " + bytes.length + " bytes");
+                throw Fault.WRAPPED_KEY_INVALID.because("invalid private key length: " + bytes.length + " bytes");
             }
             SecretBytes privateKey = SecretBytes.adopt(bytes);
             return privateKey(curve, curve.oid(), curve.publicKey(privateKey), privateKey);

@@ -58,7 +58,7 @@ final class Pbkdf2Family implements MechanismFamily {
     private NewKey make(Template template, Pbkd2Parameters given) {
         DigestAlgorithm digest = FUNCTIONS.get(given.prf());
         if (digest == null || given.saltSource() != Ckz.CKZ_SALT_SPECIFIED || given.prfData().length != 0) {
-            throw Fault.MECHANISM_PARAM_INVALID.because("no such salt source or function");
+            throw Fault.MECHANISM_PARAM_INVALID.because("unsupported PBKDF2 salt source, PRF or PRF data");
         }
         checkIterations(given.iterations());
         AttributeValue type = template.get(Cka.CKA_KEY_TYPE);

@@ -53,7 +53,8 @@ final class Pkcs12Family implements MechanismFamily {
             PbeParameters given = Checks.parameters(PbeParameters.class, parameters);
             try {
                 if (DerivedKey.length(template, keyType.number(), bytes) != bytes) {
-                    throw Fault.TEMPLATE_INCONSISTENT.because("the mechanism makes keys of " + bytes + " bytes");
+                    throw Fault.TEMPLATE_INCONSISTENT.because(
+                            "the mechanism only generates keys of " + bytes + " bytes");
                 }
                 PKCS12ParametersGenerator generator = started(given);
                 KeyParameter key = (KeyParameter)

@@ -33,7 +33,7 @@ final class PlainEcKeys {
     private record Private(Curve curve, ECPrivateKeyParameters key, Engines engines) implements EcKeys.Private {
         @Override
         public byte[] sign(byte[] digest) {
-            return EngineCall.orFault(Fault.FUNCTION_FAILED, "no signature", () -> {
+            return EngineCall.orFault(Fault.FUNCTION_FAILED, "signing failed", () -> {
                 ECDSASigner signer = new ECDSASigner();
                 signer.init(true, new ParametersWithRandom(key, engines.random()));
                 BigInteger[] halves = signer.generateSignature(digest);
@@ -46,7 +46,7 @@ final class PlainEcKeys {
 
         @Override
         public SecretBytes agree(byte[] point) {
-            return EngineCall.orFault(Fault.PUBLIC_KEY_INVALID, "no agreement with that point", () -> {
+            return EngineCall.orFault(Fault.PUBLIC_KEY_INVALID, "key agreement failed with this point", () -> {
                 ECDHBasicAgreement agreement = new ECDHBasicAgreement();
                 agreement.init(key);
                 BigInteger x = agreement.calculateAgreement(parameters(key.getParameters(), point));

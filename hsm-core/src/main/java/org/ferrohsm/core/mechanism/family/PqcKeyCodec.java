@@ -54,7 +54,7 @@ final class PqcKeyCodec implements KeyCodec {
         return sets.stream()
                 .filter(set -> set.number() == number)
                 .findFirst()
-                .orElseThrow(() -> Fault.ATTRIBUTE_VALUE_INVALID.because("no parameter set " + number));
+                .orElseThrow(() -> Fault.ATTRIBUTE_VALUE_INVALID.because("unknown parameter set " + number));
     }
 
     /** A new key pair of a seed, which it takes over. */
@@ -98,7 +98,7 @@ final class PqcKeyCodec implements KeyCodec {
     @Override
     public NewKey complete(long objectClass, AttributeSet attributes, SecretAttributes secrets) {
         if (!attributes.contains(Cka.CKA_PARAMETER_SET)) {
-            throw Fault.TEMPLATE_INCOMPLETE.because("CKA_PARAMETER_SET is needed");
+            throw Fault.TEMPLATE_INCOMPLETE.because("CKA_PARAMETER_SET is required");
         }
         PqcParameterSet set = set(attributes.number(Cka.CKA_PARAMETER_SET, -1));
         NewKey key;
@@ -118,14 +118,14 @@ final class PqcKeyCodec implements KeyCodec {
 
     private static byte[] checkedPublic(PqcParameterSet set, AttributeSet attributes) {
         if (!attributes.contains(Cka.CKA_VALUE)) {
-            throw Fault.TEMPLATE_INCOMPLETE.because("CKA_VALUE is needed");
+            throw Fault.TEMPLATE_INCOMPLETE.because("CKA_VALUE is required");
         }
         byte[] value = attributes.bytes(Cka.CKA_VALUE);
         if (value.length != set.publicLength()) {
-            throw Fault.ATTRIBUTE_VALUE_INVALID.because("a public key of " + value.length + " bytes");
+            throw Fault.ATTRIBUTE_VALUE_INVALID.because("invalid public key length: " + value.length + " bytes");
         }
         if (!set.isPublicKey(value)) {
-            throw Fault.PUBLIC_KEY_INVALID.because("no public key of that parameter set");
+            throw Fault.PUBLIC_KEY_INVALID.because("the public key is not valid for this parameter set");
         }
         return value;
     }
@@ -141,23 +141,23 @@ final class PqcKeyCodec implements KeyCodec {
             return completeSeeded(set, seed, expanded, otherwise);
         }
         if (expanded == null || expanded.length() == 0) {
-            throw missing.because("CKA_VALUE or CKA_SEED is needed");
+            throw missing.because("CKA_VALUE or CKA_SEED is required");
         }
         byte[] publicValue = expanded.use(set::publicKeyOf)
-                .orElseThrow(() -> otherwise.because("no private key of that parameter set"));
+                .orElseThrow(() -> otherwise.because("the private key is not valid for this parameter set"));
         return privateKey(set, publicValue, expanded.copy(), null);
     }
 
     private static NewKey completeSeeded(
             PqcParameterSet set, SecretBytes seed, @Nullable SecretBytes expanded, Fault otherwise) {
         if (seed.length() != set.seedLength()) {
-            throw otherwise.because("a seed of " + seed.length() + " bytes");
+            throw otherwise.because("invalid seed length: " + seed.length() + " bytes");
         }
         NewKey key = ofSeed(set, seed.copy());
         SecretBytes made = key.secrets().get(Cka.CKA_VALUE);
         if (expanded != null && expanded.length() > 0 && (made == null || !made.matches(expanded))) {
             key.secrets().close();
-            throw otherwise.because("the seed is that of another private key");
+            throw otherwise.because("the seed does not match the private key");
         }
         return key;
     }
@@ -199,7 +199,7 @@ final class PqcKeyCodec implements KeyCodec {
             PqcParameterSet set = sets.stream()
                     .filter(one -> Arrays.equals(one.algorithm(), algorithm))
                     .findFirst()
-                    .orElseThrow(() -> Fault.WRAPPED_KEY_INVALID.because("a key of another algorithm"));
+                    .orElseThrow(() -> Fault.WRAPPED_KEY_INVALID.because("the key is for a different algorithm"));
             int tag = set.seedLength() == 0 || key.length == 0 ? 0 : key[0] & 0xff;
             byte[] seed = new byte[0];
             byte[] expanded = new byte[0];

@@ -43,7 +43,7 @@ enum PreHash {
                 .filter(one -> one != SHAKE128 && one != SHAKE256)
                 .filter(one -> Hash.valueOf(one.name()).mechanism() == mechanism)
                 .findFirst()
-                .orElseThrow(() -> Fault.MECHANISM_PARAM_INVALID.because("no hash for signatures of digests"));
+                .orElseThrow(() -> Fault.MECHANISM_PARAM_INVALID.because("unsupported hash for pre-hash signatures"));
     }
 
     /** CKM_HASH_ML_DSA_... */

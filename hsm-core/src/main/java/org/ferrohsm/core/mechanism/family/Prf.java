@@ -61,7 +61,8 @@ final class Prf {
             return HmacKey.initialised(DigestAlgorithm.ofPrf(mechanism), key, engines);
         }
         if (!SecretKeyType.AES.isLength(key.length())) {
-            throw Fault.KEY_TYPE_INCONSISTENT.because("no AES key has " + key.length() + " bytes");
+            throw Fault.KEY_TYPE_INCONSISTENT.because(
+                    "an AES key must be 16, 24 or 32 bytes long, not " + key.length());
         }
         CipherKey cipherKey = new CipherKey(BlockCipher.AES, CipherKey.lent(key, BlockCipher.AES), engines);
         ChainedMac.Kind kind = mechanism == Ckm.CKM_AES_CMAC ? ChainedMac.Kind.CMAC : ChainedMac.Kind.XCBC;

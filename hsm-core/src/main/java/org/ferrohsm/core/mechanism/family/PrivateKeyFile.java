@@ -39,12 +39,13 @@ public final class PrivateKeyFile {
                         .getAlgorithm()
                         .getId();
             } catch (IllegalArgumentException e) {
-                throw Fault.WRAPPED_KEY_INVALID.because("this is not a private key in PKCS#8", e);
+                throw Fault.WRAPPED_KEY_INVALID.because("this is not a PKCS#8 private key", e);
             }
         });
         Long type = TYPES.get(algorithm);
         if (type == null) {
-            throw Fault.WRAPPED_KEY_INVALID.because("a token cannot hold private keys of the algorithm " + algorithm);
+            throw Fault.WRAPPED_KEY_INVALID.because(
+                    "private keys for the algorithm " + algorithm + " are not supported");
         }
         return type;
     }

@@ -33,12 +33,13 @@ final class PssEncoding {
     static PssEncoding of(MechanismParameters given, Engines engines) {
         PssParameters parameters = Checks.parameters(PssParameters.class, given);
         Hash hash = Hash.ofMechanism(parameters.hash())
-                .orElseThrow(() -> Fault.MECHANISM_PARAM_INVALID.because("no hash for PSS"));
+                .orElseThrow(() -> Fault.MECHANISM_PARAM_INVALID.because("unsupported hash for PSS"));
         Hash mask = Hash.ofMgf(parameters.mgf())
-                .orElseThrow(() -> Fault.MECHANISM_PARAM_INVALID.because("no mask generation function for PSS"));
+                .orElseThrow(
+                        () -> Fault.MECHANISM_PARAM_INVALID.because("unsupported mask generation function for PSS"));
         long salt = parameters.saltLength();
         if (salt < 0 || salt > RsaKeyCodec.MAX_BITS / 8) {
-            throw Fault.MECHANISM_PARAM_INVALID.because("a salt of " + salt + " bytes");
+            throw Fault.MECHANISM_PARAM_INVALID.because("invalid salt length: " + salt + " bytes");
         }
         return new PssEncoding(hash, new Mgf1(mask, engines), (int) salt, engines);
     }
@@ -97,7 +98,7 @@ final class PssEncoding {
 
     private void checkDigest(byte[] digest) {
         if (digest.length != hash.length()) {
-            throw Fault.DATA_LEN_RANGE.because("a digest of " + digest.length + " bytes");
+            throw Fault.DATA_LEN_RANGE.because("invalid digest length for this hash: " + digest.length + " bytes");
         }
     }
 

@@ -62,11 +62,13 @@ final class RsaAesWrapFamily implements MechanismFamily {
             int length = AesKwp.keyLength(parameters.aesKeyBits());
             int width = RsaKeys.privateKey(unwrappingKey, engines).bytes();
             if (wrapped.length <= width) {
-                throw Fault.WRAPPED_KEY_LEN_RANGE.because("a wrapped key of " + wrapped.length + " bytes");
+                throw Fault.WRAPPED_KEY_LEN_RANGE.because(
+                        "invalid length for a wrapped key: " + wrapped.length + " bytes");
             }
             try (SecretBytes temporary = oaep.unwrap(unwrappingKey, Arrays.copyOf(wrapped, width), parameters.oaep())) {
                 if (temporary.length() != length) {
-                    throw Fault.WRAPPED_KEY_INVALID.because("a temporary key of another length");
+                    throw Fault.WRAPPED_KEY_INVALID.because(
+                            "the temporary AES key does not have the length given in the parameter");
                 }
                 return AesKwp.unwrap(temporary, Arrays.copyOfRange(wrapped, width, wrapped.length), engines);
             }

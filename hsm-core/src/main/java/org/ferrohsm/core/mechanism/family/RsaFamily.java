@@ -109,7 +109,7 @@ final class RsaFamily implements MechanismFamily {
         Checks.noParameters(parameters);
         int bits = modulusBits(publicTemplate);
         BigInteger exponent = publicExponent(publicTemplate);
-        KeyPair pair = EngineCall.orFault(Fault.FUNCTION_FAILED, "no key pair", () -> {
+        KeyPair pair = EngineCall.orFault(Fault.FUNCTION_FAILED, "key pair generation failed", () -> {
             KeyPairGenerator generator = engines.keyPairGenerator(bits % SIZE_STEP == 0 ? "RSA" : ANY_SIZE);
             generator.initialize(new RSAKeyGenParameterSpec(bits, exponent), engines.random());
             return generator.generateKeyPair();
@@ -140,7 +140,7 @@ final class RsaFamily implements MechanismFamily {
         long bits = Checks.number(publicTemplate, Cka.CKA_MODULUS_BITS);
         // Bouncy Castle never ends over an odd size.
         if (bits < RsaKeyCodec.MIN_BITS || bits > RsaKeyCodec.MAX_BITS || bits % 2 != 0) {
-            throw Fault.KEY_SIZE_RANGE.because("an RSA modulus of " + bits + " bits");
+            throw Fault.KEY_SIZE_RANGE.because("unsupported RSA modulus size: " + bits + " bits");
         }
         return (int) bits;
     }
@@ -168,11 +168,12 @@ final class RsaFamily implements MechanismFamily {
         int width = prepared.bytes();
         return new WholeVerifier(width - OVERHEAD - prefix.length, (data, signature) -> {
             if (signature.length != width) {
-                throw Fault.SIGNATURE_LEN_RANGE.because("a signature of " + signature.length + " bytes");
+                throw Fault.SIGNATURE_LEN_RANGE.because(
+                        "invalid signature length for this key: " + signature.length + " bytes");
             }
             byte[] block = prepared.permute(signature, Fault.SIGNATURE_INVALID);
             if (!MessageDigest.isEqual(block, signatureBlock(width, prefix, data))) {
-                throw Fault.SIGNATURE_INVALID.because("the signature is another's");
+                throw Fault.SIGNATURE_INVALID.because("the signature does not match");
             }
         });
     }
@@ -195,7 +196,8 @@ final class RsaFamily implements MechanismFamily {
         int width = prepared.bytes();
         return new WholeCipher(width, Fault.SIGNATURE_LEN_RANGE, width - OVERHEAD, false, signature -> {
             if (signature.length != width) {
-                throw Fault.SIGNATURE_LEN_RANGE.because("a signature of " + signature.length + " bytes");
+                throw Fault.SIGNATURE_LEN_RANGE.because(
+                        "invalid signature length for this key: " + signature.length + " bytes");
             }
             return signedData(prepared.permute(signature, Fault.SIGNATURE_INVALID));
         });
@@ -210,7 +212,7 @@ final class RsaFamily implements MechanismFamily {
         dataAt++;
         byte[] data = Arrays.copyOfRange(block, Math.min(dataAt, block.length), block.length);
         if (dataAt < OVERHEAD || !Arrays.equals(block, signatureBlock(block.length, new byte[0], data))) {
-            throw Fault.SIGNATURE_INVALID.because("no PKCS#1 signature");
+            throw Fault.SIGNATURE_INVALID.because("the signature does not have PKCS#1 padding");
         }
         return data;
     }
@@ -267,7 +269,8 @@ final class RsaFamily implements MechanismFamily {
         int width = prepared.bytes();
         return new WholeCipher(width, Fault.ENCRYPTED_DATA_LEN_RANGE, width - OVERHEAD, false, ciphertext -> {
             if (ciphertext.length != width) {
-                throw Fault.ENCRYPTED_DATA_LEN_RANGE.because("a ciphertext of " + ciphertext.length + " bytes");
+                throw Fault.ENCRYPTED_DATA_LEN_RANGE.because(
+                        "invalid ciphertext length for this key: " + ciphertext.length + " bytes");
             }
             return decrypted(key, prepared, ciphertext, ImplicitRejection.ANY_LENGTH);
         });
@@ -290,7 +293,8 @@ final class RsaFamily implements MechanismFamily {
             Checks.noParameters(parameters);
             RsaKeys.Public prepared = RsaKeys.publicKey(wrappingKey, engines);
             if (serialised.length() > prepared.bytes() - OVERHEAD) {
-                throw Fault.KEY_SIZE_RANGE.because("a key of " + serialised.length() + " bytes does not fit");
+                throw Fault.KEY_SIZE_RANGE.because(
+                        "a key of " + serialised.length() + " bytes is too long for this wrapping key");
             }
             return serialised.use(bytes -> encrypted(prepared, bytes));
         }
@@ -305,7 +309,8 @@ final class RsaFamily implements MechanismFamily {
             Checks.noParameters(parameters);
             RsaKeys.Private prepared = RsaKeys.privateKey(unwrappingKey, engines);
             if (wrapped.length != prepared.bytes() || length > prepared.bytes() - OVERHEAD) {
-                throw Fault.WRAPPED_KEY_LEN_RANGE.because("a wrapped key of " + wrapped.length + " bytes");
+                throw Fault.WRAPPED_KEY_LEN_RANGE.because(
+                        "invalid length for a wrapped key: " + wrapped.length + " bytes");
             }
             return SecretBytes.adopt(decrypted(unwrappingKey, prepared, wrapped, length));
         }

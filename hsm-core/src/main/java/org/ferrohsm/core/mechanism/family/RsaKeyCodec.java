@@ -52,7 +52,7 @@ final class RsaKeyCodec implements KeyCodec {
     /** {@code otherwise} unless odd, at least 65537 (T19), and no longer than every engine takes. */
     static BigInteger checkExponent(BigInteger exponent, Fault otherwise) {
         if (exponent.compareTo(F4) < 0 || !exponent.testBit(0) || exponent.bitLength() > MAX_EXPONENT_BITS) {
-            throw otherwise.because("a public exponent that is even, below 65537 or too long");
+            throw otherwise.because("the public exponent is even, below 65537 or too long: use 65537");
         }
         return exponent;
     }
@@ -86,7 +86,7 @@ final class RsaKeyCodec implements KeyCodec {
     @Override
     public NewKey complete(long objectClass, AttributeSet attributes, SecretAttributes secrets) {
         BigInteger modulus = number(attributes, Cka.CKA_MODULUS)
-                .orElseThrow(() -> Fault.TEMPLATE_INCOMPLETE.because("CKA_MODULUS is needed"));
+                .orElseThrow(() -> Fault.TEMPLATE_INCOMPLETE.because("CKA_MODULUS is required"));
         checkModulus(modulus, Fault.KEY_SIZE_RANGE, Fault.ATTRIBUTE_VALUE_INVALID);
         Optional<BigInteger> exponent =
                 number(attributes, Cka.CKA_PUBLIC_EXPONENT).map(e -> checkExponent(e, Fault.ATTRIBUTE_VALUE_INVALID));
@@ -94,7 +94,7 @@ final class RsaKeyCodec implements KeyCodec {
         if (objectClass == Cko.CKO_PUBLIC_KEY) {
             key = publicKey(
                     modulus,
-                    exponent.orElseThrow(() -> Fault.TEMPLATE_INCOMPLETE.because("CKA_PUBLIC_EXPONENT is needed")));
+                    exponent.orElseThrow(() -> Fault.TEMPLATE_INCOMPLETE.because("CKA_PUBLIC_EXPONENT is required")));
         } else {
             key = privateKey(complete(modulus, exponent.orElse(F4), secrets));
             secrets.close();
@@ -110,14 +110,15 @@ final class RsaKeyCodec implements KeyCodec {
             return RsaNumbers.ofExponents(
                     modulus,
                     exponent,
-                    d.orElseThrow(() -> Fault.TEMPLATE_INCOMPLETE.because("CKA_PRIVATE_EXPONENT is needed")));
+                    d.orElseThrow(() -> Fault.TEMPLATE_INCOMPLETE.because("CKA_PRIVATE_EXPONENT is required")));
         }
         RsaNumbers numbers = RsaNumbers.ofPrimes(
                 modulus, exponent, given.get(1).get(), given.get(2).get(), d, Fault.ATTRIBUTE_VALUE_INVALID);
         for (int i = 0; i < given.size(); i++) {
             BigInteger expected = numbers.secrets().get(i);
             if (!given.get(i).orElse(expected).equals(expected)) {
-                throw Fault.ATTRIBUTE_VALUE_INVALID.because(Cka.name(SECRET_PARTS.get(i)) + " does not fit the rest");
+                throw Fault.ATTRIBUTE_VALUE_INVALID.because(
+                        Cka.name(SECRET_PARTS.get(i)) + " does not match the rest of the key");
             }
         }
         return numbers;
@@ -153,7 +154,7 @@ final class RsaKeyCodec implements KeyCodec {
     public NewKey parse(long objectClass, SecretBytes serialised) {
         return Pkcs8.read(serialised, (algorithm, key) -> {
             if (!Arrays.equals(algorithm, ALGORITHM)) {
-                throw Fault.WRAPPED_KEY_INVALID.because("no RSA key");
+                throw Fault.WRAPPED_KEY_INVALID.because("this is not an RSA key");
             }
             Der.Reader fields = new Der.Reader(
                     Der.content(Der.SEQUENCE, key, Fault.WRAPPED_KEY_INVALID), Fault.WRAPPED_KEY_INVALID);
@@ -177,10 +178,10 @@ final class RsaKeyCodec implements KeyCodec {
     private static void checkModulus(BigInteger modulus, Fault size, Fault evenness) {
         int bits = modulus.bitLength();
         if (bits < MIN_BITS || bits > MAX_BITS) {
-            throw size.because("an RSA modulus of " + bits + " bits");
+            throw size.because("unsupported RSA modulus size: " + bits + " bits");
         }
         if (!modulus.testBit(0)) {
-            throw evenness.because("an even RSA modulus");
+            throw evenness.because("the RSA modulus is even");
         }
     }
 

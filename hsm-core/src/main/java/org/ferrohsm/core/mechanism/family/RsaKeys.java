@@ -32,7 +32,7 @@ final class RsaKeys {
         return key.prepared(
                 Private.class,
                 k -> EngineCall.orFault(
-                        Fault.FUNCTION_FAILED, "the engine refuses the key", () -> new Private(k, engines)));
+                        Fault.FUNCTION_FAILED, "the engine rejected the key", () -> new Private(k, engines)));
     }
 
     /** KEY_TYPE_INCONSISTENT unless {@code key} is an RSA public key. */
@@ -41,7 +41,7 @@ final class RsaKeys {
         return key.prepared(
                 Public.class,
                 k -> EngineCall.orFault(
-                        Fault.FUNCTION_FAILED, "the engine refuses the key", () -> new Public(k, engines)));
+                        Fault.FUNCTION_FAILED, "the engine rejected the key", () -> new Public(k, engines)));
     }
 
     /** What both halves have. */
@@ -52,7 +52,7 @@ final class RsaKeys {
         Form(BigInteger modulus, Engines engines, Key key, int direction) {
             this.modulus = modulus;
             this.ciphers =
-                    new Spare<>(() -> EngineCall.orFault(Fault.FUNCTION_FAILED, "the engine refuses the key", () -> {
+                    new Spare<>(() -> EngineCall.orFault(Fault.FUNCTION_FAILED, "the engine rejected the key", () -> {
                         Cipher cipher = engines.cipher(PERMUTATION);
                         cipher.init(direction, key);
                         return cipher;
@@ -71,7 +71,8 @@ final class RsaKeys {
         /** The permutation of a block of exactly {@link #bytes}; {@code otherwise} if it is not below the modulus. */
         byte[] permute(byte[] block, Fault otherwise) {
             Cipher cipher = ciphers.take();
-            byte[] result = EngineCall.orFault(otherwise, "not below the modulus", () -> cipher.doFinal(block));
+            byte[] result = EngineCall.orFault(
+                    otherwise, "the input must be less than the modulus", () -> cipher.doFinal(block));
             ciphers.giveBack(cipher);
             return fullWidth(result);
         }

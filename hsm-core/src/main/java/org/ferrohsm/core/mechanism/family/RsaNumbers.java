@@ -33,7 +33,7 @@ record RsaNumbers(
     static RsaNumbers ofPrimes(
             BigInteger n, BigInteger e, BigInteger p, BigInteger q, Optional<BigInteger> given, Fault otherwise) {
         if (p.compareTo(ONE) <= 0 || q.compareTo(ONE) <= 0 || !p.multiply(q).equals(n)) {
-            throw otherwise.because("the primes are not those of the modulus");
+            throw otherwise.because("the primes do not match the modulus");
         }
         BigInteger p1 = p.subtract(ONE);
         BigInteger q1 = q.subtract(ONE);
@@ -43,11 +43,11 @@ record RsaNumbers(
             if (d.compareTo(n) >= 0
                     || product.mod(p1).signum() != 0
                     || product.mod(q1).signum() != 0) {
-                throw otherwise.because("the private exponent does not undo the public one");
+                throw otherwise.because("the private exponent does not match the public exponent");
             }
             return new RsaNumbers(n, e, d, p, q, d.mod(p1), d.mod(q1), q.modInverse(p));
         } catch (ArithmeticException notInvertible) {
-            throw otherwise.because("the numbers are not those of an RSA key", notInvertible);
+            throw otherwise.because("the components do not form a valid RSA key", notInvertible);
         }
     }
 
@@ -70,7 +70,7 @@ record RsaNumbers(
                 }
             }
         }
-        throw Fault.ATTRIBUTE_VALUE_INVALID.because("the private exponent does not undo the public one");
+        throw Fault.ATTRIBUTE_VALUE_INVALID.because("the private exponent does not match the public exponent");
     }
 
     /** A square root of one other than 1 and -1, on the way of squaring {@code start}. */

@@ -60,7 +60,8 @@ final class RsaOaepFamily implements MechanismFamily {
         int width = prepared.bytes();
         return new WholeCipher(width, Fault.ENCRYPTED_DATA_LEN_RANGE, encoding.capacity(width), false, ciphertext -> {
             if (ciphertext.length != width) {
-                throw Fault.ENCRYPTED_DATA_LEN_RANGE.because("a ciphertext of " + ciphertext.length + " bytes");
+                throw Fault.ENCRYPTED_DATA_LEN_RANGE.because(
+                        "invalid ciphertext length for this key: " + ciphertext.length + " bytes");
             }
             return OaepWrapper.decrypt(prepared, encoding, ciphertext, Fault.ENCRYPTED_DATA_INVALID);
         });

@@ -78,7 +78,7 @@ final class RsaPssFamily implements MechanismFamily {
     private PssEncoding encoding(Row hashed, MechanismParameters parameters) {
         PssEncoding encoding = PssEncoding.of(parameters, engines);
         if (encoding.hash() != hashed.hash) {
-            throw Fault.MECHANISM_PARAM_INVALID.because("another hash than the mechanism's");
+            throw Fault.MECHANISM_PARAM_INVALID.because("the hash in the parameter differs from the mechanism's hash");
         }
         return encoding;
     }
@@ -100,11 +100,12 @@ final class RsaPssFamily implements MechanismFamily {
         encoding.checkSalt(bits);
         return new WholeVerifier(encoding.hash().length(), (digest, signature) -> {
             if (signature.length != prepared.bytes()) {
-                throw Fault.SIGNATURE_LEN_RANGE.because("a signature of " + signature.length + " bytes");
+                throw Fault.SIGNATURE_LEN_RANGE.because(
+                        "invalid signature length for this key: " + signature.length + " bytes");
             }
             byte[] block = prepared.permute(signature, Fault.SIGNATURE_INVALID);
             if (!encoding.verify(digest, block, bits)) {
-                throw Fault.SIGNATURE_INVALID.because("the signature is another's");
+                throw Fault.SIGNATURE_INVALID.because("the signature does not match");
             }
         });
     }

@@ -76,7 +76,7 @@ final class RsaRawFamily implements MechanismFamily {
         int width = key.bytes();
         return new WholeCipher(width, wrongLength, width, true, block -> {
             if (block.length != width) {
-                throw wrongLength.because(block.length + " bytes where the modulus has " + width);
+                throw wrongLength.because("the input is " + block.length + " bytes long, but the modulus is " + width);
             }
             return key.permute(block, tooLarge);
         });
@@ -93,11 +93,12 @@ final class RsaRawFamily implements MechanismFamily {
         int width = prepared.bytes();
         return new WholeVerifier(width, (data, signature) -> {
             if (signature.length != width) {
-                throw Fault.SIGNATURE_LEN_RANGE.because("a signature of " + signature.length + " bytes");
+                throw Fault.SIGNATURE_LEN_RANGE.because(
+                        "invalid signature length for this key: " + signature.length + " bytes");
             }
             byte[] block = prepared.permute(signature, Fault.SIGNATURE_INVALID);
             if (!MessageDigest.isEqual(block, fillUp(data, width))) {
-                throw Fault.SIGNATURE_INVALID.because("the signature is another's");
+                throw Fault.SIGNATURE_INVALID.because("the signature does not match");
             }
         });
     }

@@ -46,10 +46,10 @@ final class SecretKeyCodec implements KeyCodec {
     public NewKey complete(long objectClass, AttributeSet attributes, SecretAttributes secrets) {
         SecretBytes value = secrets.get(Cka.CKA_VALUE);
         if (value == null) {
-            throw Fault.TEMPLATE_INCOMPLETE.because("CKA_VALUE is needed");
+            throw Fault.TEMPLATE_INCOMPLETE.because("CKA_VALUE is required");
         }
         if (!lengths.test(value.length())) {
-            throw Fault.KEY_SIZE_RANGE.because("a key of " + value.length() + " bytes");
+            throw Fault.KEY_SIZE_RANGE.because("invalid length for this key type: " + value.length() + " bytes");
         }
         AttributeSet completed = attributes.toBuilder()
                 .put(Cka.CKA_VALUE_LEN, (long) value.length())
@@ -75,7 +75,8 @@ final class SecretKeyCodec implements KeyCodec {
     @Override
     public NewKey parse(long objectClass, SecretBytes serialised) {
         if (!lengths.test(serialised.length())) {
-            throw Fault.WRAPPED_KEY_INVALID.because("a wrapped key of " + serialised.length() + " bytes");
+            throw Fault.WRAPPED_KEY_INVALID.because(
+                    "invalid length for a wrapped key: " + serialised.length() + " bytes");
         }
         return newKey(serialised.copy());
     }

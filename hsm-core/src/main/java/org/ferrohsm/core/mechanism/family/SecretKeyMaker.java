@@ -33,7 +33,7 @@ final class SecretKeyMaker {
         AttributeValue given = template.get(Cka.CKA_VALUE_LEN);
         long length = given == null && type.hasOneLength() ? type.max() : Checks.number(template, Cka.CKA_VALUE_LEN);
         if (!type.isLength(length)) {
-            throw Fault.KEY_SIZE_RANGE.because("a key of " + length + " bytes");
+            throw Fault.KEY_SIZE_RANGE.because("invalid length for this key type: " + length + " bytes");
         }
         SecretBytes value = SecretBytes.random((int) length, engines.random());
         return SecretKeyCodec.newKey(type.hasParity() ? DesParity.adjusted(value) : value);

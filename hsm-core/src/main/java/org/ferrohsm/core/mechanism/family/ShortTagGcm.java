@@ -38,14 +38,15 @@ final class ShortTagGcm {
     private static byte[] decrypted(CipherKey key, GcmParameters gcm, byte[] data, int tag) {
         int length = data.length - tag;
         if (length < 0) {
-            throw Fault.ENCRYPTED_DATA_LEN_RANGE.because(data.length + " bytes cannot be a ciphertext");
+            throw Fault.ENCRYPTED_DATA_LEN_RANGE.because("invalid ciphertext length: " + data.length + " bytes");
         }
         // Both directions add the same stream.
         byte[] plain = Arrays.copyOf(encrypted(key, gcm, Arrays.copyOf(data, length)), length);
         byte[] again = Arrays.copyOf(encrypted(key, gcm, plain), data.length);
         if (!MessageDigest.isEqual(again, data)) {
             Arrays.fill(plain, (byte) 0);
-            throw Fault.ENCRYPTED_DATA_INVALID.because("the data do not decrypt");
+            throw Fault.ENCRYPTED_DATA_INVALID.because(
+                    "decryption failed: the key or the parameters are wrong, or the data is damaged");
         }
         return plain;
     }

@@ -25,10 +25,11 @@ record SignContext(boolean deterministic, @Nullable PreHash preHash, byte[] cont
         if (hedge != Ckh.CKH_HEDGE_PREFERRED
                 && hedge != Ckh.CKH_HEDGE_REQUIRED
                 && hedge != Ckh.CKH_DETERMINISTIC_REQUIRED) {
-            throw Fault.MECHANISM_PARAM_INVALID.because("no hedge variant " + hedge);
+            throw Fault.MECHANISM_PARAM_INVALID.because("unknown hedge variant " + hedge);
         }
         if (context.length > MAX_CONTEXT) {
-            throw Fault.MECHANISM_PARAM_INVALID.because("a context of " + context.length + " bytes");
+            throw Fault.MECHANISM_PARAM_INVALID.because(
+                    "the context must be at most 255 bytes long, not " + context.length);
         }
         return new SignContext(hedge == Ckh.CKH_DETERMINISTIC_REQUIRED, preHash, context);
     }
@@ -62,7 +63,7 @@ record SignContext(boolean deterministic, @Nullable PreHash preHash, byte[] cont
     /** DATA_LEN_RANGE unless a digest that the caller gives has the length of its hash's. */
     void checkDigest(long length) {
         if (preHash != null && length != preHash.length()) {
-            throw Fault.DATA_LEN_RANGE.because("a digest of " + length + " bytes");
+            throw Fault.DATA_LEN_RANGE.because("invalid digest length for this hash: " + length + " bytes");
         }
     }
 }

@@ -97,7 +97,7 @@ final class SimpleDerivationFamily implements MechanismFamily {
     private static NewKey concatenated(HsmObject base, Template template, long keyType, OtherKeyParameters other) {
         HsmObject second = (HsmObject) other.key();
         if (second == null) {
-            throw Fault.MECHANISM_PARAM_INVALID.because("no other key");
+            throw Fault.MECHANISM_PARAM_INVALID.because("the second key is missing");
         }
         return Checks.secretValue(base)
                 .use(first -> Checks.secretValue(second)
@@ -109,7 +109,7 @@ final class SimpleDerivationFamily implements MechanismFamily {
         int length = DerivedKey.length(template, keyType, material.length);
         if (length < from + Math.min(count, MIN_SECRET)) {
             Arrays.fill(material, (byte) 0);
-            throw Fault.TEMPLATE_INCONSISTENT.because("too little of the base key would be in the derived one");
+            throw Fault.TEMPLATE_INCONSISTENT.because("the derived key would contain too little of the base key");
         }
         return DerivedKey.cut(template, keyType, material);
     }
@@ -119,14 +119,14 @@ final class SimpleDerivationFamily implements MechanismFamily {
         SecretBytes secret = Checks.secretValue(base);
         SecretKeyType type = SecretKeyType.of(keyType);
         if (!template.contains(Cka.CKA_VALUE_LEN) && (type == null || !type.hasOneLength())) {
-            throw Fault.TEMPLATE_INCOMPLETE.because("CKA_VALUE_LEN is needed");
+            throw Fault.TEMPLATE_INCOMPLETE.because("CKA_VALUE_LEN is required");
         }
         int length = DerivedKey.length(template, keyType, secret.length());
         if (firstBit < 0 || firstBit >= 8L * secret.length()) {
-            throw Fault.MECHANISM_PARAM_INVALID.because("the base key has no bit " + firstBit);
+            throw Fault.MECHANISM_PARAM_INVALID.because("bit " + firstBit + " is beyond the end of the base key");
         }
         if (length > secret.length()) {
-            throw Fault.TEMPLATE_INCONSISTENT.because("more bytes than the base key has");
+            throw Fault.TEMPLATE_INCONSISTENT.because("the requested key is longer than the base key");
         }
         return DerivedKey.cut(template, keyType, secret.use(value -> bits(value, firstBit, length)));
     }

@@ -95,7 +95,8 @@ final class SlhDsaFamily implements MechanismFamily {
         return new WholeVerifier(MAX_MESSAGE, (message, signature) -> {
             context.checkDigest(message.length);
             if (signature.length != prepared.signatureLength()) {
-                throw Fault.SIGNATURE_LEN_RANGE.because("a signature of " + signature.length + " bytes");
+                throw Fault.SIGNATURE_LEN_RANGE.because(
+                        "invalid signature length for this key: " + signature.length + " bytes");
             }
             if (!SLHDSAEngine.internalVerifySignature(
                     prepared.parameters(),
@@ -104,7 +105,7 @@ final class SlhDsaFamily implements MechanismFamily {
                     context.prefix(),
                     message,
                     signature)) {
-                throw Fault.SIGNATURE_INVALID.because("the signature is another's");
+                throw Fault.SIGNATURE_INVALID.because("the signature does not match");
             }
         });
     }

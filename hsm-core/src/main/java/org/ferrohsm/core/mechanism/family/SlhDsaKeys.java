@@ -67,7 +67,7 @@ final class SlhDsaKeys {
         return ROWS.stream()
                 .filter(row -> row.number == set.number())
                 .findFirst()
-                .orElseThrow(() -> Fault.ATTRIBUTE_VALUE_INVALID.because("no parameter set " + set.number()));
+                .orElseThrow(() -> Fault.ATTRIBUTE_VALUE_INVALID.because("unknown parameter set " + set.number()));
     }
 
     /** The engine's parameters of a set. */

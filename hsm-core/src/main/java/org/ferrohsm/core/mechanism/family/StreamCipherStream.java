@@ -28,14 +28,14 @@ final class StreamCipherStream implements CipherStream {
         int width = given.counter().length;
         boolean fits = given.nonce().length == LONG_NONCE ? width == 4 : width == 4 || width == 8;
         if (!fits) {
-            throw Fault.MECHANISM_PARAM_INVALID.because("a counter of " + width + " bytes");
+            throw Fault.MECHANISM_PARAM_INVALID.because("invalid counter length: " + width + " bytes");
         }
         long block = 0;
         for (int i = width - 1; i >= 0; i--) {
             block = block << 8 | (given.counter()[i] & 0xff);
         }
         if (block < 0 || block > Long.MAX_VALUE / BLOCK) {
-            throw Fault.MECHANISM_PARAM_INVALID.because("a counter near its end");
+            throw Fault.MECHANISM_PARAM_INVALID.because("the initial counter is too large");
         }
         key.use(bytes -> {
             cipher.init(true, new ParametersWithIV(new KeyParameter(bytes), given.nonce()));

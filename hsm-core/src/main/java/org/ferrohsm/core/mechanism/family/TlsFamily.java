@@ -156,7 +156,7 @@ final class TlsFamily implements MechanismFamily {
     private NewKey premaster(Template template, MechanismParameters parameters) {
         byte[] version = Checks.parameters(RawParameters.class, parameters).bytes();
         if (version.length != VERSION) {
-            throw Fault.MECHANISM_PARAM_INVALID.because("a version of " + version.length + " bytes");
+            throw Fault.MECHANISM_PARAM_INVALID.because("the version must be 2 bytes long, not " + version.length);
         }
         byte[] secret = new byte[TlsRows.MASTER];
         engines.random().nextBytes(secret);
@@ -169,7 +169,7 @@ final class TlsFamily implements MechanismFamily {
                 || (template.contains(Cka.CKA_VALUE_LEN)
                         && Checks.number(template, Cka.CKA_VALUE_LEN) != TlsRows.MASTER)) {
             Arrays.fill(secret, (byte) 0);
-            throw Fault.TEMPLATE_INCONSISTENT.because("a master secret is a generic secret of 48 bytes");
+            throw Fault.TEMPLATE_INCONSISTENT.because("a master secret must be a generic secret of 48 bytes");
         }
         return DerivedKey.cut(template, keyType, secret);
     }
@@ -218,10 +218,10 @@ final class TlsFamily implements MechanismFamily {
                     TlsMacParameters given = form.apply(parameters);
                     return new WholeVerifier(MAX_HANDSHAKE, (data, mac) -> {
                         if (mac.length != given.bytes()) {
-                            throw Fault.SIGNATURE_LEN_RANGE.because("a MAC of " + mac.length + " bytes");
+                            throw Fault.SIGNATURE_LEN_RANGE.because("invalid MAC length: " + mac.length + " bytes");
                         }
                         if (!MessageDigest.isEqual(finished(key, given, data), mac)) {
-                            throw Fault.SIGNATURE_INVALID.because("the MAC is another");
+                            throw Fault.SIGNATURE_INVALID.because("the MAC does not match");
                         }
                     });
                 })
@@ -232,7 +232,7 @@ final class TlsFamily implements MechanismFamily {
         TlsMacParameters given = Checks.parameters(TlsMacParameters.class, parameters);
         boolean sides = given.side() == 1 || given.side() == 2;
         if (!sides || given.bytes() < MIN_MAC || given.bytes() > MAX_MAC) {
-            throw Fault.MECHANISM_PARAM_INVALID.because("a MAC of " + given.bytes() + " bytes");
+            throw Fault.MECHANISM_PARAM_INVALID.because("invalid MAC length: " + given.bytes() + " bytes");
         }
         return given;
     }

@@ -90,10 +90,10 @@ final class TlsKeysFamily implements MechanismFamily {
                 || given.keyBits() < 0
                 || given.keyBits() > 8L * SecretKeyType.GENERIC.max()
                 || given.keyBits() % 8 != 0) {
-            throw Fault.MECHANISM_PARAM_INVALID.because("no cipher suite has such lengths");
+            throw Fault.MECHANISM_PARAM_INVALID.because("no cipher suite uses these lengths");
         }
         if (given.export()) {
-            throw Fault.MECHANISM_PARAM_INVALID.because("the cipher suites for export are too weak");
+            throw Fault.MECHANISM_PARAM_INVALID.because("export cipher suites are not supported: they are too weak");
         }
         TlsRows.requireMaster(base);
         return given;
@@ -117,7 +117,7 @@ final class TlsKeysFamily implements MechanismFamily {
             Template sized =
                     keys.toBuilder().put(Cka.CKA_VALUE_LEN, (long) length).build();
             if (DerivedKey.length(sized, keyType, length) != length || (asked != null && asked.asLong() != length)) {
-                throw Fault.TEMPLATE_INCONSISTENT.because("a key of another length than the parameter says");
+                throw Fault.TEMPLATE_INCONSISTENT.because("the key length differs from the one in the parameter");
             }
             List<Wish> wishes = new ArrayList<>();
             if (given.macBits() > 0) {
@@ -136,7 +136,7 @@ final class TlsKeysFamily implements MechanismFamily {
                 boolean inherited = base.attributes().flag(flag);
                 AttributeValue asked = template.get(flag);
                 if (asked != null && asked.asBoolean() != inherited) {
-                    throw Fault.TEMPLATE_INCONSISTENT.because(Cka.name(flag) + " is that of the base key");
+                    throw Fault.TEMPLATE_INCONSISTENT.because(Cka.name(flag) + " must be the same as in the base key");
                 }
                 whole.put(flag, inherited);
             }

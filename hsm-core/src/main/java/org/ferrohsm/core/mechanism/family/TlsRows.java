@@ -23,7 +23,7 @@ final class TlsRows {
 
     static void requireMaster(HsmObject base) {
         if (Checks.secretValue(base).length() != MASTER) {
-            throw Fault.KEY_SIZE_RANGE.because("a secret of another length than 48 bytes");
+            throw Fault.KEY_SIZE_RANGE.because("the secret must be 48 bytes long");
         }
     }
 }

@@ -23,8 +23,8 @@ record X942Group(BigInteger prime, BigInteger base, BigInteger subprime) impleme
                 || prime.bitLength() > DhGroup.MAX_BITS
                 || subprime.bitLength() < MIN_SUBPRIME
                 || subprime.bitLength() >= prime.bitLength()) {
-            throw Fault.KEY_SIZE_RANGE.because(
-                    "primes of " + prime.bitLength() + " and " + subprime.bitLength() + " bits");
+            throw Fault.KEY_SIZE_RANGE.because("unsupported prime and subprime sizes: " + prime.bitLength() + " and "
+                    + subprime.bitLength() + " bits");
         }
         DsaGroup.checkOrder(prime, subprime, base);
     }
