@@ -30,7 +30,7 @@ public final class CertImport extends Verb {
     @Mixin
     PinOption pin = new PinOption();
 
-    @Parameters(paramLabel = "FILE", description = "one or more certificates in PEM, or one in DER")
+    @Parameters(paramLabel = "FILE", description = "certificates in PEM, DER or PKCS#7")
     Path file = Path.of("");
 
     @Option(
@@ -46,8 +46,8 @@ public final class CertImport extends Verb {
 
     @Override
     ExitCode run() {
-        List<byte[]> certificates = PemText.contents(
-                DataFiles.read(file, in -> in.readNBytes(LONGEST_FILE)), file.toString(), "CERTIFICATE");
+        List<byte[]> certificates =
+                PemText.certificates(DataFiles.read(file, in -> in.readNBytes(LONGEST_FILE)), file.toString());
         if (certificates.isEmpty()) {
             throw new CliException(ExitCode.INVALID, file + " has no certificate");
         }

@@ -60,7 +60,10 @@ public final class CertSign extends Verb {
     @Override
     ExitCode run() {
         CertificateRequest asked = CertificateRequest.read(
-                PemText.content(DataFiles.read(request, in -> in.readNBytes(LONGEST_REQUEST)), request.toString()),
+                PemText.content(
+                        DataFiles.read(request, in -> in.readNBytes(LONGEST_REQUEST)),
+                        request.toString(),
+                        "CERTIFICATE REQUEST"),
                 request.toString());
         try (Hsm hsm = invocation.open()) {
             Session session = pin.login(invocation, hsm, choice.in(hsm));

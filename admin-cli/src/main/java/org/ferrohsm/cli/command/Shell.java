@@ -2,9 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.cli.command;
 
-import java.io.BufferedReader;
-import java.io.InputStreamReader;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -15,6 +12,7 @@ import org.ferrohsm.cli.input.RememberingTerminal;
 import org.ferrohsm.cli.output.CliException;
 import org.ferrohsm.cli.output.ExitCode;
 import org.ferrohsm.cli.output.ExitFailure;
+import org.ferrohsm.core.text.SmallText;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -49,7 +47,7 @@ public final class Shell extends Verb {
                     ? DataFiles.read(
                             null,
                             in -> lines(
-                                    new BufferedReader(new InputStreamReader(in, StandardCharsets.UTF_8))
+                                    SmallText.clean(in.readAllBytes(), "standard input")
                                             .lines()
                                             .toList(),
                                     environment,

@@ -10,6 +10,8 @@ import org.ferrohsm.cli.output.ExitCode;
 /** A line's words as a shell parts them: by blanks, but not within quotes; a word that begins with # ends the line. */
 public final class CommandWords {
     private static final char NONE = 0;
+    /** What word processors make of quotes; they would silently become part of a label. */
+    private static final String TYPOGRAPHIC_QUOTES = "\u201c\u201d\u201e\u2018\u2019";
 
     private final List<String> words = new ArrayList<>();
     private final StringBuilder word = new StringBuilder();
@@ -44,7 +46,9 @@ public final class CommandWords {
         } else if (quote == NONE && (next == '"' || next == '\'')) {
             quote = next;
             begun = true;
-        } else if (quote == NONE && Character.isWhitespace(next)) {
+        } else if (quote == NONE && !begun && TYPOGRAPHIC_QUOTES.indexOf(next) >= 0) {
+            throw new CliException(ExitCode.USAGE, "the line has the typographic quote " + next + ": use \" or '");
+        } else if (quote == NONE && (Character.isWhitespace(next) || Character.isSpaceChar(next))) {
             end();
         } else {
             add(next);

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.cli.pki;
 
+import java.net.IDN;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -29,16 +30,32 @@ final class AlternativeNames {
         String value = typed.substring(colon + 1).strip();
         try {
             return switch (kind) {
-                case "dns" -> new GeneralName(GeneralName.dNSName, value);
-                case "ip" -> new GeneralName(GeneralName.iPAddress, value);
-                case "email" -> new GeneralName(GeneralName.rfc822Name, value);
-                case "uri" -> new GeneralName(GeneralName.uniformResourceIdentifier, value);
-                default -> new GeneralName(tag(typed), typed.strip());
+                case "dns" -> checked(GeneralName.dNSName, value);
+                case "ip" -> checked(GeneralName.iPAddress, value);
+                case "email" -> checked(GeneralName.rfc822Name, value);
+                case "uri" -> checked(GeneralName.uniformResourceIdentifier, value);
+                default -> checked(tag(typed.strip()), typed.strip());
             };
         } catch (IllegalArgumentException e) {
             throw new CliException(
-                    ExitCode.USAGE, "--name " + typed + " is not a name: use e.g. www.example.org or IP:192.0.2.1");
+                    ExitCode.USAGE,
+                    "--name " + typed
+                            + " is not a valid name: separate names with commas, e.g. www.example.org,192.0.2.1");
         }
+    }
+
+    /** Certificates hold these names in ASCII, and international host names as Punycode (RFC 5280 section 7.2). */
+    private static GeneralName checked(int tag, String name) {
+        boolean isHost = tag == GeneralName.dNSName;
+        if (isHost && name.matches(".*[\u00df\u03c2].*")) {
+            // Java implements IDNA2003, which maps these two letters to others, and so names another domain.
+            throw new CliException(ExitCode.USAGE, "--name " + name + " is ambiguous: write it in Punycode (xn--...)");
+        }
+        String ascii = isHost ? IDN.toASCII(name) : name;
+        if (!ascii.matches(isHost ? "(\\*\\.)?[\\w-]+(\\.[\\w-]+)*" : "[!-~]+")) {
+            throw new IllegalArgumentException(name);
+        }
+        return new GeneralName(tag, ascii);
     }
 
     private static int tag(String name) {

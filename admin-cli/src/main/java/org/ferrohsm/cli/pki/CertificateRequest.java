@@ -3,21 +3,25 @@
 package org.ferrohsm.cli.pki;
 
 import java.io.IOException;
+import java.security.AlgorithmParameters;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
+import java.security.NoSuchAlgorithmException;
+import java.security.Provider;
 import java.security.PublicKey;
 import java.security.Signature;
+import java.security.spec.PSSParameterSpec;
 import java.security.spec.X509EncodedKeySpec;
-import org.bouncycastle.asn1.ASN1ObjectIdentifier;
 import org.bouncycastle.asn1.pkcs.Attribute;
 import org.bouncycastle.asn1.pkcs.CertificationRequest;
 import org.bouncycastle.asn1.pkcs.PKCSObjectIdentifiers;
 import org.bouncycastle.asn1.x500.X500Name;
+import org.bouncycastle.asn1.x509.AlgorithmIdentifier;
 import org.bouncycastle.asn1.x509.Extension;
 import org.bouncycastle.asn1.x509.Extensions;
 import org.bouncycastle.asn1.x509.GeneralNames;
 import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
-import org.bouncycastle.asn1.x9.X9ObjectIdentifiers;
+import org.bouncycastle.jce.provider.BouncyCastleProvider;
 import org.ferrohsm.cli.output.CliException;
 import org.ferrohsm.cli.output.ExitCode;
 import org.jspecify.annotations.Nullable;
@@ -36,7 +40,7 @@ public record CertificateRequest(
         CertificationRequest request;
         try {
             request = CertificationRequest.getInstance(der);
-        } catch (IllegalArgumentException | ClassCastException e) {
+        } catch (IllegalArgumentException | IllegalStateException | ClassCastException | IndexOutOfBoundsException e) {
             throw new CliException(ExitCode.INVALID, name + " is not a certificate request (PKCS#10)");
         }
         if (!isSigned(request)) {
@@ -57,16 +61,25 @@ public record CertificateRequest(
     private static boolean isSigned(CertificationRequest request) {
         try {
             SubjectPublicKeyInfo info = request.getCertificationRequestInfo().getSubjectPublicKeyInfo();
-            ASN1ObjectIdentifier algorithm = info.getAlgorithm().getAlgorithm();
-            // The one kind of key that Java does not know by its identifier.
+            // The JDK alone lacks some curves and the post-quantum algorithms.
+            Provider provider = new BouncyCastleProvider();
             PublicKey key = KeyFactory.getInstance(
-                            algorithm.equals(X9ObjectIdentifiers.id_ecPublicKey) ? "EC" : algorithm.getId())
+                            info.getAlgorithm().getAlgorithm().getId(), provider)
                     .generatePublic(new X509EncodedKeySpec(info.getEncoded()));
-            Signature signature = Signature.getInstance(
-                    request.getSignatureAlgorithm().getAlgorithm().getId());
+            AlgorithmIdentifier algorithm = request.getSignatureAlgorithm();
+            Signature signature = Signature.getInstance(algorithm.getAlgorithm().getId(), provider);
+            if (algorithm.getAlgorithm().equals(PKCSObjectIdentifiers.id_RSASSA_PSS)
+                    && algorithm.getParameters() != null) {
+                AlgorithmParameters pss = AlgorithmParameters.getInstance("PSS", provider);
+                pss.init(algorithm.getParameters().toASN1Primitive().getEncoded());
+                signature.setParameter(pss.getParameterSpec(PSSParameterSpec.class));
+            }
             signature.initVerify(key);
             signature.update(request.getCertificationRequestInfo().getEncoded());
             return signature.verify(request.getSignature().getOctets());
+        } catch (NoSuchAlgorithmException e) {
+            throw new CliException(
+                    ExitCode.UNSUPPORTED, "the request uses an unsupported algorithm: " + e.getMessage());
         } catch (GeneralSecurityException | IOException e) {
             return false;
         }

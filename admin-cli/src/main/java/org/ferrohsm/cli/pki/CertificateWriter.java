@@ -37,12 +37,15 @@ import org.bouncycastle.asn1.x509.SubjectKeyIdentifier;
 import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
 import org.bouncycastle.asn1.x509.Time;
 import org.bouncycastle.asn1.x509.V3TBSCertificateGenerator;
+import org.ferrohsm.cli.output.CliException;
+import org.ferrohsm.cli.output.ExitCode;
 import org.ferrohsm.core.fault.Fault;
 import org.jspecify.annotations.Nullable;
 
 /** Writes certificates and requests for them (RFC 5280, RFC 2986), signed by a key of a token. */
 public final class CertificateWriter {
     private static final int SERIAL_BITS = 127;
+    private static final int MAX_DAYS = 365_000;
     /** Clocks differ. */
     private static final int EARLIER_MINUTES = 5;
 
@@ -93,7 +96,7 @@ public final class CertificateWriter {
     public byte[] selfSigned(Owner owner, Instant now, long days, SecureRandom random) {
         X500Name name = DistinguishedName.parse(owner.subject());
         return certificate(
-                name,
+                new Issuer(name, KeyIdentifier.of(key)),
                 name,
                 key,
                 AlternativeNames.parse(owner.names()).orElse(null),
@@ -117,7 +120,7 @@ public final class CertificateWriter {
             long days,
             SecureRandom random) {
         return certificate(
-                Certificate.getInstance(issuer).getSubject(),
+                issuer(Certificate.getInstance(issuer)),
                 request.subject(),
                 request.key(),
                 request.names(),
@@ -127,8 +130,25 @@ public final class CertificateWriter {
                 random);
     }
 
+    private record Issuer(X500Name name, byte[] keyIdentifier) {}
+
+    /** Verifiers match the key identifier in the CA's certificate, however the program that issued it computed that. */
+    private Issuer issuer(Certificate certificate) {
+        Extensions extensions = certificate.getTBSCertificate().getExtensions();
+        BasicConstraints constraints = BasicConstraints.fromExtensions(extensions);
+        if (constraints != null && !constraints.isCA()) {
+            throw new CliException(
+                    ExitCode.REFUSED,
+                    "the certificate of " + certificate.getSubject()
+                            + " is not a CA certificate: use a key whose certificate was created with --ca");
+        }
+        SubjectKeyIdentifier identifier = SubjectKeyIdentifier.fromExtensions(extensions);
+        return new Issuer(
+                certificate.getSubject(), identifier == null ? KeyIdentifier.of(key) : identifier.getKeyIdentifier());
+    }
+
     private byte[] certificate(
-            X500Name issuer,
+            Issuer issuer,
             X500Name subject,
             SubjectPublicKeyInfo owner,
             @Nullable GeneralNames names,
@@ -136,23 +156,27 @@ public final class CertificateWriter {
             Instant now,
             long days,
             SecureRandom random) {
+        if (days < 1 || days > MAX_DAYS) {
+            throw new CliException(ExitCode.USAGE, "--days must be between 1 and " + MAX_DAYS + ", not " + days);
+        }
         V3TBSCertificateGenerator certificate = new V3TBSCertificateGenerator();
         certificate.setSerialNumber(new ASN1Integer(new BigInteger(SERIAL_BITS, random).setBit(0)));
-        certificate.setIssuer(issuer);
+        certificate.setIssuer(issuer.name());
         certificate.setSubject(subject);
         certificate.setSubjectPublicKeyInfo(owner);
         certificate.setStartDate(new Time(Date.from(now.minus(EARLIER_MINUTES, ChronoUnit.MINUTES))));
         certificate.setEndDate(new Time(Date.from(now.plus(days, ChronoUnit.DAYS))));
         certificate.setSignature(method.identifier(key.getAlgorithm()));
         try {
-            certificate.setExtensions(extensions(owner, names, isAuthority));
+            certificate.setExtensions(extensions(issuer, owner, names, isAuthority));
             return signed(certificate.generateTBSCertificate());
         } catch (IOException e) {
             throw encoding(e);
         }
     }
 
-    private Extensions extensions(SubjectPublicKeyInfo owner, @Nullable GeneralNames names, boolean isAuthority)
+    private Extensions extensions(
+            Issuer issuer, SubjectPublicKeyInfo owner, @Nullable GeneralNames names, boolean isAuthority)
             throws IOException {
         ExtensionsGenerator extensions = new ExtensionsGenerator();
         extensions.addExtension(Extension.basicConstraints, true, new BasicConstraints(isAuthority));
@@ -163,7 +187,7 @@ public final class CertificateWriter {
         extensions.addExtension(
                 Extension.subjectKeyIdentifier, false, new SubjectKeyIdentifier(KeyIdentifier.of(owner)));
         extensions.addExtension(
-                Extension.authorityKeyIdentifier, false, new AuthorityKeyIdentifier(KeyIdentifier.of(key)));
+                Extension.authorityKeyIdentifier, false, new AuthorityKeyIdentifier(issuer.keyIdentifier()));
         if (!isAuthority) {
             extensions.addExtension(Extension.extendedKeyUsage, false, new ExtendedKeyUsage(new KeyPurposeId[] {
                 KeyPurposeId.id_kp_serverAuth, KeyPurposeId.id_kp_clientAuth

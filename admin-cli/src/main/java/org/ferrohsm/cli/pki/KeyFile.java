@@ -2,20 +2,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.cli.pki;
 
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.security.GeneralSecurityException;
-import java.security.Key;
-import java.security.KeyStore;
-import java.security.PrivateKey;
-import java.security.UnrecoverableKeyException;
-import java.security.cert.Certificate;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.Collections;
 import java.util.List;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import org.bouncycastle.asn1.ASN1Encodable;
 import org.bouncycastle.asn1.ASN1Integer;
 import org.bouncycastle.asn1.ASN1ObjectIdentifier;
@@ -32,7 +22,6 @@ import org.bouncycastle.crypto.util.PrivateKeyInfoFactory;
 import org.ferrohsm.cli.output.CliException;
 import org.ferrohsm.cli.output.ExitCode;
 import org.ferrohsm.core.fault.Fault;
-import org.ferrohsm.core.seal.EncryptedPkcs8;
 import org.ferrohsm.core.secret.SecretBytes;
 import org.ferrohsm.core.text.SmallText;
 import org.jspecify.annotations.Nullable;
@@ -60,9 +49,9 @@ public record KeyFile(SecretBytes pkcs8, List<byte[]> certificates) implements A
             boolean isPkcs12 =
                     outer.size() >= 2 && outer.getObjectAt(0).toASN1Primitive().equals(new ASN1Integer(3));
             return isPkcs12
-                    ? ofPkcs12(content, name, passphrase, entry)
-                    : new KeyFile(key(outer, content, passphrase), List.of());
-        } catch (IllegalArgumentException | ClassCastException e) {
+                    ? Pkcs12File.read(content, name, passphrase, entry)
+                    : new KeyFile(key(outer, content, name, passphrase), List.of());
+        } catch (IllegalArgumentException | IllegalStateException | ClassCastException | IndexOutOfBoundsException e) {
             throw noKey(name);
         }
     }
@@ -73,10 +62,15 @@ public record KeyFile(SecretBytes pkcs8, List<byte[]> certificates) implements A
         for (PemText.Block block : PemText.read(text, name)) {
             if (block.type().endsWith("CERTIFICATE")) {
                 certificates.add(block.content());
-            } else if (block.type().endsWith("PRIVATE KEY") && key == null) {
+            } else if (block.type().endsWith("PRIVATE KEY")) {
+                if (key != null) {
+                    key.close();
+                    throw new CliException(
+                            ExitCode.AMBIGUOUS, name + " has several private keys: put each in a file of its own");
+                }
                 key = block.type().equals("OPENSSH PRIVATE KEY")
                         ? ofOpenSsh(block.content(), name)
-                        : key(ASN1Sequence.getInstance(block.content()), block.content(), passphrase);
+                        : key(ASN1Sequence.getInstance(block.content()), block.content(), name, passphrase);
             }
         }
         if (key == null) {
@@ -86,11 +80,9 @@ public record KeyFile(SecretBytes pkcs8, List<byte[]> certificates) implements A
     }
 
     /** The key in whichever structure it stands: each begins in its own way. */
-    private static SecretBytes key(ASN1Sequence outer, byte[] content, Supplier<SecretBytes> passphrase) {
+    private static SecretBytes key(ASN1Sequence outer, byte[] content, String name, Supplier<SecretBytes> passphrase) {
         if (outer.getObjectAt(0) instanceof ASN1Sequence) {
-            try (SecretBytes secret = passphrase.get()) {
-                return SecretBytes.adopt(EncryptedPkcs8.open(content, secret));
-            }
+            return EncryptedKey.decrypt(outer, name, passphrase);
         }
         ASN1Primitive second = outer.getObjectAt(1).toASN1Primitive();
         if (second instanceof ASN1Sequence) {
@@ -121,63 +113,11 @@ public record KeyFile(SecretBytes pkcs8, List<byte[]> certificates) implements A
             throw new CliException(
                     ExitCode.INVALID,
                     "the OpenSSH key in " + name
-                            + " has a passphrase: convert a copy of it with `ssh-keygen -p -m PKCS8 -f " + name + "`");
+                            + " has a passphrase: remove it from a copy with `ssh-keygen -p -N '' -f COPY`, and import that");
         }
     }
 
-    private static KeyFile ofPkcs12(
-            byte[] content, String name, Supplier<SecretBytes> passphrase, @Nullable String entry) {
-        char[] typed;
-        try (SecretBytes secret = passphrase.get()) {
-            typed = Passphrase.characters(secret);
-        }
-        try {
-            KeyStore store = KeyStore.getInstance("PKCS12");
-            store.load(new ByteArrayInputStream(content), typed);
-            String alias = entry(store, name, entry);
-            Key key = store.getKey(alias, typed);
-            if (!(key instanceof PrivateKey)) {
-                throw noKey(name);
-            }
-            List<byte[]> certificates = new ArrayList<>();
-            for (Certificate certificate : store.getCertificateChain(alias)) {
-                certificates.add(certificate.getEncoded());
-            }
-            return new KeyFile(SecretBytes.adopt(key.getEncoded()), List.copyOf(certificates));
-        } catch (IOException e) {
-            throw e.getCause() instanceof UnrecoverableKeyException
-                    ? Fault.PIN_INCORRECT.because("wrong passphrase for " + name, e)
-                    : Fault.WRAPPED_KEY_INVALID.because(name + " is damaged: " + e.getMessage(), e);
-        } catch (GeneralSecurityException e) {
-            throw Fault.WRAPPED_KEY_INVALID.because(name + " cannot be read: " + e.getMessage(), e);
-        } finally {
-            Arrays.fill(typed, '\0');
-        }
-    }
-
-    private static String entry(KeyStore store, String name, @Nullable String wanted) throws GeneralSecurityException {
-        List<String> keys = new ArrayList<>();
-        for (String alias : Collections.list(store.aliases())) {
-            if (store.isKeyEntry(alias)) {
-                keys.add(alias);
-            }
-        }
-        if (keys.isEmpty()) {
-            throw noKey(name);
-        }
-        if (wanted == null && keys.size() == 1) {
-            return keys.get(0);
-        }
-        return keys.stream()
-                .filter(alias -> alias.equalsIgnoreCase(wanted))
-                .findFirst()
-                .orElseThrow(() -> new CliException(
-                        ExitCode.AMBIGUOUS,
-                        "choose a key with --entry; " + name + " has "
-                                + keys.stream().collect(Collectors.joining(", "))));
-    }
-
-    private static CliException noKey(String name) {
+    static CliException noKey(String name) {
         return new CliException(
                 ExitCode.INVALID, name + " has no private key: use a PEM, DER or PKCS#12 file (.p12, .pfx)");
     }

@@ -7,6 +7,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.ferrohsm.cli.output.CliException;
 import org.ferrohsm.cli.output.ExitCode;
 import org.ferrohsm.core.text.SmallText;
@@ -15,6 +16,9 @@ import org.ferrohsm.core.text.SmallText;
 public final class PemText {
     private static final int LINE = 64;
     private static final int SEQUENCE = 0x30;
+    /** Also matches a boundary whose dashes a word processor has replaced. */
+    private static final Pattern BOUNDARY = Pattern.compile("\\p{Pd}(BEGIN|END) [A-Z]");
+
     private static final Pattern BLOCK =
             Pattern.compile("-----BEGIN ([A-Z0-9 ]+)-----\\s*(.*?)-----END \\1-----", Pattern.DOTALL);
 
@@ -26,40 +30,55 @@ public final class PemText {
     /** The blocks in their order. {@code name} is the file's, for messages. */
     public static List<Block> read(String text, String name) {
         List<Block> blocks = new ArrayList<>();
-        Matcher found = BLOCK.matcher(text);
+        // JSON and environment files write line breaks as \n; mail and web pages put in no-break spaces.
+        String plain = text.replaceAll("\\\\[rn]", "\n").replaceAll("\\h+", " ");
+        Matcher found = BLOCK.matcher(plain);
         while (found.find()) {
             String body = found.group(2);
-            if (body.contains("ENCRYPTED")) {
-                throw new CliException(
-                        ExitCode.INVALID,
-                        "the key in " + name
-                                + " is encrypted in an outdated format: convert it with `openssl pkcs8 -topk8 -in "
-                                + name + " -out NEW.pem`");
+            if (body.contains("DEK-Info:")) {
+                throw EncryptedKey.unsupported(name);
             }
             try {
-                blocks.add(new Block(found.group(1), Base64.getMimeDecoder().decode(body)));
+                blocks.add(new Block(found.group(1), Base64.getDecoder().decode(body.replaceAll("[\\s>]", ""))));
             } catch (IllegalArgumentException e) {
                 throw new CliException(
                         ExitCode.INVALID, name + " is damaged: its " + found.group(1) + " is not base64");
             }
         }
+        if (BOUNDARY.matcher(plain).results().count() != 2L * blocks.size()) {
+            throw new CliException(
+                    ExitCode.INVALID,
+                    name + " is incomplete or damaged: its -----BEGIN and -----END lines do not match up");
+        }
         return blocks;
     }
 
-    /** What a file holds that has one thing in PEM, or is it in DER. */
-    public static byte[] content(byte[] file, String name) {
-        List<Block> blocks = isDer(file) ? List.of() : read(SmallText.clean(file, name), name);
-        return blocks.isEmpty() ? file : blocks.get(0).content();
+    /** The one block of this type, or the whole file if it is DER. */
+    public static byte[] content(byte[] file, String name, String type) {
+        List<byte[]> found = isDer(file)
+                ? List.of(file)
+                : read(SmallText.clean(file, name), name).stream()
+                        .filter(block -> block.type().endsWith(type))
+                        .map(Block::content)
+                        .toList();
+        if (found.size() != 1) {
+            throw new CliException(
+                    ExitCode.INVALID, name + " must contain exactly one " + type + ", but has " + found.size());
+        }
+        return found.get(0);
     }
 
-    /** All blocks of a kind, or the one thing in DER. */
-    public static List<byte[]> contents(byte[] file, String name, String type) {
+    /** The certificates in a PEM or DER file, including those in PKCS#7 bundles (.p7b). */
+    public static List<byte[]> certificates(byte[] file, String name) {
         if (isDer(file)) {
-            return List.of(file);
+            return X509Text.split(file, name);
         }
         return read(SmallText.clean(file, name), name).stream()
-                .filter(block -> block.type().endsWith(type))
-                .map(Block::content)
+                .filter(block ->
+                        block.type().endsWith("CERTIFICATE") || block.type().equals("PKCS7"))
+                .flatMap(block -> block.type().startsWith("TRUSTED")
+                        ? Stream.of(block.content())
+                        : X509Text.split(block.content(), name).stream())
                 .toList();
     }
 

@@ -19,6 +19,7 @@ import org.bouncycastle.crypto.util.OpenSSHPublicKeyUtil;
 import org.bouncycastle.crypto.util.PublicKeyFactory;
 import org.ferrohsm.cli.output.CliException;
 import org.ferrohsm.cli.output.ExitCode;
+import org.ferrohsm.cli.output.PlainText;
 
 /** The forms in which other programs take a public key. */
 public enum PublicKeyForm {
@@ -41,7 +42,7 @@ public enum PublicKeyForm {
             String fields = jwk(info, label).entrySet().stream()
                     .map(field -> "\"" + field.getKey() + "\":\"" + field.getValue() + "\"")
                     .collect(Collectors.joining(","));
-            return ("{" + fields + "}\n").getBytes(StandardCharsets.UTF_8);
+            return PlainText.json("{" + fields + "}\n").getBytes(StandardCharsets.UTF_8);
         }
     },
     /** A line for authorized_keys. */
@@ -52,7 +53,7 @@ public enum PublicKeyForm {
                 byte[] blob = OpenSSHPublicKeyUtil.encodePublicKey(PublicKeyFactory.createKey(info));
                 int length = new BigInteger(1, Arrays.copyOf(blob, Integer.BYTES)).intValueExact();
                 String type = new String(blob, Integer.BYTES, length, StandardCharsets.US_ASCII);
-                String comment = label.replaceAll("\\p{Cntrl}", " ").strip();
+                String comment = PlainText.line(label).strip();
                 return (type + " " + Base64.getEncoder().encodeToString(blob) + (" " + comment).stripTrailing() + "\n")
                         .getBytes(StandardCharsets.UTF_8);
             } catch (IOException | IllegalArgumentException e) {

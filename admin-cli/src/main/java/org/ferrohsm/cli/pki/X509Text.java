@@ -5,6 +5,7 @@ package org.ferrohsm.cli.pki;
 import java.io.ByteArrayInputStream;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.security.cert.Certificate;
 import java.security.cert.CertificateEncodingException;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
@@ -79,5 +80,20 @@ public final class X509Text {
             names.add("(cannot be read)");
         }
         return names;
+    }
+
+    /** Each certificate in DER data, which is one certificate or a PKCS#7 bundle. */
+    static List<byte[]> split(byte[] der, String name) {
+        try {
+            List<byte[]> certificates = new ArrayList<>();
+            for (Certificate one :
+                    CertificateFactory.getInstance("X.509").generateCertificates(new ByteArrayInputStream(der))) {
+                certificates.add(one.getEncoded());
+            }
+            return certificates;
+        } catch (CertificateException e) {
+            throw Fault.DATA_INVALID.because(
+                    name + " is not a valid certificate file; for PKCS#12 (.p12, .pfx), use `ferrohsm key import`", e);
+        }
     }
 }
