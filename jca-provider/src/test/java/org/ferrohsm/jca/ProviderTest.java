@@ -180,7 +180,7 @@ class ProviderTest {
 
     @Test
     void a_configured_pin_needs_nobody() throws Exception {
-        Path pin = Files.writeString(folder.resolve("pin"), TestToken.PIN + "\n");
+        Path pin = Files.writeString(folder.resolve("pin"), "\ufeff" + TestToken.PIN + "\r\n");
         Provider configured = new FerroHsmProvider().configure(token.config() + "pin = file:" + pin);
         assertNotNull(KeyPairGenerator.getInstance("EC", configured).generateKeyPair());
         Provider unset = new FerroHsmProvider().configure(token.config() + "pin = env:FERROHSM_NO_SUCH_PIN");

@@ -8,8 +8,8 @@ import java.security.Key;
 import java.security.NoSuchAlgorithmException;
 import java.security.Provider;
 import java.security.ProviderException;
-import java.security.Security;
 import java.security.spec.AlgorithmParameterSpec;
+import java.util.Optional;
 import javax.crypto.Mac;
 import javax.crypto.MacSpi;
 import org.ferrohsm.client.Session;
@@ -17,6 +17,7 @@ import org.ferrohsm.core.mechanism.MechanismCall;
 import org.ferrohsm.core.operation.OperationKind;
 import org.ferrohsm.jca.key.ObjectReference;
 import org.ferrohsm.jca.key.OpaqueSecretKey;
+import org.ferrohsm.jca.key.Platform;
 import org.ferrohsm.jca.spec.KeyUsage;
 import org.ferrohsm.jca.token.Faults;
 import org.jspecify.annotations.Nullable;
@@ -28,9 +29,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class FerroMac extends MacSpi {
     /** The provider's name; the provider itself stands above this package. */
-    private static final String NAME = "FerroHSM";
-
     private final MacAlgorithm algorithm;
+
     private final MechanismCall call;
     private final Message message = new Message(OperationKind.SIGN);
     private @Nullable ObjectReference key;
@@ -105,12 +105,11 @@ public final class FerroMac extends MacSpi {
     }
 
     private Mac ofOthers(Key given) throws InvalidKeyException {
-        for (Provider provider : selected ? Security.getProviders("Mac." + algorithm.name()) : new Provider[0]) {
-            if (!provider.getName().equals(NAME)) {
-                Mac mac = open(algorithm.name(), provider);
-                mac.init(given);
-                return mac;
-            }
+        Optional<Provider> other = selected ? Platform.others("Mac", algorithm.name()) : Optional.empty();
+        if (other.isPresent()) {
+            Mac mac = open(algorithm.name(), other.get());
+            mac.init(given);
+            return mac;
         }
         throw new InvalidKeyException("no key of FerroHSM; import it, or leave it to another provider");
     }

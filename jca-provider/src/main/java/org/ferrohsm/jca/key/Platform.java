@@ -16,6 +16,7 @@ import java.security.spec.AlgorithmParameterSpec;
 import java.security.spec.InvalidParameterSpecException;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The platform's own services for public things. Whoever asks the JCA by name alone may be answered by this provider, when
@@ -97,13 +98,14 @@ public final class Platform {
                 .orElseThrow(() -> new ProviderException("the platform has no " + type + " for " + algorithm));
     }
 
-    private static Optional<Provider> others(String type, String algorithm) {
+    /** The first provider of a service that is not ours, also if another provider forwards ours under its own name. */
+    public static Optional<Provider> others(String type, String algorithm) {
         return Stream.of(Security.getProviders())
-                .filter(provider -> provider.getService(type, algorithm) != null && !isOurs(provider))
+                .filter(provider -> isForeign(provider.getService(type, algorithm)))
                 .findFirst();
     }
 
-    private static boolean isOurs(Provider provider) {
-        return provider.getClass().getName().startsWith("org.ferrohsm.");
+    private static boolean isForeign(Provider.@Nullable Service service) {
+        return service != null && !service.getClassName().startsWith("org.ferrohsm.");
     }
 }

@@ -9,6 +9,8 @@ import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
 import javax.security.auth.login.LoginException;
+import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.core.text.ByteOrderMark;
 
 /** Where a configured PIN is read, each time that it is needed. */
 public final class PinSource {
@@ -45,10 +47,11 @@ public final class PinSource {
             while (end > 0 && (content[end - 1] == '\n' || content[end - 1] == '\r')) {
                 end--;
             }
-            GivenPin pin = GivenPin.of(Arrays.copyOf(content, end));
+            GivenPin pin =
+                    GivenPin.of(Arrays.copyOfRange(content, ByteOrderMark.length(content, path.toString()), end));
             Arrays.fill(content, (byte) 0);
             return pin;
-        } catch (IOException e) {
+        } catch (IOException | HsmException e) {
             LoginException failure = new LoginException("the PIN cannot be read from " + path + ": " + e);
             failure.initCause(e);
             throw failure;
