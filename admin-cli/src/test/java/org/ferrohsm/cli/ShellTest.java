@@ -3,6 +3,7 @@
 package org.ferrohsm.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -10,6 +11,7 @@ import java.nio.file.Files;
 import java.util.List;
 import org.ferrohsm.cli.Operator.Outcome;
 import org.ferrohsm.cli.input.CommandWords;
+import org.ferrohsm.cli.output.CliException;
 import org.ferrohsm.cli.output.ExitCode;
 import org.junit.jupiter.api.Test;
 
@@ -55,5 +57,11 @@ class ShellTest extends CliTest {
     void words_are_parted_as_a_shell_does() {
         assertEquals(List.of("a", "b c", "d\"e", ""), CommandWords.of("a 'b c' d\\\"e \"\" # rest"));
         assertEquals(List.of(), CommandWords.of("   "));
+    }
+
+    @Test
+    void a_line_from_a_word_processor_is_not_misread() {
+        assertEquals(List.of("key", "list"), CommandWords.of("key\u00a0list"));
+        assertThrows(CliException.class, () -> CommandWords.of("key show \u201crelease\u201d"));
     }
 }

@@ -28,6 +28,14 @@ class BadSurroundingsIT {
     }
 
     @Test
+    void control_characters_in_a_path_do_not_reach_the_terminal() {
+        Home home = new Home(folder)
+                .with("FERROHSM_JAVA_HOME", "/a\nb\u001b[2J\u009bc\u202ed")
+                .with("PATH", "");
+        refused(home, "FERROHSM_JAVA_HOME is /a b [2J  c   d");
+    }
+
+    @Test
     void a_misspelt_key_of_the_configuration_is_named_with_the_nearest_that_there_is() {
         Home home = new Home(folder);
         home.configure("pin.trys = 5\n");

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.core.text.Printable;
 
 /** Where the reason of a failed call goes if FERROHSM_DEBUG is set and not empty: one line each. Else nowhere. */
 public final class DebugLog {
@@ -61,7 +62,7 @@ public final class DebugLog {
             }
             said = message;
         }
-        return line.toString().replaceAll("\\s+", " ");
+        return Printable.line(line.toString().replaceAll("\\s+", " "));
     }
 
     private static String place(Throwable unexpected) {

@@ -10,6 +10,8 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
 import org.ferrohsm.core.fault.Fault;
 import org.junit.jupiter.api.Test;
 
@@ -56,5 +58,11 @@ class DebugLogTest {
         Throwable reason = Fault.GENERAL_ERROR.because("same", Fault.ARGUMENTS_BAD.because("same"));
         assertEquals(
                 "ferrohsm: C_Sign: CKR_X: same" + System.lineSeparator(), said(Map.of("FERROHSM_DEBUG", "1"), reason));
+    }
+
+    @Property(tries = 200, seed = "1")
+    void no_text_in_a_reason_acts_on_a_terminal(@ForAll String text) {
+        String line = said(Map.of("FERROHSM_DEBUG", "1"), Fault.GENERAL_ERROR.because(text + "\u001b[2J\u202e"));
+        assertTrue(line.matches("[^\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}]*\n"), line);
     }
 }

@@ -110,7 +110,7 @@ public final class AuditShow extends Verb {
         append(line, view, "actor", "mechanism");
         if (view.get("detail") instanceof Map<?, ?> detail) {
             detail.forEach(
-                    (name, value) -> line.append(' ').append(name).append('=').append(TextOutput.text(value)));
+                    (name, value) -> line.append(' ').append(name).append('=').append(TextOutput.fieldValue(value)));
         }
         append(line, view, "token", "object");
         return line.toString();
@@ -119,7 +119,7 @@ public final class AuditShow extends Verb {
     private static void append(StringBuilder line, Map<String, Object> view, String... names) {
         for (String name : names) {
             if (view.containsKey(name)) {
-                line.append(' ').append(name).append('=').append(TextOutput.text(view.get(name)));
+                line.append(' ').append(name).append('=').append(TextOutput.fieldValue(view.get(name)));
             }
         }
     }

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.ferrohsm.cli.output.PlainText;
 import org.ferrohsm.cli.output.TextOutput;
 import org.ferrohsm.core.audit.AuditEvent;
 import org.ferrohsm.core.audit.AuditRecord;
@@ -121,7 +122,7 @@ enum RecordFormat {
 
     private static String json(Object value) {
         try {
-            return Json.MAPPER.writeValueAsString(value);
+            return PlainText.json(Json.MAPPER.writeValueAsString(value));
         } catch (JsonProcessingException e) {
             throw new IllegalStateException(e);
         }

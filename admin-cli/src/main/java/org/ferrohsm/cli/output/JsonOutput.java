@@ -16,6 +16,7 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.ferrohsm.core.text.Printable;
 import org.jspecify.annotations.Nullable;
 
 /** Results as JSON, one document on each stream. */
@@ -42,7 +43,7 @@ public final class JsonOutput implements Output {
 
         @Override
         public @Nullable SerializableString getEscapeSequence(int character) {
-            return PlainText.acts((char) character) ? new SerializedString(PlainText.jsonEscape(character)) : null;
+            return Printable.isUnsafe((char) character) ? new SerializedString(PlainText.jsonEscape(character)) : null;
         }
     }
 

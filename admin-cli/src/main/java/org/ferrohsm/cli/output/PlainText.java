@@ -5,15 +5,15 @@ package org.ferrohsm.cli.output;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.ferrohsm.core.text.Printable;
 
 /**
  * Text as a terminal may show it. Programs choose the names of keys, files and purposes: whatever these hold, it moves no
  * cursor, hides nothing, turns no line round and begins no line that looks like one of ours.
  */
 public final class PlainText {
-    /** Control and format characters, line and paragraph separators, halves of characters, and letters that show nothing. */
-    private static final Pattern ACTING =
-            Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Cs}\\x{2028}\\x{2029}\\x{34f}\\x{115f}\\x{1160}\\x{3164}\\x{ffa0}]");
+    /** A blank that another one follows, or that is wider than a column: it would look like the gap between two cells. */
+    private static final Pattern GAP = Pattern.compile("\\h(?=\\p{M}*\\h)|[\\x{2800}\\x{3000}]");
 
     /** The most columns that a name takes up in a sentence. */
     private static final int LONGEST_NAME = 64;
@@ -25,9 +25,12 @@ public final class PlainText {
 
     /** One line, in which what would act on a terminal is written as {@code \}{@code u{202e}}. */
     public static String line(String text) {
-        return ACTING.matcher(text)
-                .replaceAll(
-                        found -> "\\\\u{" + Integer.toHexString(found.group().codePointAt(0)) + "}");
+        return Printable.line(text);
+    }
+
+    /** A printable line as the cell of a table, where it must not pass for two cells. */
+    static String cell(String line) {
+        return Printable.escape(GAP, line);
     }
 
     /** The same for a JSON document, which stays one and says the same; its line breaks and tabs stay. */
@@ -35,14 +38,12 @@ public final class PlainText {
         StringBuilder plain = new StringBuilder();
         for (int i = 0; i < document.length(); i++) {
             char character = document.charAt(i);
-            plain.append(acts(character) && "\n\r\t".indexOf(character) < 0 ? jsonEscape(character) : character);
+            plain.append(
+                    Printable.isUnsafe(character) && "\n\r\t".indexOf(character) < 0
+                            ? jsonEscape(character)
+                            : character);
         }
         return plain.toString();
-    }
-
-    /** Whether {@link #line} would escape it; halves of characters are told from whole ones there alone. */
-    static boolean acts(char character) {
-        return ACTING.matcher(String.valueOf(character)).matches();
     }
 
     static String jsonEscape(int character) {

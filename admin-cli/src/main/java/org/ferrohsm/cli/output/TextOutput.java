@@ -14,6 +14,8 @@ public final class TextOutput implements Output {
     private static final String GAP = "  ";
     /** What a terminal has at least. */
     private static final int COLUMNS = 80;
+    /** A longer cell widens only its own row. */
+    private static final int WIDEST_COLUMN = 120;
 
     private final PrintWriter out;
     private final PrintWriter err;
@@ -31,7 +33,7 @@ public final class TextOutput implements Output {
         List<String> titles = columns.stream().map(TextOutput::title).toList();
         List<List<String>> cells = rows.stream()
                 .map(row -> columns.stream()
-                        .map(column -> text(row.getOrDefault(column, "")))
+                        .map(column -> PlainText.cell(text(row.getOrDefault(column, ""))))
                         .toList())
                 .toList();
         int[] widths = new int[columns.size()];
@@ -39,6 +41,7 @@ public final class TextOutput implements Output {
             int column = i;
             widths[i] = cells.stream()
                     .mapToInt(row -> row.get(column).length())
+                    .filter(length -> length <= WIDEST_COLUMN)
                     .max()
                     .orElse(0);
             widths[i] = Math.max(widths[i], titles.get(i).length());
@@ -110,6 +113,11 @@ public final class TextOutput implements Output {
             return yes ? "yes" : "no";
         }
         return PlainText.line(value.toString());
+    }
+
+    /** A value in a line of {@code name=value} pairs, where it must not pass for another pair. */
+    public static String fieldValue(Object value) {
+        return text(value).replaceAll("(\\h[^\\h=]*)=", "$1\\\\u{3d}");
     }
 
     /** {@code publicKey} as {@code PUBLIC KEY}. */

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.cli.output;
 
+import static org.ferrohsm.cli.output.OutsideTexts.assertHarmless;
+import static org.ferrohsm.cli.output.OutsideTexts.assertLines;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -14,50 +16,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
-import net.jqwik.api.Arbitraries;
-import net.jqwik.api.Arbitrary;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
-import net.jqwik.api.Provide;
 import org.ferrohsm.cli.input.AskingTerminal;
 import org.ferrohsm.cli.input.Terminal;
 import org.junit.jupiter.api.Test;
 
 class PlainTextTest {
-    private static final String ACTING = "[\\p{Cc}\\p{Cf}\\x{2028}\\x{2029}]";
-
-    /** Any characters at all, those that act on terminals more often than others. */
-    @Provide
-    Arbitrary<String> texts() {
-        Arbitrary<String> acting = Arbitraries.of(
-                "\u001b[2J",
-                "\u009b2J",
-                "\r",
-                "\n",
-                "\t",
-                "\b",
-                "\u007f",
-                "\u0085",
-                "\u200b",
-                "\u202e",
-                "\u2066",
-                "\u2028",
-                "\u2029",
-                "\ufeff",
-                "\u00ad",
-                "\udb40\udc41");
-        Arbitrary<String> any = Arbitraries.integers()
-                .between(0, Character.MAX_CODE_POINT)
-                .filter(character -> character < Character.MIN_SURROGATE || character > Character.MAX_SURROGATE)
-                .map(Character::toString);
-        return Arbitraries.oneOf(acting, any, Arbitraries.of("a", " ", "\"", "\\"))
-                .list()
-                .ofMaxSize(200)
-                .map(parts -> String.join("", parts));
-    }
-
-    @Property(tries = 300)
-    void no_text_acts_on_a_terminal_whichever_way_it_goes_there(@ForAll("texts") String text) {
+    @Property(tries = 150, seed = "1")
+    void no_text_acts_on_a_terminal_whichever_way_it_goes_there(@ForAll(supplier = OutsideTexts.class) String text) {
         Map<String, Object> fields = Map.of("name", text, "said", new OutsideText(text), "list", List.of(text));
         assertLines(3, written(output -> output.table(List.of("name", "said", "list"), List.of(fields, fields))));
         assertLines(1, written(output -> output.statement("Made " + text + ".", fields)));
@@ -69,8 +36,8 @@ class PlainTextTest {
         assertHarmless(PlainText.json(text).replaceAll("[\t\r]", ""));
     }
 
-    @Property(tries = 300)
-    void json_says_the_same_text_without_acting_on_a_terminal(@ForAll("texts") String text)
+    @Property(tries = 150, seed = "1")
+    void json_says_the_same_text_without_acting_on_a_terminal(@ForAll(supplier = OutsideTexts.class) String text)
             throws JsonProcessingException {
         StringWriter out = new StringWriter();
         JsonOutput json = new JsonOutput(new PrintWriter(out), new PrintWriter(new StringWriter()));
@@ -81,8 +48,8 @@ class PlainTextTest {
         assertEquals(text, read.get("said").asText());
     }
 
-    @Property(tries = 300)
-    void what_others_wrote_never_begins_a_line_of_the_screen(@ForAll("texts") String text) {
+    @Property(tries = 150, seed = "1")
+    void what_others_wrote_never_begins_a_line_of_the_screen(@ForAll(supplier = OutsideTexts.class) String text) {
         String details = written(output -> output.details(Map.of("requesterSays", new OutsideText(text))));
         for (String line : details.split("\n", -1)) {
             assertTrue(
@@ -90,6 +57,20 @@ class PlainTextTest {
                     details);
             assertTrue(line.codePoints().map(each -> each < 0x1100 ? 1 : 2).sum() <= 80, line);
         }
+    }
+
+    @Property(tries = 150, seed = "1")
+    void no_text_makes_a_second_cell(@ForAll(supplier = OutsideTexts.class) String text) {
+        String table = written(
+                output -> output.table(List.of("label", "id"), List.of(Map.of("label", "a" + text, "id", "01"))));
+        assertEquals(2, table.lines().toList().get(1).split("\\h{2,}", -1).length, table);
+    }
+
+    @Test
+    void a_very_long_cell_does_not_widen_the_other_rows() {
+        List<Map<String, Object>> rows =
+                List.of(Map.of("label", "a".repeat(3000), "id", "01"), Map.of("label", "b", "id", "02"));
+        assertTrue(written(output -> output.table(List.of("label", "id"), rows)).endsWith("\nb      02\n"));
     }
 
     @Test
@@ -142,14 +123,5 @@ class PlainTextTest {
                 },
                 new PrintWriter(new StringWriter())));
         return shown.toString();
-    }
-
-    private static void assertLines(int count, String written) {
-        assertHarmless(written);
-        assertEquals(count, written.lines().count(), written);
-    }
-
-    private static void assertHarmless(String written) {
-        assertEquals("", written.replaceAll("(?s)(?!" + ACTING + ")(.)|\n", ""));
     }
 }

@@ -92,7 +92,7 @@ final class Places {
         Matcher variable = VARIABLE.matcher(meant);
         while (variable.find()) {
             if (!KNOWN.matcher(variable.group()).matches() && !exists(meant)) {
-                throw wording.refuse("uses the unknown variable " + variable.group()
+                throw wording.refuse("has the unknown variable " + variable.group()
                         + ": use ~/, ${config}, ${data}, ${runtime} or ${host}");
             }
         }

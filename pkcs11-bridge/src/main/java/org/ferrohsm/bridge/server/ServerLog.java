@@ -4,6 +4,7 @@ package org.ferrohsm.bridge.server;
 
 import java.io.PrintStream;
 import java.util.Map;
+import org.ferrohsm.core.text.Printable;
 
 /** What the daemon says on its standard error, a line each. */
 final class ServerLog {
@@ -17,7 +18,7 @@ final class ServerLog {
 
     /** For whoever runs the daemon. */
     void say(String text) {
-        stream.println("ferrohsm: " + text);
+        stream.println("ferrohsm: " + Printable.line(text));
     }
 
     /** Only where FERROHSM_DEBUG is set: what clients can cause as often as they like. */
