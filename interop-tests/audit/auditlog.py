@@ -114,14 +114,16 @@ FIELDS = {
     13: (bytes, 16, True), 14: (int, None, True), 15: (bytes, 32, True), 16: (bytes, 32, True),
     17: (str, None, False), 18: (bytes, 32, True), 19: (dict, None, True), 20: (bytes, 32, False),
 }
+# Version 2 has a caller in place of the actor.
+FIELDS_2 = {key: rule for key, rule in FIELDS.items() if key != 8} | {21: (dict, None, False)}
+CALLER_FIELDS = {1: (str, None, False), 2: (int, None, False), 3: (str, None, True), 4: (str, None, False)}
 HEAD_FIELDS = {
     1: (int, None, False), 2: (bytes, 16, False), 3: (int, None, False),
     4: (bytes, 32, False), 5: (bytes, 32, False),
 }
 
 
-def fields(data, table):
-    value = decode(data)
+def check(value, table):
     for key in value:
         if key not in table:
             raise NotCanonical("unknown field")
@@ -131,13 +133,23 @@ def fields(data, table):
                 raise NotCanonical("missing field")
         elif not isinstance(value[key], kind) or (length is not None and len(value[key]) != length):
             raise NotCanonical("type or length")
-    if value[1] != 1:
+
+
+def fields(data, *versions):
+    """A map whose field 1 says which of the tables applies."""
+    value = decode(data)
+    if value.get(1) not in range(1, len(versions) + 1):
         raise NotCanonical("version")
+    check(value, versions[value[1] - 1])
     return value
 
 
 def record(data):
-    value = fields(data, FIELDS)
+    value = fields(data, FIELDS, FIELDS_2)
+    if 21 in value:
+        check(value[21], CALLER_FIELDS)
+        if value[21].get(3) == "" or len(value[21][4].encode("utf-16-le")) > 512:
+            raise NotCanonical("caller")
     if not NAME.fullmatch(value[10]) or not (value[17] == "ok" or NAME.fullmatch(value[17])):
         raise NotCanonical("name")
     detail = value.get(19)

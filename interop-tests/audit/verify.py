@@ -110,7 +110,7 @@ class Meaning:
         self.monotonic[boot] = value[7]
         self.wall[node] = max(self.wall.get(node, 0), value[6])
         detail = value.get(19, {})
-        same = tuple(value.get(key) for key in (5, 8, 9, 11, 12, 13, 14)) + (detail.get("operation"),)
+        same = tuple(value.get(key) for key in (5, 8, 9, 11, 12, 13, 14, 21)) + (detail.get("operation"),)
         if value[10] == "KEY_USE_OPEN":
             self.leases[seq] = (same, detail.get("uses"))
             if not isinstance(detail.get("uses"), int) or not isinstance(detail.get("operation"), str):

@@ -52,9 +52,9 @@ class AuditTest extends CliTest {
         JsonNode last = operator.records("--tail", "1").get(0);
         assertEquals("LOGIN", last.get("operation").asText());
         assertEquals("PIN_INCORRECT", last.get("result").asText());
-        assertTrue(last.get("actor").asText().startsWith("cli "), last.toString());
+        assertTrue(last.get("program").asText().startsWith("cli"), last.toString());
         String line = operator.succeeds("audit", "show", "--tail", "1").out();
-        assertTrue(line.matches("(?s) *\\d+ .*LOGIN .*PIN_INCORRECT .*actor=cli .*role=USER.*"), line);
+        assertTrue(line.matches("(?s) *\\d+ .*LOGIN .*PIN_INCORRECT .*actor=uid:.* \"cli.*role=USER.*"), line);
     }
 
     @Test

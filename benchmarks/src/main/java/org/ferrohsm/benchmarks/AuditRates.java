@@ -49,7 +49,7 @@ public final class AuditRates {
             long key = token.p256();
             UsageLeases leases = new UsageLeases(token.hsm.auditLog(), LeaseTerms.DEFAULT, System::nanoTime);
             LeaseKey lease = new LeaseKey(
-                    "benchmark",
+                    token.session.access().actor(),
                     token.session.handle(),
                     token.session.access().token(),
                     token.session.access().token(),

@@ -114,7 +114,7 @@ public final class TestToken {
             audit.service().from(0).forEachRemaining(entry -> {
                 AuditRecord kept = entry.record();
                 if (kept != null && kept.event().is(action)) {
-                    actors.add(String.valueOf(kept.event().actor()).replaceFirst(".* as ", ""));
+                    actors.add(String.valueOf(kept.event().actor()).replaceFirst(".* as (\\S+) .*", "$1"));
                 }
             });
         }

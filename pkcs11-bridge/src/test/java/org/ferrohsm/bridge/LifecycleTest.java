@@ -104,9 +104,10 @@ class LifecycleTest {
         try (HsmRuntime hsm = HsmRuntime.open(config)) {
             List<String> actors = hsm.store()
                     .read(reader -> reader.audit(0, 100).stream()
-                            .map(row -> AuditRecord.parse(row.record()).event().actor())
+                            .map(row -> AuditRecord.parse(row.record()).view().get("program"))
+                            .map(String::valueOf)
                             .toList());
-            assertTrue(actors.contains("pkcs11 openssl[4711]"), actors.toString());
+            assertTrue(actors.contains("pkcs11 openssl"), actors.toString());
         }
     }
 

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.UUID;
 import java.util.function.BiPredicate;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -17,6 +18,7 @@ import org.ferrohsm.cli.input.TimeText;
 import org.ferrohsm.cli.input.TokenChoice;
 import org.ferrohsm.cli.output.CliException;
 import org.ferrohsm.cli.output.ExitCode;
+import org.ferrohsm.core.audit.Actor;
 import org.ferrohsm.core.audit.AuditAction;
 import org.ferrohsm.core.audit.AuditEvent;
 import org.ferrohsm.core.audit.AuditRecord;
@@ -28,6 +30,7 @@ import picocli.CommandLine.TypeConversionException;
 
 /** The options that say which records. A record that cannot be read always fits: nobody should overlook it. */
 final class RecordFilter {
+    private static final Pattern VERIFIED_FACT = Pattern.compile("\\b(uid[: ]|pid |as )");
     private static final Pattern UUID_TEXT = Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
 
     @Option(
@@ -58,6 +61,21 @@ final class RecordFilter {
     @Option(names = "--actor", paramLabel = "TEXT", description = "only records of actors with TEXT in their name")
     @Nullable
     String actor;
+
+    @Option(
+            names = "--account",
+            paramLabel = "UID",
+            description = "only records of this account, e.g. 1000 or uid:1000")
+    @Nullable
+    String account;
+
+    @Option(names = "--pid", paramLabel = "PID", description = "only records of this process")
+    @Nullable
+    Long pid;
+
+    @Option(names = "--login", paramLabel = "NAME", description = "only records of the person who logged in as NAME")
+    @Nullable
+    String login;
 
     @Option(names = "--failed", description = "only operations that were refused or failed")
     boolean failed;
@@ -121,18 +139,30 @@ final class RecordFilter {
                 all,
                 operation,
                 (record, name) -> name.equalsIgnoreCase(record.event().operation()));
-        add(
-                all,
-                actor,
-                (record, part) -> String.valueOf(record.event().actor())
-                        .toLowerCase(Locale.ROOT)
-                        .contains(part.toLowerCase(Locale.ROOT)));
+        add(all, actor, (record, text) -> hasActor(record.event(), text.toLowerCase(Locale.ROOT)));
+        add(all, account, (record, id) -> hasCaller(record, Actor::account, id.contains(":") ? id : "uid:" + id));
+        add(all, pid, (record, id) -> hasCaller(record, Actor::pid, id));
+        add(all, login, (record, name) -> hasCaller(record, Actor::login, name));
         add(all, since, (record, time) -> record.wallMillis() >= time.toEpochMilli());
         add(all, until, (record, time) -> record.wallMillis() < time.toEpochMilli());
         if (failed) {
             all.add(record -> !record.event().result().equals(AuditEvent.OK));
         }
         return all;
+    }
+
+    private static <T> boolean hasCaller(AuditRecord record, Function<Actor, T> field, T wanted) {
+        Actor caller = record.event().caller();
+        return caller != null && field.apply(caller).equals(wanted);
+    }
+
+    /** A search for an account, a process or a login does not look at the name that a program gave itself. */
+    private static boolean hasActor(AuditEvent event, String text) {
+        Actor caller = event.caller();
+        String searched = caller != null && VERIFIED_FACT.matcher(text).find()
+                ? caller.verified()
+                : String.valueOf(event.actor());
+        return searched.toLowerCase(Locale.ROOT).contains(caller == null ? text : text.replace("uid ", "uid:"));
     }
 
     private static <T> void add(

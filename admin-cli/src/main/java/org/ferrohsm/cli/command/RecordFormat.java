@@ -44,7 +44,10 @@ enum RecordFormat {
             extension.put("dvchost", record.node());
             extension.put("act", event.operation());
             extension.put("outcome", ok ? "success" : "failure");
-            put(extension, "suser", view.get("actor"));
+            put(extension, "suser", view.get(event.caller() == null ? "actor" : "login"));
+            put(extension, "suid", view.get("account"));
+            put(extension, "spid", view.get("pid"));
+            put(extension, "sproc", view.get("program"));
             put(extension, "reason", ok ? null : event.result());
             int custom = 1;
             for (String name : List.of("log", "token", "object", "mechanism", "boot", "session")) {

@@ -13,6 +13,7 @@ import java.util.Optional;
 import org.ferrohsm.cli.input.Account;
 import org.ferrohsm.cli.output.OutsideText;
 import org.ferrohsm.cli.output.PlainText;
+import org.ferrohsm.core.audit.Actor;
 import org.ferrohsm.core.ck.Ckm;
 import org.ferrohsm.core.governance.approval.Dossier;
 import org.ferrohsm.core.governance.approval.Emergency;
@@ -90,6 +91,11 @@ final class RequestText {
                     "breakGlass", emergency.quorum() + ", once it has waited " + Duration.ofMillis(emergency.after()));
         }
         fields.put("digest", HexFormat.of().formatHex(request.digest()));
+        Actor caller = request.caller();
+        if (caller != null) {
+            fields.putAll(caller.view());
+            fields.put("program", new OutsideText(caller.program()));
+        }
         if (request.purpose() != null) {
             fields.put("requesterSays", new OutsideText(request.purpose()));
         }

@@ -56,6 +56,7 @@ class RequestTextTest {
                 2,
                 3,
                 1,
+                null,
                 null));
     }
 

@@ -43,6 +43,8 @@ public enum AuditAction {
     ENCRYPT,
     DECRYPT,
     DIGEST_KEY,
+    /** The secret value of a key was read. */
+    KEY_READ,
     /** The public keys by which the log's checkpoints are verified from here on. */
     CHECKPOINT_KEY,
     /** A checkpoint could not be made. */

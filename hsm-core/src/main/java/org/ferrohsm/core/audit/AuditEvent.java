@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
  * What happened, as its caller tells it; the log adds where, when and the links of the chain.
  *
  * @param operation the name of an {@link AuditAction}
- * @param actor who asked, e.g. {@code user}, {@code so}
+ * @param actor an approver's name, or {@code caller} as text; the only such field in records of version 1
+ * @param caller the process that asked
  * @param session the session's handle, not negative
  * @param mechanism CKM_*
  * @param token the token concerned
@@ -30,6 +31,7 @@ import org.jspecify.annotations.Nullable;
 public record AuditEvent(
         String operation,
         @Nullable String actor,
+        @Nullable Actor caller,
         @Nullable Long session,
         @Nullable Long mechanism,
         @Nullable UUID token,
@@ -63,6 +65,26 @@ public record AuditEvent(
         return operation.equals(action.name());
     }
 
+    /** The same event with another number in its detail. */
+    AuditEvent with(String name, long value) {
+        Map<String, Object> more = new TreeMap<>(detail);
+        more.put(name, value);
+        return new AuditEvent(
+                operation,
+                actor,
+                caller,
+                session,
+                mechanism,
+                token,
+                object,
+                objectVersion,
+                requestHash,
+                approvalHash,
+                result,
+                stateRoot,
+                Collections.unmodifiableMap(more));
+    }
+
     /** Collects an event. Texts beyond 256 characters are cut; wrong numbers and lengths are refused at once. */
     public static final class Builder {
         private static final int HASH_LENGTH = 32;
@@ -70,6 +92,7 @@ public record AuditEvent(
 
         private final String operation;
         private @Nullable String actor;
+        private @Nullable Actor caller;
         private @Nullable Long session;
         private @Nullable Long mechanism;
         private @Nullable UUID token;
@@ -85,9 +108,17 @@ public record AuditEvent(
             this.operation = action.name();
         }
 
-        /** Who asked. */
+        /** The process that asked. */
+        public Builder actor(Actor who) {
+            this.actor = who.toString();
+            this.caller = who;
+            return this;
+        }
+
+        /** Somebody who is known by name alone, such as an approver. */
         public Builder actor(String who) {
             this.actor = AuditText.bounded(who);
+            this.caller = null;
             return this;
         }
 
@@ -160,6 +191,7 @@ public record AuditEvent(
             return new AuditEvent(
                     operation,
                     actor,
+                    caller,
                     session,
                     mechanism,
                     token,

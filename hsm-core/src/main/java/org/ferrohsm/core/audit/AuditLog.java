@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.ferrohsm.core.audit.cbor.CborException;
@@ -47,6 +48,7 @@ public final class AuditLog implements AutoCloseable {
     private final AuditSettings settings;
     private final long epochLength;
     private final long openedNanos;
+    private final Refusals refusals;
     private final CommitQueue queue = new CommitQueue(this::commit);
 
     /** Guards what follows; taken inside write transactions, so nobody may wait for the store while holding it. */
@@ -54,6 +56,8 @@ public final class AuditLog implements AutoCloseable {
 
     /** Whether something new may be begun. */
     private volatile Admission admission = tx -> {};
+
+    private volatile Consumer<Actor> recordListener = caller -> {};
 
     /** The end of the chain as last seen; right only while the store's head equals it. */
     private @Nullable ChainState cached;
@@ -68,6 +72,7 @@ public final class AuditLog implements AutoCloseable {
         this.store = store;
         this.settings = settings;
         this.epochLength = epochLength;
+        this.refusals = new Refusals(this, settings.nanos());
         this.openedNanos = settings.nanos().getAsLong();
     }
 
@@ -153,6 +158,16 @@ public final class AuditLog implements AutoCloseable {
         return queue.append(events);
     }
 
+    /** Where refused calls are recorded. */
+    public Refusals refusals() {
+        return refusals;
+    }
+
+    /** From now on, {@code listener} learns who caused each record. It runs inside the transaction and must not block. */
+    public void onRecord(Consumer<Actor> listener) {
+        recordListener = listener;
+    }
+
     /** The log's identity. */
     public UUID id() {
         return store.read(this::withState).log();
@@ -225,6 +240,9 @@ public final class AuditLog implements AutoCloseable {
         long first = state.count();
         for (AuditEvent event : events) {
             state = add(tx, state, event);
+            if (event.caller() != null) {
+                recordListener.accept(event.caller());
+            }
         }
         if (state.key().epoch() != epoch) {
             state.saveKey(tx, settings.key(), settings.random());

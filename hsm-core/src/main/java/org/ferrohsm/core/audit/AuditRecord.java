@@ -36,8 +36,11 @@ public record AuditRecord(
         long monotonicNanos,
         AuditEvent event,
         byte[] previous) {
-    /** The version of the format. */
+    /** The version of records without a caller. */
     public static final int VERSION = 1;
+
+    /** The version of records that have a caller in place of an actor's name. */
+    private static final int WITH_CALLER = 2;
 
     private static final int HASH_LENGTH = 32;
     private static final Pattern NAME = Pattern.compile("[A-Z][A-Z0-9_]{0,63}");
@@ -47,17 +50,22 @@ public record AuditRecord(
         return DETAIL_NAME.matcher(name).matches();
     }
 
+    private long version() {
+        return event.caller() == null ? VERSION : WITH_CALLER;
+    }
+
     /** The canonical bytes. */
     public byte[] encode() {
         RecordFields fields = new RecordFields();
-        fields.put(1, VERSION);
+        Actor caller = event.caller();
+        fields.put(1, version());
         fields.put(2, log);
         fields.put(3, seq);
         fields.put(4, node);
         fields.put(5, boot);
         fields.put(6, wallMillis);
         fields.put(7, monotonicNanos);
-        fields.put(8, event.actor());
+        fields.put(8, caller == null ? event.actor() : null);
         fields.put(9, event.session());
         fields.put(10, event.operation());
         fields.put(11, event.mechanism());
@@ -72,17 +80,19 @@ public record AuditRecord(
             fields.put(19, encodeDetail(event.detail()));
         }
         fields.put(20, previous);
+        fields.put(21, caller == null ? null : caller.encode());
         return CborWriter.encode(fields.dictionary());
     }
 
     /**
      * Reads a record back.
      *
-     * @throws CborException if {@code bytes} are not the canonical bytes of a record of this version
+     * @throws CborException if {@code bytes} are not the canonical bytes of a record of a known version
      */
     public static AuditRecord parse(byte[] bytes) {
         RecordFields fields = RecordFields.parse(bytes);
-        if (fields.number(1) != VERSION) {
+        long version = fields.number(1);
+        if (version != VERSION && version != WITH_CALLER) {
             throw new CborException("another version of the format");
         }
         AuditRecord record = new AuditRecord(
@@ -92,13 +102,13 @@ public record AuditRecord(
                 fields.uuid(5),
                 fields.number(6),
                 fields.number(7),
-                parseEvent(fields),
+                parseEvent(fields, version == WITH_CALLER ? Actor.decode(fields.optionalDictionary(21)) : null),
                 fields.bytes(20, HASH_LENGTH));
         fields.requireNoMore();
         return record;
     }
 
-    private static AuditEvent parseEvent(RecordFields fields) {
+    private static AuditEvent parseEvent(RecordFields fields, @Nullable Actor caller) {
         String operation = fields.text(10);
         String result = fields.text(17);
         if (!NAME.matcher(operation).matches()
@@ -107,7 +117,8 @@ public record AuditRecord(
         }
         return new AuditEvent(
                 operation,
-                fields.optionalText(8),
+                caller == null ? fields.optionalText(8) : caller.toString(),
+                caller,
                 fields.optionalNumber(9),
                 fields.optionalNumber(11),
                 fields.optionalUuid(12),
@@ -151,7 +162,7 @@ public record AuditRecord(
      */
     public Map<String, Object> view() {
         Map<String, Object> view = new LinkedHashMap<>();
-        view.put("version", (long) VERSION);
+        view.put("version", version());
         view.put("log", log.toString());
         view.put("seq", seq);
         view.put("node", node);
@@ -159,6 +170,9 @@ public record AuditRecord(
         view.put("time", Instant.ofEpochMilli(wallMillis).toString());
         view.put("monotonic", monotonicNanos);
         putIfPresent(view, "actor", event.actor());
+        if (event.caller() != null) {
+            view.putAll(event.caller().view());
+        }
         putIfPresent(view, "session", event.session());
         view.put("operation", event.operation());
         putIfPresent(view, "mechanism", event.mechanism());

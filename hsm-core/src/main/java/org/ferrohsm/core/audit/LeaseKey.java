@@ -16,13 +16,7 @@ import java.util.UUID;
  * @param mechanism CKM_*
  */
 public record LeaseKey(
-        String actor,
-        long session,
-        UUID token,
-        UUID object,
-        long objectVersion,
-        AuditAction operation,
-        long mechanism) {
+        Actor actor, long session, UUID token, UUID object, long objectVersion, AuditAction operation, long mechanism) {
 
     /** From what tells leases apart; it is asked for at every use of a key. */
     @Override

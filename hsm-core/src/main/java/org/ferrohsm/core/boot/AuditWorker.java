@@ -56,6 +56,7 @@ final class AuditWorker implements AutoCloseable {
 
     private void work() {
         try {
+            audit.refusals().closeExpired();
             if (checkpoints.isDue()) {
                 checkpoints.make();
             }

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.function.LongSupplier;
+import org.ferrohsm.core.audit.Actor;
 import org.ferrohsm.core.audit.AuditAction;
 import org.ferrohsm.core.audit.AuditEvent;
 import org.ferrohsm.core.audit.AuditExport;
@@ -47,7 +48,7 @@ import org.ferrohsm.store.api.TokenStore;
  */
 public final class HsmRestore {
     private final HsmConfig config;
-    private final String actor;
+    private final Actor actor;
     private final Engines engines = new Engines();
     private final SecureRandom random = engines.random();
     private final Clock clock = Machine.clock();
@@ -56,7 +57,7 @@ public final class HsmRestore {
     /** Into the store that {@code config} names; {@code actor} is what audit records call who does it. */
     public HsmRestore(HsmConfig config, String actor) {
         this.config = config;
-        this.actor = actor;
+        this.actor = new Actor(Machine.account(), ProcessHandle.current().pid(), "", actor);
     }
 
     /**
@@ -135,7 +136,7 @@ public final class HsmRestore {
         if (digest == null) {
             throw new IllegalStateException("the manifest has no digest");
         }
-        Asker asker = new Asker(actor, Machine.account(), config.purpose(), null);
+        Asker asker = new Asker(actor, config.purpose(), null);
         for (TokenRow token : tx.tokens()) {
             AuditEvent.Builder event = event(manifest, digest).stateRoot(stateRoot.current(tx, token.id()));
             states.of(token.id())

@@ -147,7 +147,7 @@ public final class HsmRuntime implements AutoCloseable {
                 admin,
                 gate,
                 (application, token) -> new TokenAccess(
-                        application.name(),
+                        application.caller().actor(),
                         token,
                         transactions,
                         rows,
@@ -260,6 +260,7 @@ public final class HsmRuntime implements AutoCloseable {
         if (applications.remove(application)) {
             for (Session session : application.close()) {
                 leases.closeSession(session.handle());
+                audit.refusals().closeSession(session.handle());
             }
         }
     }
@@ -363,6 +364,7 @@ public final class HsmRuntime implements AutoCloseable {
         }
         try {
             leases.closeAll();
+            audit.refusals().closeAll();
         } finally {
             worker.close();
             audit.close();

@@ -61,6 +61,7 @@ public record Deed(
     }
 
     private static final int LONGEST_LABEL = 64;
+    private static final int LONGEST_IN_REQUEST = 1024;
     private static final int MOST_NAMES = 4;
 
     /** The same on no data. */
@@ -149,16 +150,22 @@ public record Deed(
 
     /** A label that ends where its quotes do. */
     private static String quoted(HsmObject key) {
-        String label = label(key).replace('"', '\'');
-        return '"' + (label.length() > LONGEST_LABEL ? label.substring(0, LONGEST_LABEL) + "\u2026" : label) + '"';
+        return '"' + cut(label(key).replace('"', '\''), LONGEST_LABEL) + '"';
     }
 
+    /** Cut, since a request that is too long could not be read again and would block everybody's. */
     String label() {
-        return key == null ? "" : label(key);
+        return key == null ? "" : cut(label(key), LONGEST_IN_REQUEST);
+    }
+
+    private static String cut(String text, int longest) {
+        return text.codePointCount(0, text.length()) <= longest
+                ? text
+                : text.substring(0, text.offsetByCodePoints(0, longest)) + "\u2026";
     }
 
     String tags() {
-        return key == null ? "" : String.join(",", PolicyTags.of(key.attributes()));
+        return key == null ? "" : cut(String.join(",", PolicyTags.of(key.attributes())), LONGEST_IN_REQUEST);
     }
 
     AuditEvent.Builder event(AuditAction what) {

@@ -137,7 +137,8 @@ final class Desk {
                 Math.addExact(book.now(), terms.decideWithin().toMillis()),
                 terms.useWithin().toMillis(),
                 uses == null ? 1 : uses,
-                emergency(book, terms));
+                emergency(book, terms),
+                deed.asker().actor());
         Dossier dossier = Dossier.opened(request);
         put(tx, book, dossier);
         AuditEvent.Builder event = about(deed.event(AuditAction.APPROVAL_REQUEST), dossier)

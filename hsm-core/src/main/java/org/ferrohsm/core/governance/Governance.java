@@ -271,8 +271,14 @@ public final class Governance {
             dossier = desk.request(tx, book, inForce, deed, subject, needs.terms(), events);
         }
         UUID id = dossier.request().id();
-        events.add(deed.event(deed.action()).failed(Fault.FUNCTION_REJECTED).detail("request", id.toString()));
-        ledger.save(tx, book, events);
+        AuditEvent.Builder refusal =
+                deed.event(deed.action()).failed(Fault.FUNCTION_REJECTED).detail("request", id.toString());
+        if (events.isEmpty()) {
+            audit.refusals().record(tx, refusal.build());
+        } else {
+            events.add(refusal);
+            ledger.save(tx, book, events);
+        }
         return Optional.of(Fault.FUNCTION_REJECTED.awaiting(
                 id,
                 "approval is needed by " + dossier.request().quorum() + " (" + needs.reason() + "): request " + id
@@ -281,16 +287,17 @@ public final class Governance {
 
     /** Records that an operation failed; no approval is spent on it. */
     void failed(Deed deed, Fault fault) {
-        audit.append(deed.event(deed.action()).failed(fault).build());
+        audit.refusals().record(deed.event(deed.action()).failed(fault).build());
     }
 
     private Optional<HsmException> refuse(StoreWriter tx, Deed deed, String reason) {
-        audit.append(
-                tx,
-                deed.event(deed.action())
-                        .failed(Fault.FUNCTION_REJECTED)
-                        .detail("policy", reason)
-                        .build());
+        audit.refusals()
+                .record(
+                        tx,
+                        deed.event(deed.action())
+                                .failed(Fault.FUNCTION_REJECTED)
+                                .detail("policy", reason)
+                                .build());
         return Optional.of(Fault.FUNCTION_REJECTED.because("the policy does not allow it: " + reason));
     }
 

@@ -23,7 +23,6 @@ import org.ferrohsm.core.mechanism.MechanismTable;
 import org.ferrohsm.core.object.HsmObject;
 import org.ferrohsm.core.session.Application;
 import org.ferrohsm.core.session.Session;
-import org.ferrohsm.core.token.Holder;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -125,18 +124,31 @@ public final class Gate {
             @Nullable HsmObject other,
             MechanismCall call,
             long usage) {
-        LeaseKey lease = new LeaseKey(
+        LeaseKey lease = leaseKey(session, action, key, call.type());
+        Consent.Use use = new Consent.Use(action, key, other, call, usage);
+        InForce inForce = consent.inForce(session);
+        Lease governed = consent.governed(session, use, inForce);
+        return governed != null ? governed : new FreeUse(leases.acquire(lease), consent, session, use, inForce);
+    }
+
+    private static LeaseKey leaseKey(Session session, AuditAction action, HsmObject key, long mechanism) {
+        return new LeaseKey(
                 session.access().actor(),
                 session.handle(),
                 session.access().token(),
                 key.id(),
                 key.version(),
                 action,
-                call.type());
-        Consent.Use use = new Consent.Use(action, key, other, call, usage);
-        InForce inForce = consent.inForce(session);
-        Lease governed = consent.governed(session, use, inForce);
-        return governed != null ? governed : new FreeUse(leases.acquire(lease), consent, session, use, inForce);
+                mechanism);
+    }
+
+    /** Records that the secret value of a key is about to be handed out. */
+    void recordRead(Session session, HsmObject key) {
+        // A TLS server reads a new session key in every handshake: such keys share one lease, as their creation does.
+        Lease lease = key.firstUse().isStored()
+                ? leases.acquire(leaseKey(session, AuditAction.KEY_READ, key, 0))
+                : admit(session, AuditAction.KEY_READ, 0);
+        lease.used();
     }
 
     /** What the policy of a session's token says of what is done in it. */
@@ -146,15 +158,13 @@ public final class Gate {
 
     /** Who a session's requests are from. */
     static Asker asker(Session session) {
-        Application application = session.application();
-        Holder holder = session.access().holder();
-        String account = application.account() + (holder == null || !holder.isNamed() ? "" : " " + holder.name());
-        return new Asker(session.access().actor(), account, application.purpose(), session.handle());
+        session.access().notice();
+        return new Asker(session.access().actor(), session.application().purpose(), session.handle());
     }
 
     /** Who asks for something outside a session. */
     static Asker asker(Application application) {
-        return new Asker(application.name(), application.account(), application.purpose(), null);
+        return new Asker(application.caller().actor(), application.purpose(), null);
     }
 
     static HsmException noPolicy() {
@@ -197,11 +207,12 @@ public final class Gate {
     /** Records a refusal and gives it back to be thrown. */
     public HsmException refuse(
             Session session, AuditAction action, HsmObject key, long mechanism, HsmException refusal) {
-        audit.append(event(session, action)
-                .object(key.id(), key.version())
-                .mechanism(mechanism)
-                .failed(refusal.fault())
-                .build());
+        audit.refusals()
+                .record(event(session, action)
+                        .object(key.id(), key.version())
+                        .mechanism(mechanism)
+                        .failed(refusal.fault())
+                        .build());
         return refusal;
     }
 
@@ -213,9 +224,10 @@ public final class Gate {
                 .token(session.access().token());
     }
 
-    /** Ends the leases of a session that is being closed. */
+    /** Records the counts of uses and refusals of a session that is being closed. */
     public void sessionClosed(Session session) {
         leases.closeSession(session.handle());
+        audit.refusals().closeSession(session.handle());
     }
 
     private static boolean allows(HsmObject key, long mechanism) {

@@ -155,6 +155,11 @@ public final class ObjectKeeper {
         return gate.consent().showsValue(session, key);
     }
 
+    /** Records that the secret value of a key is about to be handed out. */
+    void recordRead(Session session, HsmObject key) {
+        gate.recordRead(session, key);
+    }
+
     /** Refuses a key that no longer is, or is not, among those of the policy's rules that {@code before} is among. */
     void requireSameRules(Session session, AuditAction action, HsmObject before, HsmObject after) {
         boolean done = false;

@@ -147,6 +147,7 @@ public final class ObjectService {
         boolean open = !object.attributes().flag(Cka.CKA_SENSITIVE)
                 && object.attributes().flag(Cka.CKA_EXTRACTABLE);
         List<AttributeReading> readings = new ArrayList<>(types.length);
+        boolean recorded = false;
         for (long type : types) {
             AttributeValue value = shown(object.attributes(), type);
             SecretBytes secret = object.secrets().get(type);
@@ -155,6 +156,10 @@ public final class ObjectService {
             } else if (secret == null) {
                 readings.add(new AttributeReading(type, AttributeReading.State.ABSENT, null));
             } else if (open && keeper.showsValue(session, object)) {
+                if (!recorded) {
+                    keeper.recordRead(session, object);
+                    recorded = true;
+                }
                 readings.add(new AttributeReading(
                         type, AttributeReading.State.PRESENT, secret.use(bytes -> AttributeValue.of(bytes))));
             } else {

@@ -5,6 +5,7 @@ package org.ferrohsm.core.service;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.UUID;
+import org.ferrohsm.core.audit.Actor;
 import org.ferrohsm.core.audit.AuditAction;
 import org.ferrohsm.core.ck.Ckf;
 import org.ferrohsm.core.ck.Cks;
@@ -296,7 +297,7 @@ public final class SessionService {
                         admin::alone);
     }
 
-    private static String actor(Session session) {
+    private static Actor actor(Session session) {
         return session.access().actor();
     }
 

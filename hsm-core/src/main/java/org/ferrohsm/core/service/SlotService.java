@@ -194,7 +194,7 @@ public final class SlotService {
         String what = "destroy everything in the token and begin anew with the label \"" + label + "\" and the profile "
                 + profile;
         admin.initialise(
-                application.name(),
+                application.caller().actor(),
                 slot,
                 soPin,
                 label,

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.session;
 
+import org.ferrohsm.core.audit.Actor;
 import org.ferrohsm.core.fault.Fault;
 
 /**
@@ -20,6 +21,11 @@ public record Caller(String account, long pid, String program, Privilege privile
         OFFICER,
         /** Any other client of a daemon. */
         CLIENT
+    }
+
+    /** The caller as audit records and requests name it, before any login. */
+    public Actor actor() {
+        return new Actor(account, pid, "", program);
     }
 
     /** Whether the caller owns the store and its seal key. */

@@ -8,6 +8,7 @@ import java.util.UUID;
 import java.util.function.Function;
 import org.ferrohsm.core.attribute.AttributeSet;
 import org.ferrohsm.core.attribute.AttributeValue;
+import org.ferrohsm.core.audit.Actor;
 import org.ferrohsm.core.audit.AuditAction;
 import org.ferrohsm.core.audit.AuditEvent;
 import org.ferrohsm.core.audit.AuditLog;
@@ -131,7 +132,7 @@ public final class ObjectWriter {
     }
 
     /** Binds a key's value by one more attribute, unless another process was first; gives all that bind it now. */
-    AttributeSet bind(TokenKeys keys, String actor, HsmObject key, long attribute, AttributeValue value) {
+    AttributeSet bind(TokenKeys keys, Actor actor, HsmObject key, long attribute, AttributeValue value) {
         return store.write(tx -> {
             AttributeSet known = bindings.of(tx, keys.token(), key);
             if (known.contains(attribute)) {
@@ -153,7 +154,7 @@ public final class ObjectWriter {
     }
 
     /** Records that a stored object is not as it was written. */
-    void recordDamage(String actor, UUID token, UUID object) {
+    void recordDamage(Actor actor, UUID token, UUID object) {
         audit.append(AuditEvent.of(AuditAction.OBJECT_DAMAGED)
                 .actor(actor)
                 .token(token)

@@ -15,6 +15,7 @@ import java.util.function.Function;
 import org.ferrohsm.core.attribute.AttributeSet;
 import org.ferrohsm.core.attribute.AttributeValue;
 import org.ferrohsm.core.attribute.Template;
+import org.ferrohsm.core.audit.Actor;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
@@ -31,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * application shares nothing of it but the store.
  */
 public final class TokenAccess implements AutoCloseable {
-    private final String actor;
+    private final Actor actor;
     private final UUID token;
     private final Transactions store;
     private final RootKey root;
@@ -55,7 +56,7 @@ public final class TokenAccess implements AutoCloseable {
     private final AtomicLong logouts = new AtomicLong();
 
     /** {@code actor} is the application and, where one is known, the name of who logged in. */
-    private record Login(Holder holder, byte[] mark, String actor, TokenKeys keys) {}
+    private record Login(Holder holder, byte[] mark, Actor actor, TokenKeys keys) {}
 
     /** The store's revision at which the login stood, or nobody had logged in. */
     private record Noticed(long revision, @Nullable Login login) {}
@@ -65,7 +66,7 @@ public final class TokenAccess implements AutoCloseable {
 
     /** Access without a login; {@code actor} is what audit records call the application. */
     public TokenAccess(
-            String actor,
+            Actor actor,
             UUID token,
             Transactions store,
             LastRows rows,
@@ -114,7 +115,7 @@ public final class TokenAccess implements AutoCloseable {
     }
 
     /** What audit records call the application, with the name of who has logged in by name. */
-    public String actor() {
+    public Actor actor() {
         Login now = login;
         return now == null ? actor : now.actor;
     }
@@ -142,8 +143,9 @@ public final class TokenAccess implements AutoCloseable {
      * @param initialisation what was known of the token before the PIN was looked at
      */
     public void login(Holder holder, byte[] mark, Initialisation initialisation, SecretBytes tokenKey) {
-        String who = holder.isNamed() ? actor + " as " + holder.name() : actor;
-        login = new Login(holder, mark, who, TokenKeys.afterLogin(root, token, initialisation, tokenKey));
+
+        login = new Login(
+                holder, mark, actor.as(holder.name()), TokenKeys.afterLogin(root, token, initialisation, tokenKey));
         search.forget();
     }
 

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.function.Function;
+import org.ferrohsm.core.audit.Actor;
 import org.ferrohsm.core.audit.AuditAction;
 import org.ferrohsm.core.audit.AuditEvent;
 import org.ferrohsm.core.audit.AuditLog;
@@ -69,7 +70,7 @@ public final class TokenAdmin {
      * @throws HsmException SLOT_ID_INVALID, PIN_LEN_RANGE, ARGUMENTS_BAD, PIN_INCORRECT, PIN_LOCKED
      */
     public void initialise(
-            String actor,
+            Actor actor,
             long slot,
             SecretBytes soPin,
             String label,
@@ -94,7 +95,7 @@ public final class TokenAdmin {
     }
 
     private void create(
-            String actor, long slot, SecretBytes soPin, String label, Profile profile, SecretBytes tokenKey) {
+            Actor actor, long slot, SecretBytes soPin, String label, Profile profile, SecretBytes tokenKey) {
         TokenDescription token = slots.prepare(slot, label, profile);
         PinGuard.NewPin pin = pins.prepare(token.id(), Holder.SO, soPin, tokenKey);
         store.write(tx -> {
@@ -106,7 +107,7 @@ public final class TokenAdmin {
     }
 
     private void reinitialise(
-            String actor,
+            Actor actor,
             TokenDescription token,
             SecretBytes soPin,
             String label,
@@ -125,7 +126,7 @@ public final class TokenAdmin {
     }
 
     private AuditEvent.Builder init(
-            StoreWriter tx, String actor, TokenDescription token, String label, Profile profile) {
+            StoreWriter tx, Actor actor, TokenDescription token, String label, Profile profile) {
         return AuditEvent.of(AuditAction.TOKEN_INIT)
                 .actor(actor)
                 .token(token.id())
@@ -145,8 +146,7 @@ public final class TokenAdmin {
      *
      * @throws HsmException PIN_INCORRECT, PIN_LOCKED, USER_PIN_NOT_INITIALIZED, DEVICE_ERROR
      */
-    public SecretBytes unlock(
-            String actor, TokenDescription token, Holder holder, SecretBytes pin, AuditAction action) {
+    public SecretBytes unlock(Actor actor, TokenDescription token, Holder holder, SecretBytes pin, AuditAction action) {
         try {
             return pins.unlock(token.id(), holder, pin);
         } catch (StoreException e) {
@@ -158,7 +158,7 @@ public final class TokenAdmin {
     }
 
     /** Records that somebody has done something about a PIN or a login. */
-    public void record(String actor, TokenDescription token, Holder holder, AuditAction action) {
+    public void record(Actor actor, TokenDescription token, Holder holder, AuditAction action) {
         audit.append(event(actor, token, holder, action).build());
     }
 
@@ -170,7 +170,7 @@ public final class TokenAdmin {
      *     was read
      */
     public void setPin(
-            String actor,
+            Actor actor,
             TokenDescription token,
             Holder holder,
             SecretBytes pin,
@@ -219,7 +219,7 @@ public final class TokenAdmin {
     }
 
     /** Takes the PIN of somebody with a name away, and with it each login. */
-    public void remove(String actor, TokenDescription token, Holder holder, Carrier carrier) {
+    public void remove(Actor actor, TokenDescription token, Holder holder, Carrier carrier) {
         carrier.carry(tx -> {
             slots.requireSame(tx, token.id(), token.initialisation());
             pins.remove(tx, token.id(), holder);
@@ -228,7 +228,7 @@ public final class TokenAdmin {
         });
     }
 
-    private static AuditEvent.Builder event(String actor, TokenDescription token, Holder holder, AuditAction action) {
+    private static AuditEvent.Builder event(Actor actor, TokenDescription token, Holder holder, AuditAction action) {
         AuditEvent.Builder event = AuditEvent.of(action)
                 .actor(actor)
                 .token(token.id())

@@ -82,7 +82,7 @@ final class AuditFixture {
     }
 
     static LeaseKey leaseKey(long session) {
-        return new LeaseKey("user", session, TOKEN, OBJECT, 1, AuditAction.SIGN, 0x40);
+        return new LeaseKey(new Actor("uid:1000", 4711, "", "test"), session, TOKEN, OBJECT, 1, AuditAction.SIGN, 0x40);
     }
 
     static VerifyReport verify(TokenStore store, long epochLength, @Nullable VerificationKey key) {

@@ -121,13 +121,13 @@ class UsageLeasesTest {
         LeaseKey key = leaseKey(1);
         List<LeaseKey> keys = List.of(
                 key,
-                new LeaseKey("so", 1, key.token(), key.object(), 1, AuditAction.SIGN, 0x40),
+                new LeaseKey(key.actor().as("ann"), 1, key.token(), key.object(), 1, AuditAction.SIGN, 0x40),
                 leaseKey(2),
-                new LeaseKey("user", 1, AuditFixture.OBJECT, key.object(), 1, AuditAction.SIGN, 0x40),
-                new LeaseKey("user", 1, key.token(), AuditFixture.TOKEN, 1, AuditAction.SIGN, 0x40),
-                new LeaseKey("user", 1, key.token(), key.object(), 2, AuditAction.SIGN, 0x40),
-                new LeaseKey("user", 1, key.token(), key.object(), 1, AuditAction.DECRYPT, 0x40),
-                new LeaseKey("user", 1, key.token(), key.object(), 1, AuditAction.SIGN, 0x41));
+                new LeaseKey(key.actor(), 1, AuditFixture.OBJECT, key.object(), 1, AuditAction.SIGN, 0x40),
+                new LeaseKey(key.actor(), 1, key.token(), AuditFixture.TOKEN, 1, AuditAction.SIGN, 0x40),
+                new LeaseKey(key.actor(), 1, key.token(), key.object(), 2, AuditAction.SIGN, 0x40),
+                new LeaseKey(key.actor(), 1, key.token(), key.object(), 1, AuditAction.DECRYPT, 0x40),
+                new LeaseKey(key.actor(), 1, key.token(), key.object(), 1, AuditAction.SIGN, 0x41));
         keys.forEach(leases::acquire);
         keys.forEach(leases::acquire);
         assertEquals(keys.size(), events(AuditAction.KEY_USE_OPEN).size());

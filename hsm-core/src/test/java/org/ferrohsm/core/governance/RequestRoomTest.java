@@ -44,6 +44,7 @@ class RequestRoomTest {
                 Long.MAX_VALUE,
                 1,
                 1,
+                null,
                 null));
         open.add(dossier);
         return dossier;

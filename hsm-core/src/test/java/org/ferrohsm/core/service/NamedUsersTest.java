@@ -193,7 +193,9 @@ class NamedUsersTest {
                 }
             });
         }
-        assertTrue(!users.isEmpty() && users.stream().allMatch(actor -> actor.endsWith(" as dave")), users.toString());
+        assertTrue(
+                !users.isEmpty() && users.stream().allMatch(actor -> actor.endsWith(" as dave \"test\"")),
+                users.toString());
     }
 
     @Test

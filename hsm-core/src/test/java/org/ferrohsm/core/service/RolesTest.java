@@ -59,7 +59,7 @@ class RolesTest {
             supports it. C_LoginUser has a separate parameter for the name.
 
             - C_SetPIN changes only her PIN, and wrong attempts lock only her PIN.
-            - Audit records of what she does end in `as alice`.
+            - Audit records of what she does have `alice` in the field `login`.
             - An approver whose person is `alice` cannot approve her requests.
             - The shared PINs are no longer needed every day, and can be kept in an envelope.
 

@@ -27,7 +27,7 @@ public final class EmbeddedApplications implements Applications {
         try {
             Attachment attachment = new Sole(
                     runtime,
-                    runtime.newApplication(who.actor()),
+                    runtime.newApplication(who.program()),
                     runtime.slots().watch());
             attached = true;
             return attachment;

@@ -40,13 +40,11 @@ final class SharedApplications {
         Key key = new Key(peer.pid(), peer.uid(), who.instance());
         Shared shared = who.instance().isEmpty() ? null : known.get(key);
         if (shared == null) {
-            String pid = peer.pid() == 0 ? who.pid() : Long.toString(peer.pid());
-            Introduction seen = new Introduction(who.application(), pid, who.instance(), who.purpose());
+
             shared = new Shared(
                     key,
                     runtime.newApplication(
-                            new Caller("uid:" + peer.uid(), peer.pid(), seen.actor() + " uid " + peer.uid(), privilege),
-                            who.purpose()),
+                            new Caller("uid:" + peer.uid(), peer.pid(), who.program(), privilege), who.purpose()),
                     runtime.slots().watch());
             if (!who.instance().isEmpty()) {
                 known.put(key, shared);

@@ -5,6 +5,7 @@ package org.ferrohsm.core.governance.approval;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
+import org.ferrohsm.core.audit.Actor;
 import org.ferrohsm.core.audit.RecordFields;
 import org.ferrohsm.core.audit.cbor.CborException;
 import org.ferrohsm.core.audit.cbor.CborValue;
@@ -31,6 +32,7 @@ import org.jspecify.annotations.Nullable;
  * @param useWithin milliseconds for which it may be used once the quorum has agreed
  * @param uses how often it may be used; 1 unless it is an activation
  * @param emergency the way in an emergency, null if there is none
+ * @param caller the process that opened it; null in requests of version 1
  */
 public record Request(
         UUID id,
@@ -47,9 +49,11 @@ public record Request(
         long decideBy,
         long useWithin,
         long uses,
-        @Nullable Emergency emergency) {
+        @Nullable Emergency emergency,
+        @Nullable Actor caller) {
     private static final String DIGEST = "ferrohsm-approval-request-v1";
-    private static final long FORMAT = 1;
+    private static final long WITHOUT_CALLER = 1;
+    private static final long WITH_CALLER = 2;
 
     /** Whether it opens a key for a time and not for one operation. */
     public boolean isActivation() {
@@ -64,7 +68,7 @@ public record Request(
     /** The canonical bytes. */
     public byte[] encode() {
         RecordFields fields = new RecordFields();
-        fields.put(1, FORMAT);
+        fields.put(1, caller == null ? WITHOUT_CALLER : WITH_CALLER);
         fields.put(2, id);
         fields.put(3, nonce);
         subject.put(fields);
@@ -85,6 +89,7 @@ public record Request(
             fields.put(25, emergency.opened().boot());
         }
         fields.put(26, purpose);
+        fields.put(27, caller == null ? null : caller.encode());
         return CborWriter.encode(fields.dictionary());
     }
 
@@ -97,7 +102,8 @@ public record Request(
     /** What {@link #encode} gave; {@link CborException} if it is something else. */
     public static Request decode(byte[] bytes) {
         RecordFields fields = RecordFields.parse(bytes);
-        if (fields.number(1) != FORMAT) {
+        long version = fields.number(1);
+        if (version != WITHOUT_CALLER && version != WITH_CALLER) {
             throw new CborException("another version of the format");
         }
         long opened = fields.number(18);
@@ -116,7 +122,8 @@ public record Request(
                 fields.number(19),
                 fields.number(20),
                 fields.number(21),
-                emergency(fields, opened));
+                emergency(fields, opened),
+                version == WITH_CALLER ? Actor.decode(fields.optionalDictionary(27)) : null);
         fields.requireNoMore();
         return request;
     }

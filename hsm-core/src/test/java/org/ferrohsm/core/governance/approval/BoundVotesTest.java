@@ -48,6 +48,7 @@ class BoundVotesTest {
             11,
             12,
             13,
+            null,
             null);
     private final List<Vote> votes = List.of(alice.vote(request, Verdict.APPROVE), bob.vote(request, Verdict.APPROVE));
 

@@ -79,6 +79,7 @@ class QuorumSequencesTest {
                 1000,
                 1000,
                 1,
+                null,
                 null);
     }
 
