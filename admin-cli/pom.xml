@@ -16,7 +16,7 @@
   <dependencies>
     <dependency>
       <groupId>org.ferrohsm</groupId>
-      <artifactId>hsm-core</artifactId>
+      <artifactId>hsm-embedded</artifactId>
     </dependency>
     <dependency>
       <groupId>org.ferrohsm</groupId>

@@ -3,6 +3,8 @@
 package org.ferrohsm.client;
 
 import java.util.List;
+import org.ferrohsm.core.admin.Administration;
+import org.ferrohsm.core.service.TokenInfo;
 
 /**
  * A way to tokens, and one application there, which has a login of its own. Nothing is opened before it is needed. Safe for
@@ -15,6 +17,15 @@ public interface Cryptoki extends AutoCloseable {
      * @throws org.ferrohsm.core.fault.HsmException if they cannot be reached
      */
     List<TokenInSlot> tokens();
+
+    /** C_GetTokenInfo. */
+    TokenInfo tokenInfo(long slot);
+
+    /** C_GetMechanismList. */
+    long[] mechanisms(long slot);
+
+    /** What operators can do beyond PKCS#11. It can be used until {@link #close}. */
+    Administration administration();
 
     /**
      * Opens a read-write session.

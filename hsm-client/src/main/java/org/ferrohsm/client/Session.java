@@ -3,12 +3,15 @@
 package org.ferrohsm.client;
 
 import org.ferrohsm.core.attribute.Template;
+import org.ferrohsm.core.ck.Cku;
 import org.ferrohsm.core.mechanism.MechanismCall;
+import org.ferrohsm.core.mechanism.parameter.MessageParameters;
 import org.ferrohsm.core.operation.OperationKind;
 import org.ferrohsm.core.operation.Output;
 import org.ferrohsm.core.secret.SecretBytes;
 import org.ferrohsm.core.service.Encapsulated;
 import org.ferrohsm.core.service.KeyPairHandles;
+import org.ferrohsm.core.service.MessageOutcome;
 
 /**
  * A read-write session with a token, for one thread at a time. Object handles are the application's: any of its sessions
@@ -16,6 +19,9 @@ import org.ferrohsm.core.service.KeyPairHandles;
  * gives for the function of its name; a failed call ends its operation.
  */
 public interface Session {
+    /** The handle, which administrative operations take. */
+    long handle();
+
     /** Whether it can still be used: false once it, or the whole application, has ended. */
     boolean isOpen();
 
@@ -23,7 +29,16 @@ public interface Session {
     boolean isLoggedIn();
 
     /** Logs the application in as the user. */
-    void login(SecretBytes pin);
+    default void login(SecretBytes pin) {
+        login(Cku.CKU_USER, pin);
+    }
+
+    /** Logs the application in as CKU_USER or CKU_SO. */
+    void login(long userType, SecretBytes pin);
+
+    void initPin(SecretBytes pin);
+
+    void setPin(SecretBytes oldPin, SecretBytes newPin);
 
     void logout();
 
@@ -80,6 +95,10 @@ public interface Session {
     Output encryptUpdate(byte[] part, int room);
 
     byte[] encryptFinal();
+
+    /** Encrypts a single message with the functions for messages, in which the token can choose the nonce. */
+    MessageOutcome encryptMessage(
+            long mechanism, long key, MessageParameters parameters, byte[] associated, byte[] data);
 
     void decryptInit(MechanismCall call, long key);
 

@@ -7,6 +7,8 @@ import java.util.List;
 import org.ferrohsm.client.Cryptoki;
 import org.ferrohsm.client.Session;
 import org.ferrohsm.client.TokenInSlot;
+import org.ferrohsm.core.admin.Administration;
+import org.ferrohsm.core.admin.local.LocalAdministration;
 import org.ferrohsm.core.boot.HsmConfig;
 import org.ferrohsm.core.ck.Ckf;
 import org.ferrohsm.core.fault.Fault;
@@ -33,12 +35,29 @@ public final class LocalCryptoki implements Cryptoki {
         LocalApplication current = application();
         List<TokenInSlot> found = new ArrayList<>();
         for (long slot : current.runtime().slots().slotIds(true)) {
-            TokenInfo info = current.runtime().slots().tokenInfo(current.core(), slot);
+            TokenInfo info = tokenInfo(slot);
             if (info.initialized()) {
                 found.add(new TokenInSlot(slot, info.label(), info.serial()));
             }
         }
         return found;
+    }
+
+    @Override
+    public TokenInfo tokenInfo(long slot) {
+        LocalApplication current = application();
+        return current.runtime().slots().tokenInfo(current.core(), slot);
+    }
+
+    @Override
+    public long[] mechanisms(long slot) {
+        return application().runtime().slots().mechanisms(slot);
+    }
+
+    @Override
+    public Administration administration() {
+        LocalApplication current = application();
+        return new LocalAdministration(current.runtime(), current.core()).operations();
     }
 
     @Override

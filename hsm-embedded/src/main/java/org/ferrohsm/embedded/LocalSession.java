@@ -7,8 +7,8 @@ import org.ferrohsm.core.attribute.AttributeValue;
 import org.ferrohsm.core.attribute.Template;
 import org.ferrohsm.core.boot.HsmRuntime;
 import org.ferrohsm.core.ck.Cks;
-import org.ferrohsm.core.ck.Cku;
 import org.ferrohsm.core.mechanism.MechanismCall;
+import org.ferrohsm.core.mechanism.parameter.MessageParameters;
 import org.ferrohsm.core.operation.OperationKind;
 import org.ferrohsm.core.operation.Output;
 import org.ferrohsm.core.secret.SecretBytes;
@@ -17,6 +17,8 @@ import org.ferrohsm.core.service.CryptoService;
 import org.ferrohsm.core.service.Encapsulated;
 import org.ferrohsm.core.service.KeyPairHandles;
 import org.ferrohsm.core.service.KeyService;
+import org.ferrohsm.core.service.MessageOutcome;
+import org.ferrohsm.core.service.MessageService;
 import org.ferrohsm.core.service.ObjectService;
 import org.ferrohsm.core.service.SessionService;
 
@@ -45,6 +47,11 @@ final class LocalSession implements Session {
     }
 
     @Override
+    public long handle() {
+        return session.handle();
+    }
+
+    @Override
     public boolean isOpen() {
         return application.isOpen();
     }
@@ -55,8 +62,18 @@ final class LocalSession implements Session {
     }
 
     @Override
-    public void login(SecretBytes pin) {
-        sessions.login(session, Cku.CKU_USER, pin);
+    public void login(long userType, SecretBytes pin) {
+        sessions.login(session, userType, pin);
+    }
+
+    @Override
+    public void initPin(SecretBytes pin) {
+        sessions.initPin(session, pin);
+    }
+
+    @Override
+    public void setPin(SecretBytes oldPin, SecretBytes newPin) {
+        sessions.setPin(session, oldPin, newPin);
     }
 
     @Override
@@ -194,6 +211,19 @@ final class LocalSession implements Session {
     @Override
     public byte[] encryptFinal() {
         return crypto.encryptFinal(session, Output.UNLIMITED).require();
+    }
+
+    @Override
+    public MessageOutcome encryptMessage(
+            long mechanism, long key, MessageParameters parameters, byte[] associated, byte[] data) {
+        MessageService messages = application.runtime().messages();
+        messages.encryptInit(session, MechanismCall.of(mechanism), key);
+        try {
+            return messages.whole(
+                    session, OperationKind.MESSAGE_ENCRYPT, parameters, associated, data, Output.UNLIMITED);
+        } finally {
+            cancel(OperationKind.MESSAGE_ENCRYPT);
+        }
     }
 
     @Override

@@ -199,12 +199,21 @@ public final class WireReader {
         while (length < bytes.length && bytes[length] != 0) {
             length++;
         }
+        return utf8(bytes, length).stripTrailing();
+    }
+
+    /** {@code z} exactly as it was written. */
+    public String exactText() {
+        byte[] bytes = blockOrEmpty();
+        return utf8(bytes, bytes.length);
+    }
+
+    private static String utf8(byte[] bytes, int length) {
         try {
             return StandardCharsets.UTF_8
                     .newDecoder()
                     .decode(ByteBuffer.wrap(bytes, 0, length))
-                    .toString()
-                    .stripTrailing();
+                    .toString();
         } catch (CharacterCodingException e) {
             throw Fault.ARGUMENTS_BAD.because("a string is not valid UTF-8", e);
         }

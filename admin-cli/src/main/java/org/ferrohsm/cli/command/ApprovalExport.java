@@ -4,7 +4,6 @@ package org.ferrohsm.cli.command;
 
 import java.nio.file.Path;
 import java.util.Map;
-import java.util.UUID;
 import org.ferrohsm.cli.output.ExitCode;
 import org.ferrohsm.core.governance.approval.Dossier;
 import picocli.CommandLine.Command;
@@ -30,8 +29,8 @@ public final class ApprovalExport extends Verb {
     @Override
     ExitCode run() {
         try (Hsm hsm = invocation.open()) {
-            UUID token = hsm.id(choice.in(hsm));
-            Dossier dossier = request.in(hsm, token);
+            Requests requests = hsm.requests(choice.in(hsm));
+            Dossier dossier = request.in(requests);
             String id = dossier.request().id().toString();
             TextFile.write(out, Armour.REQUEST.write(id, dossier.request().encode()), false);
             invocation.output().statement("Wrote request " + id + " to " + out + ".", Map.of("id", id));

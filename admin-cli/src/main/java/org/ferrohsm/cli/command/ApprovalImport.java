@@ -32,9 +32,7 @@ public final class ApprovalImport extends Verb {
     ExitCode run() {
         Armour.Content content = Armour.VOTE.read(TextFile.text(file));
         try (Hsm hsm = invocation.open()) {
-            Dossier after = hsm.runtime()
-                    .governance()
-                    .vote(hsm.id(choice.in(hsm)), UUID.fromString(content.id()), vote(content.bytes()));
+            Dossier after = hsm.requests(choice.in(hsm)).vote(UUID.fromString(content.id()), vote(content.bytes()));
             String state = after.state().name().toLowerCase(Locale.ROOT);
             invocation
                     .output()

@@ -27,7 +27,7 @@ public final class ApprovalList extends Verb {
                     .output()
                     .table(
                             List.of("id", "state", "what", "requester", "quorum", "approvedBy", "until"),
-                            hsm.runtime().governance().requests(hsm.id(choice.in(hsm))).stream()
+                            hsm.requests(choice.in(hsm)).open().stream()
                                     .map(RequestText::row)
                                     .toList());
         }

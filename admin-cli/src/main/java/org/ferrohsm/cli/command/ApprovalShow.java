@@ -3,7 +3,6 @@
 package org.ferrohsm.cli.command;
 
 import java.util.Map;
-import java.util.UUID;
 import org.ferrohsm.cli.output.ExitCode;
 import org.ferrohsm.core.governance.approval.Dossier;
 import picocli.CommandLine.Command;
@@ -30,8 +29,8 @@ public final class ApprovalShow extends Verb {
     @Override
     ExitCode run() {
         try (Hsm hsm = invocation.open()) {
-            UUID token = hsm.id(choice.in(hsm));
-            Dossier dossier = request.in(hsm, token);
+            Requests requests = hsm.requests(choice.in(hsm));
+            Dossier dossier = request.in(requests);
             Map<String, Object> fields = RequestText.details(dossier);
             boolean same = file.describe(dossier.request(), fields);
             invocation.output().details(fields);

@@ -4,7 +4,6 @@ package org.ferrohsm.cli.command;
 
 import java.util.Locale;
 import java.util.Map;
-import java.util.UUID;
 import org.ferrohsm.cli.input.Confirmation;
 import org.ferrohsm.cli.output.ExitCode;
 import org.ferrohsm.core.boot.Machine;
@@ -63,8 +62,8 @@ abstract sealed class ApprovalVote extends Verb {
     @Override
     ExitCode run() {
         try (Hsm hsm = invocation.open()) {
-            UUID token = hsm.id(choice.in(hsm));
-            Dossier dossier = request.in(hsm, token);
+            Requests requests = hsm.requests(choice.in(hsm));
+            Dossier dossier = request.in(requests);
             Map<String, Object> fields = RequestText.details(dossier);
             file.describe(verdict, dossier.request(), fields);
             invocation.output().details(fields);
@@ -74,8 +73,7 @@ abstract sealed class ApprovalVote extends Verb {
             ApproverKey opened = key.open(invocation);
             Vote vote = Vote.cast(
                     dossier.request().digest(), verdict, opened, Machine.clock().millis());
-            Dossier after =
-                    hsm.runtime().governance().vote(token, dossier.request().id(), vote);
+            Dossier after = requests.vote(dossier.request().id(), vote);
             invocation.remark("Request " + dossier.request().id() + " is "
                     + after.state().name().toLowerCase(Locale.ROOT) + ".");
         }

@@ -36,18 +36,18 @@ public final class ApprovalWatch extends Verb {
     @Override
     ExitCode run() {
         try (Hsm hsm = invocation.open()) {
-            UUID token = hsm.id(choice.in(hsm));
+            Requests requests = hsm.requests(choice.in(hsm));
             Set<UUID> undecided = new HashSet<>(awaited);
             for (UUID id : awaited) {
-                if (hsm.runtime().governance().request(token, id).isEmpty()) {
+                if (requests.find(id).isEmpty()) {
                     throw Fault.ARGUMENTS_BAD.because("there is no request " + id);
                 }
             }
-            WatchedRequests requests = new WatchedRequests(hsm.runtime(), token, awaited);
+            WatchedRequests watched = new WatchedRequests(requests, awaited);
             boolean approved = true;
             while (awaited.isEmpty() || !undecided.isEmpty()) {
                 for (Map.Entry<UUID, RequestState> change :
-                        requests.next(invocation.output()).entrySet()) {
+                        watched.next(invocation.output()).entrySet()) {
                     boolean decided = change.getValue() != RequestState.PENDING && undecided.remove(change.getKey());
                     approved &= !decided
                             || change.getValue() == RequestState.APPROVED

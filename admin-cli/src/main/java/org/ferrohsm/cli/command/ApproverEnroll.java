@@ -11,9 +11,9 @@ import java.util.TreeSet;
 import org.ferrohsm.cli.input.Account;
 import org.ferrohsm.cli.input.Token;
 import org.ferrohsm.cli.output.ExitCode;
-import org.ferrohsm.core.governance.people.Approver;
+import org.ferrohsm.client.Session;
+import org.ferrohsm.core.admin.GovernanceOperations.Enrollment;
 import org.ferrohsm.core.governance.people.ApproverKey;
-import org.ferrohsm.core.session.Session;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -76,16 +76,16 @@ public final class ApproverEnroll extends Verb {
     ExitCode run() {
         Set<String> theirs = new TreeSet<>();
         accounts.forEach(account -> theirs.add(Account.of(account)));
-        Approver approver = new Approver(
+        Enrollment approver = new Enrollment(
                 name,
                 person == null ? name : person,
                 ApproverKey.publicKey(TextFile.text(open)),
-                new TreeSet<>(groups),
-                theirs);
+                groups,
+                List.copyOf(theirs));
         try (Hsm hsm = invocation.open()) {
             Token token = choice.in(hsm);
             Session session = pin.login(invocation, hsm, token);
-            hsm.runtime().governance().enroll(session, approver);
+            hsm.admin().governance().enroll(session.handle(), approver);
         }
         invocation
                 .output()

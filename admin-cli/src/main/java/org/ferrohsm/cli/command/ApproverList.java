@@ -8,7 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.ferrohsm.cli.output.ExitCode;
-import org.ferrohsm.core.governance.people.Approver;
+import org.ferrohsm.core.admin.GovernanceOperations.Enrollment;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -26,13 +26,14 @@ public final class ApproverList extends Verb {
     ExitCode run() {
         try (Hsm hsm = invocation.open()) {
             List<Map<String, Object>> rows = new ArrayList<>();
-            for (Approver approver :
-                    hsm.runtime().governance().people(hsm.id(choice.in(hsm))).all()) {
+            for (Enrollment approver : hsm.admin()
+                    .governance()
+                    .approvers(hsm.session(choice.in(hsm)).handle())) {
                 Map<String, Object> row = new LinkedHashMap<>();
                 row.put("name", approver.name());
                 row.put("person", approver.person());
-                row.put("groups", List.copyOf(approver.groups()));
-                row.put("accounts", List.copyOf(approver.accounts()));
+                row.put("groups", approver.groups());
+                row.put("accounts", approver.accounts());
                 row.put("key", HexFormat.of().formatHex(approver.key()));
                 rows.add(row);
             }

@@ -5,7 +5,7 @@ package org.ferrohsm.cli.command;
 import java.util.Map;
 import org.ferrohsm.cli.input.Token;
 import org.ferrohsm.cli.output.ExitCode;
-import org.ferrohsm.core.session.Session;
+import org.ferrohsm.client.Session;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -31,7 +31,7 @@ public final class ApproverRemove extends Verb {
         try (Hsm hsm = invocation.open()) {
             Token token = choice.in(hsm);
             Session session = pin.login(invocation, hsm, token);
-            hsm.runtime().governance().remove(session, name);
+            hsm.admin().governance().removeApprover(session.handle(), name);
         }
         invocation.output().statement(name + " is no longer an approver.", Map.of("approver", name));
         return ExitCode.OK;

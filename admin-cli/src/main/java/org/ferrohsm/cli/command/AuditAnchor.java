@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import org.ferrohsm.cli.output.CliException;
 import org.ferrohsm.cli.output.ExitCode;
-import org.ferrohsm.core.audit.Anchoring;
+import org.ferrohsm.core.admin.AuditOperations;
 import picocli.CommandLine.Command;
 
 /** {@code audit anchor}. */
@@ -28,21 +28,21 @@ public final class AuditAnchor extends Verb {
         boolean complete = true;
         List<Map<String, Object>> rows = new ArrayList<>();
         try (Hsm hsm = invocation.open()) {
-            if (hsm.runtime().config().anchors().isBlank()) {
+            List<AuditOperations.AnchorStatus> anchors = hsm.admin().audit().anchor();
+            if (anchors.isEmpty()) {
                 throw new CliException(
                         ExitCode.NOT_FOUND, "no anchor is configured: set audit.anchors (docs/configuration.md)");
             }
-            hsm.runtime().checkpoints().make();
-            for (Anchoring.Status status : hsm.runtime().anchoring().deliver()) {
+            for (AuditOperations.AnchorStatus status : anchors) {
                 Map<String, Object> row = new LinkedHashMap<>();
                 row.put("name", status.name());
-                row.put("records", status.keptSize());
+                row.put("records", status.records());
                 row.put("pending", status.pending());
                 row.put("dropped", status.dropped());
-                if (status.problem() != null) {
+                if (status.problem().isPresent()) {
                     row.put("away", Instant.ofEpochMilli(status.awaySince()).toString());
-                    row.put("problem", status.problem());
-                    invocation.remark(status.name() + ": " + status.problem());
+                    row.put("problem", status.problem().get());
+                    invocation.remark(status.name() + ": " + status.problem().get());
                 }
                 complete &= status.pending() == 0;
                 rows.add(row);

@@ -3,12 +3,9 @@
 package org.ferrohsm.cli.command;
 
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import org.ferrohsm.cli.output.ExitCode;
-import org.ferrohsm.core.audit.Checkpoints;
-import org.ferrohsm.core.tlog.NoteKey;
-import org.ferrohsm.core.tlog.SignedNote;
+import org.ferrohsm.core.admin.AuditOperations;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -28,14 +25,13 @@ public final class AuditCheckpoint extends Verb {
     @Override
     ExitCode run() {
         try (Hsm hsm = invocation.open()) {
-            Checkpoints checkpoints = hsm.runtime().checkpoints();
-            SignedNote note = checkpoints.make();
-            List<String> texts =
-                    checkpoints.publicKeys().stream().map(NoteKey::text).toList();
+            AuditOperations.SignedCheckpoint signed = hsm.admin().audit().checkpoint();
             Map<String, Object> fields = new LinkedHashMap<>();
-            fields.put("checkpoint", note.format());
-            fields.put("keys", texts);
-            invocation.output().statement(keys ? texts : note.format().lines().toList(), fields);
+            fields.put("checkpoint", signed.note());
+            fields.put("keys", signed.keys());
+            invocation
+                    .output()
+                    .statement(keys ? signed.keys() : signed.note().lines().toList(), fields);
         }
         return ExitCode.OK;
     }

@@ -6,7 +6,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.ferrohsm.cli.output.ExitCode;
+import org.ferrohsm.core.admin.StoreOperations;
 import org.ferrohsm.core.backup.Manifest;
+import org.ferrohsm.core.boot.HsmRuntime;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -28,24 +30,47 @@ public final class BackupCreate extends Verb {
 
     @Override
     ExitCode run() {
-        try (Hsm hsm = invocation.open()) {
-            Manifest made;
-            try (ProgressBar bar = new ProgressBar(invocation, "tokens, objects and records")) {
-                made = hsm.backup(file, bar);
-            }
-            Path seal = hsm.runtime().config().sealKeyFile();
-            Map<String, Object> fields = BackupText.fields(made);
-            fields.put("file", file.toString());
-            fields.put("sealKey", seal.toString());
-            invocation
-                    .output()
-                    .statement(
-                            List.of(
-                                    "Wrote " + BackupText.contents(made) + " to " + file + ".",
-                                    "It opens with the seal key " + seal
-                                            + " alone, which is not in it: keep a copy of that key in another place."),
-                            fields);
-        }
+        Backup backup = invocation.daemon().map(this::download).orElseGet(this::write);
+        Map<String, Object> fields = BackupText.fields(backup.manifest());
+        fields.put("file", file.toString());
+        fields.put("sealKey", backup.sealKey());
+        invocation
+                .output()
+                .statement(
+                        List.of(
+                                "Wrote " + BackupText.contents(backup.manifest()) + " to " + file + ".",
+                                "It can only be restored with the seal key " + backup.sealKey()
+                                        + ", which it does not contain: keep a copy of that key in another place."),
+                        fields);
         return ExitCode.OK;
+    }
+
+    private record Backup(Manifest manifest, String sealKey) {}
+
+    private Backup write() {
+        try (HsmRuntime runtime = HsmRuntime.open(invocation.config());
+                ProgressBar bar = new ProgressBar(invocation, "tokens, objects and records")) {
+            Manifest manifest = runtime.backups().create(runtime.newApplication(Hsm.actor()), file, bar);
+            return new Backup(manifest, runtime.config().sealKeyFile().toString());
+        }
+    }
+
+    /** The file is created first, so that a wrong path does not use up an approval. */
+    private Backup download(Hsm daemon) {
+        try (daemon;
+                ProgressBar bar = new ProgressBar(invocation, "bytes")) {
+            StoreOperations store = daemon.admin().store();
+            NewFile.writeBytes(file, true, out -> {
+                long length = store.createBackup();
+                long done = 0;
+                for (byte[] part = store.readBackup(); part.length > 0; part = store.readBackup()) {
+                    out.write(part);
+                    done += part.length;
+                    bar.at(done, length);
+                }
+            });
+            return new Backup(
+                    Manifest.read(file, (done, total) -> {}), store.location().sealKey());
+        }
     }
 }

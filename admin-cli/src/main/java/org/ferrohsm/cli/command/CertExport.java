@@ -4,7 +4,7 @@ package org.ferrohsm.cli.command;
 
 import java.nio.file.Path;
 import org.ferrohsm.cli.output.ExitCode;
-import org.ferrohsm.core.session.Session;
+import org.ferrohsm.client.Session;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -31,8 +31,8 @@ public final class CertExport extends Verb {
     ExitCode run() {
         try (Hsm hsm = invocation.open()) {
             Session session = hsm.session(choice.in(hsm));
-            byte[] certificate = new CertificateShelf(hsm, session)
-                    .read(key.oneCertificate(hsm, session).get(0));
+            byte[] certificate = new CertificateShelf(session)
+                    .read(key.oneCertificate(session).get(0));
             DataFiles.writePem(invocation, out, "CERTIFICATE", certificate);
         }
         return ExitCode.OK;

@@ -12,7 +12,7 @@ import org.ferrohsm.cli.output.CliException;
 import org.ferrohsm.cli.output.ExitCode;
 import org.ferrohsm.cli.pki.PemText;
 import org.ferrohsm.cli.pki.X509Text;
-import org.ferrohsm.core.session.Session;
+import org.ferrohsm.client.Session;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -53,8 +53,8 @@ public final class CertImport extends Verb {
         }
         try (Hsm hsm = invocation.open()) {
             Session session = pin.login(invocation, hsm, choice.in(hsm));
-            List<StoredKey> keys = new KeyChoice().all(hsm, session);
-            CertificateShelf shelf = new CertificateShelf(hsm, session);
+            List<StoredKey> keys = new KeyChoice().all(session);
+            CertificateShelf shelf = new CertificateShelf(session);
             List<String> said = new ArrayList<>();
             for (byte[] certificate : certificates) {
                 Optional<StoredKey> key = keys.stream()

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Map;
 import org.ferrohsm.cli.output.ExitCode;
 import org.ferrohsm.cli.pki.X509Text;
+import org.ferrohsm.client.Session;
 import org.ferrohsm.core.ck.Cko;
-import org.ferrohsm.core.session.Session;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -28,8 +28,8 @@ public final class CertList extends Verb {
     ExitCode run() {
         try (Hsm hsm = invocation.open()) {
             Session session = hsm.session(choice.in(hsm));
-            CertificateShelf shelf = new CertificateShelf(hsm, session);
-            List<Map<String, Object>> rows = key.all(hsm, session, Cko.CKO_CERTIFICATE).stream()
+            CertificateShelf shelf = new CertificateShelf(session);
+            List<Map<String, Object>> rows = key.all(session, Cko.CKO_CERTIFICATE).stream()
                     .map(certificate -> {
                         Map<String, Object> fields = X509Text.fields(X509Text.read(shelf.read(certificate)));
                         fields.put("label", certificate.label());

@@ -4,8 +4,8 @@ package org.ferrohsm.cli.command;
 
 import java.nio.file.Path;
 import org.ferrohsm.cli.output.ExitCode;
+import org.ferrohsm.client.Session;
 import org.ferrohsm.core.ck.Cko;
-import org.ferrohsm.core.session.Session;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -41,8 +41,8 @@ public final class CertRequest extends Verb {
     ExitCode run() {
         try (Hsm hsm = invocation.open()) {
             Session session = pin.login(invocation, hsm, choice.in(hsm));
-            StoredKey signer = key.half(hsm, session, Cko.CKO_PRIVATE_KEY);
-            byte[] request = signing.certificates(hsm, session, signer).request(owner.owner(false));
+            StoredKey signer = key.half(session, Cko.CKO_PRIVATE_KEY);
+            byte[] request = signing.certificates(session, signer).request(owner.owner(false));
             DataFiles.writePem(invocation, out, "CERTIFICATE REQUEST", request);
         }
         return ExitCode.OK;

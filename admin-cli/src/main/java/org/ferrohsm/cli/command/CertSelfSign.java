@@ -2,13 +2,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.cli.command;
 
+import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.Map;
 import org.ferrohsm.cli.output.ExitCode;
 import org.ferrohsm.cli.pki.X509Text;
+import org.ferrohsm.client.Session;
 import org.ferrohsm.core.boot.Machine;
 import org.ferrohsm.core.ck.Cko;
-import org.ferrohsm.core.session.Session;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -51,14 +52,10 @@ public final class CertSelfSign extends Verb {
     ExitCode run() {
         try (Hsm hsm = invocation.open()) {
             Session session = pin.login(invocation, hsm, choice.in(hsm));
-            StoredKey signer = key.half(hsm, session, Cko.CKO_PRIVATE_KEY);
-            byte[] certificate = signing.certificates(hsm, session, signer)
-                    .selfSigned(
-                            owner.owner(authority),
-                            Machine.clock().instant(),
-                            days,
-                            hsm.runtime().engines().random());
-            new CertificateShelf(hsm, session).store(certificate, HexFormat.of().parseHex(signer.id()), signer.label());
+            StoredKey signer = key.half(session, Cko.CKO_PRIVATE_KEY);
+            byte[] certificate = signing.certificates(session, signer)
+                    .selfSigned(owner.owner(authority), Machine.clock().instant(), days, new SecureRandom());
+            new CertificateShelf(session).store(certificate, HexFormat.of().parseHex(signer.id()), signer.label());
             Map<String, Object> fields = X509Text.allFields(X509Text.read(certificate));
             invocation
                     .output()

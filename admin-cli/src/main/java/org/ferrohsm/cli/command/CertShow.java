@@ -5,7 +5,7 @@ package org.ferrohsm.cli.command;
 import java.util.Map;
 import org.ferrohsm.cli.output.ExitCode;
 import org.ferrohsm.cli.pki.X509Text;
-import org.ferrohsm.core.session.Session;
+import org.ferrohsm.client.Session;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -26,9 +26,9 @@ public final class CertShow extends Verb {
     ExitCode run() {
         try (Hsm hsm = invocation.open()) {
             Session session = hsm.session(choice.in(hsm));
-            StoredKey certificate = key.oneCertificate(hsm, session).get(0);
+            StoredKey certificate = key.oneCertificate(session).get(0);
             Map<String, Object> fields =
-                    X509Text.allFields(X509Text.read(new CertificateShelf(hsm, session).read(certificate)));
+                    X509Text.allFields(X509Text.read(new CertificateShelf(session).read(certificate)));
             fields.put("label", certificate.label());
             fields.put("id", certificate.id());
             invocation.output().details(fields);

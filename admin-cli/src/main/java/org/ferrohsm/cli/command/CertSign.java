@@ -3,13 +3,14 @@
 package org.ferrohsm.cli.command;
 
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import org.ferrohsm.cli.output.CliException;
 import org.ferrohsm.cli.output.ExitCode;
 import org.ferrohsm.cli.pki.CertificateRequest;
 import org.ferrohsm.cli.pki.PemText;
+import org.ferrohsm.client.Session;
 import org.ferrohsm.core.boot.Machine;
 import org.ferrohsm.core.ck.Cko;
-import org.ferrohsm.core.session.Session;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -67,15 +68,15 @@ public final class CertSign extends Verb {
                 request.toString());
         try (Hsm hsm = invocation.open()) {
             Session session = pin.login(invocation, hsm, choice.in(hsm));
-            StoredKey signer = key.half(hsm, session, Cko.CKO_PRIVATE_KEY);
-            byte[] certificate = signing.certificates(hsm, session, signer)
+            StoredKey signer = key.half(session, Cko.CKO_PRIVATE_KEY);
+            byte[] certificate = signing.certificates(session, signer)
                     .issued(
-                            own(hsm, session, signer),
+                            own(session, signer),
                             asked,
                             authority,
                             Machine.clock().instant(),
                             days,
-                            hsm.runtime().engines().random());
+                            new SecureRandom());
             DataFiles.writePem(invocation, out, "CERTIFICATE", certificate);
             if (out != null) {
                 invocation.remark("Wrote a certificate for " + asked.subjectText() + " to " + out + ".");
@@ -85,10 +86,10 @@ public final class CertSign extends Verb {
     }
 
     /** The authority's own certificate. */
-    private byte[] own(Hsm hsm, Session session, StoredKey signer) {
-        CertificateShelf shelf = new CertificateShelf(hsm, session);
+    private byte[] own(Session session, StoredKey signer) {
+        CertificateShelf shelf = new CertificateShelf(session);
         return new KeyChoice()
-                .all(hsm, session, Cko.CKO_CERTIFICATE).stream()
+                .all(session, Cko.CKO_CERTIFICATE).stream()
                         .map(shelf::read)
                         .filter(certificate -> CertificateShelf.isOf(certificate, signer))
                         .findFirst()

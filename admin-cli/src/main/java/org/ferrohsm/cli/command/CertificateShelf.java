@@ -7,32 +7,29 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import org.ferrohsm.cli.pki.X509Text;
+import org.ferrohsm.client.Session;
+import org.ferrohsm.core.attribute.AttributeValue;
 import org.ferrohsm.core.attribute.Template;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.object.CertificateTemplate;
-import org.ferrohsm.core.service.AttributeReading;
-import org.ferrohsm.core.session.Session;
 
 /** Certificates as objects of the token: a key's own has its CKA_ID and label, its issuers have neither. */
 final class CertificateShelf {
-    private final Hsm hsm;
     private final Session session;
 
-    CertificateShelf(Hsm hsm, Session session) {
-        this.hsm = hsm;
+    CertificateShelf(Session session) {
         this.session = session;
     }
 
     /** The certificate behind a stored object, in DER. */
     byte[] read(StoredKey certificate) {
-        for (AttributeReading reading : hsm.runtime().objects().read(session, certificate.handle(), Cka.CKA_VALUE)) {
-            if (reading.value() != null) {
-                return reading.value().asBytes();
-            }
+        AttributeValue value = session.read(certificate.handle(), Cka.CKA_VALUE).get(Cka.CKA_VALUE);
+        if (value == null) {
+            throw Fault.DATA_INVALID.because("the certificate has no value, only an address");
         }
-        throw Fault.DATA_INVALID.because("the certificate has no value, only an address");
+        return value.asBytes();
     }
 
     /** Stores a key's chain, the key's own certificate first wherever it stands; returns how many were new. */
@@ -53,20 +50,16 @@ final class CertificateShelf {
     }
 
     private long[] find(byte[] certificate) {
-        return hsm.runtime()
-                .objects()
-                .search(
-                        session,
-                        Template.builder()
-                                .put(Cka.CKA_CLASS, Cko.CKO_CERTIFICATE)
-                                .put(Cka.CKA_VALUE, certificate)
-                                .build());
+        return session.search(Template.builder()
+                .put(Cka.CKA_CLASS, Cko.CKO_CERTIFICATE)
+                .put(Cka.CKA_VALUE, certificate)
+                .build());
     }
 
     /** Stores one certificate. */
     void store(byte[] encoded, byte[] id, String label) {
         try {
-            hsm.runtime().objects().create(session, CertificateTemplate.of(X509Text.read(encoded), id, label));
+            session.create(CertificateTemplate.of(X509Text.read(encoded), id, label));
         } catch (CertificateEncodingException e) {
             throw Fault.DATA_INVALID.because("the certificate cannot be encoded", e);
         }

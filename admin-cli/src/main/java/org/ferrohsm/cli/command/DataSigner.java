@@ -8,21 +8,18 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.Arrays;
 import org.ferrohsm.cli.pki.SigningMethod;
-import org.ferrohsm.core.operation.Output;
-import org.ferrohsm.core.service.CryptoService;
-import org.ferrohsm.core.session.Session;
+import org.ferrohsm.client.Session;
 
 /** Signs and verifies data of any length, part by part. */
 final class DataSigner {
     private static final int PART = 1 << 16;
 
-    private final CryptoService crypto;
     private final Session session;
     private final StoredKey key;
     private final SigningMethod method;
 
-    DataSigner(Hsm hsm, Session session, StoredKey key, SigningMethod method) {
-        this.crypto = hsm.runtime().crypto();
+    DataSigner(Session session, StoredKey key, SigningMethod method) {
+
         this.session = session;
         this.key = key;
         this.method = method;
@@ -30,12 +27,12 @@ final class DataSigner {
 
     /** The signature as other programs take it. */
     byte[] sign(InputStream data) throws IOException {
-        crypto.signInit(session, method.call(), key.handle());
+        session.signInit(method.call(), key.handle());
         byte[] part = new byte[PART];
         for (int length = data.read(part); length >= 0; length = data.read(part)) {
-            crypto.signUpdate(session, Arrays.copyOf(part, length));
+            session.signUpdate(Arrays.copyOf(part, length));
         }
-        return method.outside(crypto.signFinal(session, Output.UNLIMITED).require());
+        return method.outside(session.signFinal());
     }
 
     /** The signature of data that is there. */
@@ -54,11 +51,11 @@ final class DataSigner {
      */
     void verify(InputStream data, byte[] signature) throws IOException {
         byte[] inside = method.inside(signature, key.publicKeyInfo());
-        crypto.verifyInit(session, method.call(), key.handle());
+        session.verifyInit(method.call(), key.handle());
         byte[] part = new byte[PART];
         for (int length = data.read(part); length >= 0; length = data.read(part)) {
-            crypto.verifyUpdate(session, Arrays.copyOf(part, length));
+            session.verifyUpdate(Arrays.copyOf(part, length));
         }
-        crypto.verifyFinal(session, inside);
+        session.verifyFinal(inside);
     }
 }

@@ -4,6 +4,7 @@ package org.ferrohsm.cli.command;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.ferrohsm.cli.doctor.Contents;
 import org.ferrohsm.cli.doctor.Finding;
 import org.ferrohsm.cli.doctor.Installation;
@@ -11,10 +12,10 @@ import org.ferrohsm.cli.doctor.ProgramsHome;
 import org.ferrohsm.cli.doctor.StoreFiles;
 import org.ferrohsm.cli.input.Token;
 import org.ferrohsm.cli.output.ExitCode;
+import org.ferrohsm.client.Session;
 import org.ferrohsm.core.boot.HsmConfig;
 import org.ferrohsm.core.engine.Engines;
 import org.ferrohsm.core.fault.HsmException;
-import org.ferrohsm.core.session.Session;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -55,13 +56,17 @@ public final class Doctor extends Verb {
 
     private void examine(HsmConfig config, List<Finding> findings) {
         StoreFiles files = new StoreFiles(config);
-        findings.addAll(files.findings());
+        Optional<Hsm> daemon = invocation.daemon();
+        findings.add(files.configuration());
+        if (daemon.isEmpty()) {
+            findings.addAll(files.findings());
+        }
         findings.addAll(new ProgramsHome(System.getProperty("ferrohsm.home"), invocation.surroundings()).findings());
-        if (!files.exist()) {
+        if (daemon.isEmpty() && !files.exist()) {
             return;
         }
-        try (Hsm hsm = invocation.open()) {
-            findings.addAll(new Contents(hsm.runtime()).tokens(hsm.tokens()));
+        try (Hsm hsm = daemon.orElseGet(() -> Hsm.open(config))) {
+            findings.addAll(new Contents(hsm.admin().store()).tokens(hsm.tokens()));
             if (keys) {
                 findings.addAll(keys(hsm, choice.in(hsm)));
             } else if (!hsm.tokens().isEmpty()) {
@@ -75,7 +80,7 @@ public final class Doctor extends Verb {
     private List<Finding> keys(Hsm hsm, Token token) {
         try {
             Session session = pin.login(invocation, hsm, token);
-            return KeyFindings.of(token, hsm.runtime().health().keys(session));
+            return KeyFindings.of(token, hsm.admin().keys().review(session.handle()));
         } catch (HsmException e) {
             return List.of(problem("slot:" + token.slot() + " keys", e));
         }

@@ -5,6 +5,7 @@ package org.ferrohsm.cli.command;
 import java.util.Arrays;
 import org.ferrohsm.cli.output.CliException;
 import org.ferrohsm.cli.output.ExitCode;
+import org.ferrohsm.client.Session;
 import org.ferrohsm.core.ck.Ckg;
 import org.ferrohsm.core.ck.Ckk;
 import org.ferrohsm.core.ck.Ckm;
@@ -14,10 +15,7 @@ import org.ferrohsm.core.mechanism.MechanismCall;
 import org.ferrohsm.core.mechanism.parameter.GcmParameters;
 import org.ferrohsm.core.mechanism.parameter.MessageParameters;
 import org.ferrohsm.core.mechanism.parameter.OaepParameters;
-import org.ferrohsm.core.operation.OperationKind;
-import org.ferrohsm.core.operation.Output;
 import org.ferrohsm.core.service.MessageOutcome;
-import org.ferrohsm.core.session.Session;
 
 /** The keys of files, which a key of the token protects (docs/spec/file.md). */
 final class FileKeys {
@@ -31,12 +29,10 @@ final class FileKeys {
             Ckm.CKM_RSA_PKCS_OAEP,
             new OaepParameters(Ckm.CKM_SHA256, Ckg.CKG_MGF1_SHA256, Ckz.CKZ_DATA_SPECIFIED, NONE));
 
-    private final Hsm hsm;
     private final Session session;
     private final StoredKey key;
 
-    FileKeys(Hsm hsm, Session session, StoredKey key) {
-        this.hsm = hsm;
+    FileKeys(Session session, StoredKey key) {
         this.session = session;
         this.key = key;
     }
@@ -56,19 +52,12 @@ final class FileKeys {
 
     byte[] protect(byte[] fileKey) {
         if (method().equals(RSA)) {
-            hsm.runtime().crypto().encryptInit(session, OAEP, key.handle());
-            return hsm.runtime()
-                    .crypto()
-                    .encrypt(session, fileKey, Output.UNLIMITED)
-                    .require();
+            session.encryptInit(OAEP, key.handle());
+            return session.encrypt(fileKey);
         }
         // The token makes the IV, so that none serves twice.
         MessageParameters fresh = new MessageParameters(new byte[IV], 0, Ckg.CKG_GENERATE_RANDOM, NONE, TAG_BITS, -1);
-        hsm.runtime().messages().encryptInit(session, MechanismCall.of(Ckm.CKM_AES_GCM), key.handle());
-        MessageOutcome outcome = hsm.runtime()
-                .messages()
-                .whole(session, OperationKind.MESSAGE_ENCRYPT, fresh, NONE, fileKey, Output.UNLIMITED);
-        hsm.runtime().messages().finish(session, OperationKind.MESSAGE_ENCRYPT);
+        MessageOutcome outcome = session.encryptMessage(Ckm.CKM_AES_GCM, key.handle(), fresh, NONE, fileKey);
         if (outcome.nonce() == null || outcome.tag() == null) {
             throw Fault.GENERAL_ERROR.because("the token gave no IV or no tag");
         }
@@ -89,11 +78,8 @@ final class FileKeys {
                 ? OAEP
                 : new MechanismCall(Ckm.CKM_AES_GCM, new GcmParameters(Arrays.copyOf(guarded, IV), NONE, TAG_BITS));
         byte[] encrypted = method.equals(RSA) ? guarded : Arrays.copyOfRange(guarded, IV, guarded.length);
-        hsm.runtime().crypto().decryptInit(session, call, key.handle());
-        return hsm.runtime()
-                .crypto()
-                .decrypt(session, encrypted, Output.UNLIMITED)
-                .require();
+        session.decryptInit(call, key.handle());
+        return session.decrypt(encrypted);
     }
 
     private static byte[] joined(byte[] iv, byte[] encrypted, byte[] tag) {

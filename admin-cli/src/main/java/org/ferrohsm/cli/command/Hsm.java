@@ -2,38 +2,35 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.cli.command;
 
-import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.ferrohsm.cli.input.Token;
-import org.ferrohsm.core.backup.Manifest;
-import org.ferrohsm.core.backup.Progress;
+import org.ferrohsm.client.Cryptoki;
+import org.ferrohsm.client.Session;
+import org.ferrohsm.core.admin.Administration;
 import org.ferrohsm.core.boot.HsmConfig;
-import org.ferrohsm.core.boot.HsmRuntime;
-import org.ferrohsm.core.ck.Ckf;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
-import org.ferrohsm.core.policy.Profile;
+import org.ferrohsm.core.governance.policy.PolicyDocument;
+import org.ferrohsm.core.governance.policy.PolicyReader;
 import org.ferrohsm.core.secret.SecretBytes;
-import org.ferrohsm.core.session.Application;
-import org.ferrohsm.core.session.Session;
+import org.ferrohsm.embedded.LocalCryptoki;
 
-/** The tokens of a store, open for one run of the command. */
+/** The tokens, in a daemon or in this process, open for one run of the command. */
 public final class Hsm implements AutoCloseable {
-    private final HsmRuntime runtime;
-    private final Application application;
+    private final Cryptoki cryptoki;
+    private final Administration admin;
 
-    private Hsm(HsmRuntime runtime, Application application) {
-        this.runtime = runtime;
-        this.application = application;
+    Hsm(Cryptoki cryptoki) {
+        this.cryptoki = cryptoki;
+        this.admin = cryptoki.administration();
     }
 
+    /** Opens the store in this process. */
     static Hsm open(HsmConfig config) {
-        HsmRuntime runtime = HsmRuntime.open(config);
-        return new Hsm(runtime, runtime.newApplication(actor()));
+        return new Hsm(new LocalCryptoki(config, actor()));
     }
 
     /** What audit records call this run of the command. */
@@ -42,14 +39,14 @@ public final class Hsm implements AutoCloseable {
                 + ProcessHandle.current().pid() + "]";
     }
 
-    public HsmRuntime runtime() {
-        return runtime;
+    public Administration admin() {
+        return admin;
     }
 
     /** All tokens that can be read, in the order of their slots. */
     public List<Token> tokens() {
         List<Token> tokens = new ArrayList<>();
-        for (long slot : runtime.slots().slotIds(true)) {
+        for (long slot : admin.tokens().slots()) {
             readable(slot).filter(token -> token.info().initialized()).ifPresent(tokens::add);
         }
         return tokens;
@@ -57,9 +54,8 @@ public final class Hsm implements AutoCloseable {
 
     /** The slots whose tokens cannot be read. */
     public List<Long> damagedSlots() {
-        return Arrays.stream(runtime.slots().slotIds(true))
+        return admin.tokens().slots().stream()
                 .filter(slot -> readable(slot).isEmpty())
-                .boxed()
                 .toList();
     }
 
@@ -76,40 +72,43 @@ public final class Hsm implements AutoCloseable {
 
     /** The token, or the free place for one, in a slot. */
     public Token token(long slot) {
-        return new Token(slot, runtime.slots().tokenInfo(application, slot));
+        return new Token(slot, cryptoki.tokenInfo(slot));
     }
 
-    /** Makes a token in a slot; what was there is destroyed. */
-    public void initToken(long slot, SecretBytes soPin, String label, Profile profile) {
-        runtime.slots().initToken(application, slot, soPin, label, profile);
+    long[] mechanisms(Token token) {
+        return cryptoki.mechanisms(token.slot());
     }
 
-    /** Writes a backup of all tokens. */
-    public Manifest backup(Path file, Progress progress) {
-        return runtime.backups().create(application, file, progress);
+    /** Reads a policy, which must name only mechanisms that the tokens have. */
+    PolicyDocument checkPolicy(byte[] text) {
+        admin.governance().checkPolicy(text);
+        return PolicyReader.read(text);
+    }
+
+    Requests requests(Token token) {
+        return new Requests(admin.governance(), session(token).handle());
     }
 
     /** A session with a token that sees what is public. */
     public Session session(Token token) {
-        return runtime.sessions().open(application, token.slot(), Ckf.CKF_SERIAL_SESSION | Ckf.CKF_RW_SESSION);
+        return cryptoki.open(token.slot());
     }
 
     /** A token's identity. */
     public UUID id(Token token) {
-        return session(token).access().token();
+        return admin.tokens().id(session(token).handle());
     }
 
     /** A session with a token in which CKU_* has logged in. */
     public Session login(Token token, long userType, SecretBytes pin) {
         Session session = session(token);
-        runtime.sessions().login(session, userType, pin);
+        session.login(userType, pin);
         return session;
     }
 
     /** Closes sessions and logs out. */
     @Override
     public void close() {
-        runtime.closeApplication(application);
-        runtime.close();
+        cryptoki.close();
     }
 }

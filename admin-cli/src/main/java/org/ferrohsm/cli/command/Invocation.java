@@ -5,6 +5,7 @@ package org.ferrohsm.cli.command;
 import java.io.PrintWriter;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import org.ferrohsm.cli.input.AskingTerminal;
 import org.ferrohsm.cli.input.PinSource;
 import org.ferrohsm.cli.input.Terminal;
@@ -97,6 +98,11 @@ public final class Invocation {
 
     /** The tokens. */
     public Hsm open() {
-        return Hsm.open(config());
+        return daemon().orElseGet(() -> Hsm.open(config()));
+    }
+
+    /** The daemon's tokens, for the caller to close; empty if the command is to open the store itself. */
+    Optional<Hsm> daemon() {
+        return new DaemonLookup(config(), this::remark).find();
     }
 }

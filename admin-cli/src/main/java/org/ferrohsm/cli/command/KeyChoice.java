@@ -9,10 +9,10 @@ import java.util.stream.Collectors;
 import org.ferrohsm.cli.input.KeyId;
 import org.ferrohsm.cli.output.CliException;
 import org.ferrohsm.cli.output.ExitCode;
+import org.ferrohsm.client.Session;
 import org.ferrohsm.core.attribute.Template;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Cko;
-import org.ferrohsm.core.session.Session;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -36,15 +36,15 @@ class KeyChoice {
     String uniqueId;
 
     /** The stored keys that fit and that the session may see: private and secret ones first, then by label. */
-    final List<StoredKey> all(Hsm hsm, Session session) {
-        return all(hsm, session, CLASSES);
+    final List<StoredKey> all(Session session) {
+        return all(session, CLASSES);
     }
 
-    final List<StoredKey> all(Hsm hsm, Session session, long... classes) {
+    final List<StoredKey> all(Session session, long... classes) {
         List<StoredKey> keys = new ArrayList<>();
         for (long keyClass : classes) {
-            for (long handle : hsm.runtime().objects().search(session, template(keyClass))) {
-                keys.add(StoredKey.read(hsm, session, handle));
+            for (long handle : session.search(template(keyClass))) {
+                keys.add(StoredKey.read(session, handle));
             }
         }
         keys.sort(Comparator.comparing(StoredKey::label).thenComparing(StoredKey::id));
@@ -52,13 +52,13 @@ class KeyChoice {
     }
 
     /** The one key, or the two halves of the one pair, that fits. */
-    final List<StoredKey> one(Hsm hsm, Session session) {
-        return one(hsm, session, CLASSES);
+    final List<StoredKey> one(Session session) {
+        return one(session, CLASSES);
     }
 
     /** The half of the one pair, or the one secret key, that fits and is of one of these classes. */
-    final StoredKey half(Hsm hsm, Session session, Long... classes) {
-        return one(hsm, session).stream()
+    final StoredKey half(Session session, Long... classes) {
+        return one(session).stream()
                 .filter(half -> List.of(classes).contains(half.keyClass()))
                 .findFirst()
                 .orElseThrow(() -> new CliException(
@@ -67,15 +67,15 @@ class KeyChoice {
     }
 
     /** The one certificate that fits. */
-    final List<StoredKey> oneCertificate(Hsm hsm, Session session) {
-        return one(hsm, session, Cko.CKO_CERTIFICATE);
+    final List<StoredKey> oneCertificate(Session session) {
+        return one(session, Cko.CKO_CERTIFICATE);
     }
 
-    private List<StoredKey> one(Hsm hsm, Session session, long... classes) {
+    private List<StoredKey> one(Session session, long... classes) {
         if (label == null && id == null && uniqueId == null) {
             throw new CliException(ExitCode.USAGE, "choose a key with --label or --id; `ferrohsm key list` shows them");
         }
-        List<StoredKey> keys = all(hsm, session, classes);
+        List<StoredKey> keys = all(session, classes);
         if (keys.isEmpty()) {
             throw new CliException(ExitCode.NOT_FOUND, "the token has no such key; `ferrohsm key list` shows its keys");
         }

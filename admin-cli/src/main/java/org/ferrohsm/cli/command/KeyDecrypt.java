@@ -4,8 +4,8 @@ package org.ferrohsm.cli.command;
 
 import org.ferrohsm.cli.output.ExitCode;
 import org.ferrohsm.cli.pki.EncryptedFile;
+import org.ferrohsm.client.Session;
 import org.ferrohsm.core.ck.Cko;
-import org.ferrohsm.core.session.Session;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -32,7 +32,7 @@ public final class KeyDecrypt extends Verb {
     ExitCode run() {
         try (Hsm hsm = invocation.open()) {
             Session session = pin.login(invocation, hsm, choice.in(hsm));
-            FileKeys keys = new FileKeys(hsm, session, key.half(hsm, session, Cko.CKO_PRIVATE_KEY, Cko.CKO_SECRET_KEY));
+            FileKeys keys = new FileKeys(session, key.half(session, Cko.CKO_PRIVATE_KEY, Cko.CKO_SECRET_KEY));
             files.read(in -> {
                 EncryptedFile.Header header = EncryptedFile.header(in);
                 files.write(

@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
 import org.ferrohsm.cli.input.Confirmation;
 import org.ferrohsm.cli.input.Token;
 import org.ferrohsm.cli.output.ExitCode;
-import org.ferrohsm.core.session.Session;
+import org.ferrohsm.client.Session;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -36,10 +36,10 @@ public final class KeyDestroy extends Verb {
         try (Hsm hsm = invocation.open()) {
             Token token = choice.in(hsm);
             Session session = pin.login(invocation, hsm, token);
-            List<StoredKey> halves = key.one(hsm, session);
+            List<StoredKey> halves = key.one(session);
             String what = halves.stream().map(StoredKey::described).collect(Collectors.joining(" and "));
             confirmation.require(invocation.terminal(), "destroy " + what + " in the token with " + token.described());
-            halves.forEach(half -> hsm.runtime().objects().destroy(session, half.handle()));
+            halves.forEach(half -> session.destroy(half.handle()));
             invocation
                     .output()
                     .statement(

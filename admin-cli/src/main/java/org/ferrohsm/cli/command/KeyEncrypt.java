@@ -2,10 +2,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.cli.command;
 
+import java.security.SecureRandom;
 import org.ferrohsm.cli.output.ExitCode;
 import org.ferrohsm.cli.pki.EncryptedFile;
+import org.ferrohsm.client.Session;
 import org.ferrohsm.core.ck.Cko;
-import org.ferrohsm.core.session.Session;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -34,17 +35,12 @@ public final class KeyEncrypt extends Verb {
     ExitCode run() {
         try (Hsm hsm = invocation.open()) {
             Session session = pin.loginFor(key, invocation, hsm, choice.in(hsm));
-            FileKeys keys = new FileKeys(hsm, session, key.half(hsm, session, Cko.CKO_PUBLIC_KEY, Cko.CKO_SECRET_KEY));
+            FileKeys keys = new FileKeys(session, key.half(session, Cko.CKO_PUBLIC_KEY, Cko.CKO_SECRET_KEY));
             String method = keys.method();
             files.write(
                     invocation,
                     out -> files.read(in -> {
-                        EncryptedFile.encrypt(
-                                in,
-                                out,
-                                method,
-                                keys::protect,
-                                hsm.runtime().engines().random());
+                        EncryptedFile.encrypt(in, out, method, keys::protect, new SecureRandom());
                         return true;
                     }));
         }

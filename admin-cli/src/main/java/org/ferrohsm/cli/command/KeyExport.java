@@ -7,7 +7,7 @@ import java.util.List;
 import org.ferrohsm.cli.output.CliException;
 import org.ferrohsm.cli.output.ExitCode;
 import org.ferrohsm.cli.pki.PublicKeyForm;
-import org.ferrohsm.core.session.Session;
+import org.ferrohsm.client.Session;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -44,7 +44,7 @@ public final class KeyExport extends Verb {
     ExitCode run() {
         try (Hsm hsm = invocation.open()) {
             Session session = pin.loginFor(key, invocation, hsm, choice.in(hsm));
-            List<StoredKey> halves = key.one(hsm, session);
+            List<StoredKey> halves = key.one(session);
             StoredKey pair = halves.get(0);
             if (pair.publicKeyInfo().length == 0) {
                 throw new CliException(

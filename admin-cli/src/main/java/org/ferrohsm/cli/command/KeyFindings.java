@@ -6,23 +6,24 @@ import java.util.List;
 import org.ferrohsm.cli.doctor.Finding;
 import org.ferrohsm.cli.doctor.Finding.Status;
 import org.ferrohsm.cli.input.Token;
+import org.ferrohsm.core.admin.KeyOperations;
 import org.ferrohsm.core.service.KeyConcern;
 
 /** What the doctor says of keys that were made under fewer rules than hold now (docs/profiles.md). */
 final class KeyFindings {
     private KeyFindings() {}
 
-    static List<Finding> of(Token token, List<KeyConcern> concerns) {
+    static List<Finding> of(Token token, List<KeyOperations.Concern> concerns) {
         String check = "slot:" + token.slot() + " keys";
         return concerns.isEmpty()
                 ? List.of(new Finding(check, Status.OK, "each can do everything its attributes allow", ""))
                 : concerns.stream().map(concern -> finding(check, concern)).toList();
     }
 
-    private static Finding finding(String check, KeyConcern concern) {
+    private static Finding finding(String check, KeyOperations.Concern concern) {
         StoredKey key = StoredKey.of(concern.key());
-        return new Finding(
-                check, Status.WARNING, key.described() + " " + detail(concern.kind()), advice(concern.kind(), key));
+        KeyConcern.Kind kind = KeyConcern.Kind.valueOf(concern.kind());
+        return new Finding(check, Status.WARNING, key.described() + " " + detail(kind), advice(kind, key));
     }
 
     private static String detail(KeyConcern.Kind kind) {

@@ -13,12 +13,12 @@ import org.ferrohsm.cli.input.KeyUsage;
 import org.ferrohsm.cli.input.Token;
 import org.ferrohsm.cli.input.Unreadable;
 import org.ferrohsm.cli.output.ExitCode;
+import org.ferrohsm.client.Session;
 import org.ferrohsm.core.attribute.AttributeValue;
 import org.ferrohsm.core.attribute.Template;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.mechanism.MechanismCall;
 import org.ferrohsm.core.object.PolicyTags;
-import org.ferrohsm.core.session.Session;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -81,8 +81,8 @@ public final class KeyGenerate extends Verb {
         try (Hsm hsm = invocation.open()) {
             Token token = choice.in(hsm);
             Session session = pin.login(invocation, hsm, token);
-            long made = generate(hsm, session, kind, uses, keyId, templates.in(hsm, token));
-            StoredKey key = StoredKey.read(hsm, session, made);
+            long made = generate(session, kind, uses, keyId, templates.in(hsm, token));
+            StoredKey key = StoredKey.read(session, made);
             Map<String, Object> fields = key.fields();
             fields.put("token", token.info().serial());
             invocation
@@ -93,7 +93,7 @@ public final class KeyGenerate extends Verb {
     }
 
     private long generate(
-            Hsm hsm, Session session, KeyType kind, Set<KeyUsage> uses, byte[] keyId, Map<Long, Template> imposed) {
+            Session session, KeyType kind, Set<KeyUsage> uses, byte[] keyId, Map<Long, Template> imposed) {
         MechanismCall mechanism = MechanismCall.of(kind.mechanism());
         Template.Builder secret = half(keyId).put(Cka.CKA_SENSITIVE, true);
         imposed.forEach((attribute, template) -> secret.put(attribute, AttributeValue.of(template)));
@@ -104,16 +104,13 @@ public final class KeyGenerate extends Verb {
             permit(secret, uses, KeyUsage::secretHalf);
             permit(secret, uses, KeyUsage::openHalf);
             kind.describe(secret);
-            return hsm.runtime().keys().generate(session, mechanism, secret.build());
+            return session.generate(mechanism, secret.build());
         }
         Template.Builder open = half(keyId);
         permit(secret, uses, KeyUsage::secretHalf);
         permit(open, uses.stream().filter(use -> use != KeyUsage.DERIVE).toList(), KeyUsage::openHalf);
         kind.describe(open);
-        return hsm.runtime()
-                .keys()
-                .generatePair(session, mechanism, open.build(), secret.build())
-                .privateKey();
+        return session.generatePair(mechanism, open.build(), secret.build()).privateKey();
     }
 
     /** Every use is said, since what a template leaves out may be allowed. */

@@ -13,11 +13,11 @@ import org.ferrohsm.cli.input.Token;
 import org.ferrohsm.cli.input.Unreadable;
 import org.ferrohsm.cli.output.ExitCode;
 import org.ferrohsm.cli.pki.KeyFile;
+import org.ferrohsm.client.Session;
 import org.ferrohsm.core.attribute.Template;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.object.PolicyTags;
 import org.ferrohsm.core.service.KeyPairHandles;
-import org.ferrohsm.core.session.Session;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -97,9 +97,10 @@ public final class KeyImport extends Verb {
             if (tags != null) {
                 secret.put(PolicyTags.ATTRIBUTE, tags);
             }
-            KeyPairHandles pair = hsm.runtime().imports().store(session, found.pkcs8(), open.build(), secret.build());
-            StoredKey key = StoredKey.read(hsm, session, pair.privateKey());
-            int certificates = new CertificateShelf(hsm, session).storeChain(key, found.certificates());
+            KeyPairHandles pair =
+                    hsm.admin().keys().importPair(session.handle(), found.pkcs8(), open.build(), secret.build());
+            StoredKey key = StoredKey.read(session, pair.privateKey());
+            int certificates = new CertificateShelf(session).storeChain(key, found.certificates());
             Map<String, Object> fields = new LinkedHashMap<>(key.fields());
             fields.put("certificates", certificates);
             fields.put("token", token.info().serial());

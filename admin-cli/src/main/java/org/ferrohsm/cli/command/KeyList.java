@@ -5,7 +5,7 @@ package org.ferrohsm.cli.command;
 import java.util.List;
 import org.ferrohsm.cli.input.Token;
 import org.ferrohsm.cli.output.ExitCode;
-import org.ferrohsm.core.session.Session;
+import org.ferrohsm.client.Session;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -34,7 +34,7 @@ public final class KeyList extends Verb {
         try (Hsm hsm = invocation.open()) {
             Token token = choice.in(hsm);
             Session session = publicOnly ? hsm.session(token) : pin.login(invocation, hsm, token);
-            List<StoredKey> found = keys.all(hsm, session);
+            List<StoredKey> found = keys.all(session);
             invocation
                     .output()
                     .table(

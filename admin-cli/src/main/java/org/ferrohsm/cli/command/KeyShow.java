@@ -5,7 +5,7 @@ package org.ferrohsm.cli.command;
 import java.util.Map;
 import org.ferrohsm.cli.input.Token;
 import org.ferrohsm.cli.output.ExitCode;
-import org.ferrohsm.core.session.Session;
+import org.ferrohsm.client.Session;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -32,7 +32,7 @@ public final class KeyShow extends Verb {
         try (Hsm hsm = invocation.open()) {
             Token token = choice.in(hsm);
             Session session = pin.login(invocation, hsm, token);
-            Map<String, Object> fields = key.one(hsm, session).get(0).allFields();
+            Map<String, Object> fields = key.one(session).get(0).allFields();
             fields.put("token", token.info().serial());
             invocation.output().details(fields);
         }

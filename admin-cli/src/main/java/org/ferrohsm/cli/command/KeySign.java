@@ -3,8 +3,8 @@
 package org.ferrohsm.cli.command;
 
 import org.ferrohsm.cli.output.ExitCode;
+import org.ferrohsm.client.Session;
 import org.ferrohsm.core.ck.Cko;
-import org.ferrohsm.core.session.Session;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -34,8 +34,8 @@ public final class KeySign extends Verb {
     ExitCode run() {
         try (Hsm hsm = invocation.open()) {
             Session session = pin.login(invocation, hsm, choice.in(hsm));
-            StoredKey signer = key.half(hsm, session, Cko.CKO_PRIVATE_KEY, Cko.CKO_SECRET_KEY);
-            byte[] signature = files.read(new DataSigner(hsm, session, signer, signing.of(signer))::sign);
+            StoredKey signer = key.half(session, Cko.CKO_PRIVATE_KEY, Cko.CKO_SECRET_KEY);
+            byte[] signature = files.read(new DataSigner(session, signer, signing.of(signer))::sign);
             files.write(invocation, out -> out.write(signature));
         }
         return ExitCode.OK;

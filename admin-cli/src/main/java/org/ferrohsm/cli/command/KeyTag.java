@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Map;
 import org.ferrohsm.cli.input.Token;
 import org.ferrohsm.cli.output.ExitCode;
+import org.ferrohsm.client.Session;
 import org.ferrohsm.core.ck.Cko;
-import org.ferrohsm.core.session.Session;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -38,10 +38,10 @@ public final class KeyTag extends Verb {
         try (Hsm hsm = invocation.open()) {
             Token token = choice.in(hsm);
             Session session = pin.login(invocation, hsm, token);
-            List<StoredKey> halves = key.one(hsm, session);
+            List<StoredKey> halves = key.one(session);
             for (StoredKey half : halves) {
                 if (half.keyClass() != Cko.CKO_PUBLIC_KEY) {
-                    hsm.runtime().objects().retag(session, half.handle(), tags);
+                    hsm.admin().keys().tag(session.handle(), half.handle(), tags);
                     invocation
                             .output()
                             .statement(

@@ -9,10 +9,10 @@ import org.ferrohsm.cli.input.Confirmation;
 import org.ferrohsm.cli.input.Token;
 import org.ferrohsm.cli.output.CliException;
 import org.ferrohsm.cli.output.ExitCode;
+import org.ferrohsm.client.Session;
 import org.ferrohsm.core.attribute.Template;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Cko;
-import org.ferrohsm.core.session.Session;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -55,7 +55,7 @@ public final class KeyTemplate extends Verb {
             confirmation.require(
                     invocation.terminal(), "give " + one.described() + " and its copies a " + names + ", which stays");
             templates.forEach((attribute, template) ->
-                    hsm.runtime().officer().impose(session, one.uniqueId(), attribute, template));
+                    hsm.admin().keys().impose(session.handle(), one.uniqueId(), attribute, template));
             invocation
                     .output()
                     .statement(

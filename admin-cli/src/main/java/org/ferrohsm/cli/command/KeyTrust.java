@@ -7,8 +7,8 @@ import java.util.Map;
 import org.ferrohsm.cli.input.Confirmation;
 import org.ferrohsm.cli.input.Token;
 import org.ferrohsm.cli.output.ExitCode;
+import org.ferrohsm.client.Session;
 import org.ferrohsm.core.ck.Cko;
-import org.ferrohsm.core.session.Session;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -49,7 +49,7 @@ public final class KeyTrust extends Verb {
             String act = withdraw ? "withdraw the trust in " : "trust ";
             confirmation.require(
                     invocation.terminal(), act + chosen.described() + " in the token with " + token.described());
-            hsm.runtime().officer().trust(session, chosen.uniqueId(), !withdraw);
+            hsm.admin().keys().trust(session.handle(), chosen.uniqueId(), !withdraw);
             invocation
                     .output()
                     .statement(

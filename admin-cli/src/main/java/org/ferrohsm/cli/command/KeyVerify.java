@@ -5,8 +5,8 @@ package org.ferrohsm.cli.command;
 import java.nio.file.Path;
 import java.util.Map;
 import org.ferrohsm.cli.output.ExitCode;
+import org.ferrohsm.client.Session;
 import org.ferrohsm.core.ck.Cko;
-import org.ferrohsm.core.session.Session;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -45,8 +45,8 @@ public final class KeyVerify extends Verb {
         byte[] signed = DataFiles.read(signature, in -> in.readNBytes(LONGEST_SIGNATURE));
         try (Hsm hsm = invocation.open()) {
             Session session = pin.loginFor(key, invocation, hsm, choice.in(hsm));
-            StoredKey verifier = key.half(hsm, session, Cko.CKO_PUBLIC_KEY, Cko.CKO_SECRET_KEY);
-            DataSigner signer = new DataSigner(hsm, session, verifier, signing.of(verifier));
+            StoredKey verifier = key.half(session, Cko.CKO_PUBLIC_KEY, Cko.CKO_SECRET_KEY);
+            DataSigner signer = new DataSigner(session, verifier, signing.of(verifier));
             DataFiles.read(data, in -> {
                 signer.verify(in, signed);
                 return true;

@@ -8,9 +8,9 @@ import java.util.stream.Collectors;
 import org.ferrohsm.cli.input.KeyId;
 import org.ferrohsm.cli.output.CliException;
 import org.ferrohsm.cli.output.ExitCode;
+import org.ferrohsm.client.Session;
 import org.ferrohsm.core.attribute.Template;
 import org.ferrohsm.core.ck.Cka;
-import org.ferrohsm.core.session.Session;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -39,7 +39,10 @@ final class OfficerChoice {
         }
         List<StoredKey> found = new ArrayList<>();
         for (long objectClass : classes) {
-            hsm.runtime().officer().find(session, template(objectClass)).forEach(key -> found.add(StoredKey.of(key)));
+            hsm.admin()
+                    .keys()
+                    .find(session.handle(), template(objectClass))
+                    .forEach(key -> found.add(StoredKey.of(key)));
         }
         List<StoredKey> open = found.stream().filter(key -> !key.isPrivate()).toList();
         List<StoredKey> fitting = open.isEmpty() ? found : open;

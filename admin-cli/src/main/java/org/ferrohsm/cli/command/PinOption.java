@@ -3,9 +3,9 @@
 package org.ferrohsm.cli.command;
 
 import org.ferrohsm.cli.input.Token;
+import org.ferrohsm.client.Session;
 import org.ferrohsm.core.ck.Cku;
 import org.ferrohsm.core.secret.SecretBytes;
-import org.ferrohsm.core.session.Session;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -29,6 +29,6 @@ final class PinOption {
     /** A session without a login if the keys that are meant can be seen by anybody, else with one. */
     Session loginFor(KeyChoice keys, Invocation invocation, Hsm hsm, Token token) {
         Session open = hsm.session(token);
-        return keys.all(hsm, open).isEmpty() ? login(invocation, hsm, token) : open;
+        return keys.all(open).isEmpty() ? login(invocation, hsm, token) : open;
     }
 }

@@ -5,7 +5,7 @@ package org.ferrohsm.cli.command;
 import java.util.Map;
 import org.ferrohsm.cli.input.Token;
 import org.ferrohsm.cli.output.ExitCode;
-import org.ferrohsm.core.session.Session;
+import org.ferrohsm.client.Session;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -35,10 +35,10 @@ public final class PolicyApply extends Verb {
     ExitCode run() {
         byte[] text = policy.text();
         try (Hsm hsm = invocation.open()) {
-            long version = hsm.runtime().governance().check(text).version();
+            long version = hsm.checkPolicy(text).version();
             Token token = choice.in(hsm);
             Session session = pin.login(invocation, hsm, token);
-            hsm.runtime().governance().apply(session, text);
+            hsm.admin().governance().applyPolicy(session.handle(), text);
             invocation
                     .output()
                     .statement(

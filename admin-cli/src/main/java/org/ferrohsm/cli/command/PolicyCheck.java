@@ -21,7 +21,7 @@ public final class PolicyCheck extends Verb {
     @Override
     ExitCode run() {
         try (Hsm hsm = invocation.open()) {
-            PolicyDocument read = hsm.runtime().governance().check(policy.text());
+            PolicyDocument read = hsm.checkPolicy(policy.text());
             invocation
                     .output()
                     .statement(

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import org.ferrohsm.cli.output.ExitCode;
 import org.ferrohsm.core.governance.policy.PolicyDocument;
+import org.ferrohsm.core.governance.policy.PolicyReader;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -26,8 +27,9 @@ public final class PolicyDiff extends Verb {
     @Override
     ExitCode run() {
         try (Hsm hsm = invocation.open()) {
-            PolicyDocument before = PolicyShow.present(hsm, choice).policy();
-            PolicyDocument after = hsm.runtime().governance().check(policy.text());
+            PolicyDocument before =
+                    PolicyReader.read(PolicyShow.present(hsm, choice).text());
+            PolicyDocument after = hsm.checkPolicy(policy.text());
             List<Map<String, Object>> rows = new ArrayList<>();
             before.differences(after)
                     .forEach(difference -> rows.add(Map.of(

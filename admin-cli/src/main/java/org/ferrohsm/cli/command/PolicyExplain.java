@@ -6,15 +6,16 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import org.ferrohsm.cli.input.Token;
 import org.ferrohsm.cli.output.CliException;
 import org.ferrohsm.cli.output.ExitCode;
+import org.ferrohsm.client.Session;
+import org.ferrohsm.core.admin.GovernanceOperations.EmergencyQuorum;
+import org.ferrohsm.core.admin.GovernanceOperations.Explanation;
 import org.ferrohsm.core.ck.Ckm;
-import org.ferrohsm.core.governance.policy.BreakGlass;
-import org.ferrohsm.core.governance.policy.Decision;
 import org.ferrohsm.core.governance.policy.GovernedOperation;
-import org.ferrohsm.core.session.Session;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -60,22 +61,26 @@ public final class PolicyExplain extends Verb {
         try (Hsm hsm = invocation.open()) {
             Token token = choice.in(hsm);
             Session session = pin.login(invocation, hsm, token);
-            StoredKey chosen = key.one(hsm, session).get(0);
-            Decision decision = hsm.runtime()
+            StoredKey chosen = key.one(session).get(0);
+            Explanation decision = hsm.admin()
                     .governance()
-                    .explain(session, chosen.handle(), asked, mechanism == null ? null : number(hsm, token, mechanism));
+                    .explain(
+                            session.handle(),
+                            chosen.handle(),
+                            asked.toString(),
+                            Optional.ofNullable(mechanism).map(name -> number(hsm, token, name)));
             String verdict = verdict(decision);
             Map<String, Object> fields = new LinkedHashMap<>();
             fields.put("decision", verdict);
             fields.put("reason", decision.reason());
             String text =
                     "To " + asked + " with " + chosen.described() + ": " + verdict + ", by " + decision.reason() + ".";
-            if (decision instanceof Decision.NeedsApproval needs) {
-                fields.put("quorum", needs.terms().quorum().toString());
-                text += " It takes " + needs.terms().quorum() + ".";
-                BreakGlass glass = needs.terms().breakGlass();
+            if (decision.quorum().isPresent()) {
+                fields.put("quorum", decision.quorum().get());
+                text += " It takes " + decision.quorum().get() + ".";
+                EmergencyQuorum glass = decision.emergency().orElse(null);
                 if (glass != null) {
-                    fields.put("breakGlass", glass.quorum().toString());
+                    fields.put("breakGlass", glass.quorum());
                     text += " In an emergency " + glass.quorum() + ", once the request has waited " + glass.after()
                             + ".";
                 }
@@ -85,15 +90,17 @@ public final class PolicyExplain extends Verb {
         return ExitCode.OK;
     }
 
-    private static String verdict(Decision decision) {
-        if (decision instanceof Decision.Allow allow) {
-            return allow.limits().isEmpty() ? "allowed" : "allowed, and counted";
-        }
-        return decision instanceof Decision.Deny ? "denied" : "needs approval";
+    private static String verdict(Explanation decision) {
+        return switch (decision.ruling()) {
+            case ALLOWED -> "allowed";
+            case COUNTED -> "allowed, and counted";
+            case NEEDS_APPROVAL -> "needs approval";
+            case DENIED -> "denied";
+        };
     }
 
     private static long number(Hsm hsm, Token token, String name) {
-        return Arrays.stream(hsm.runtime().slots().mechanisms(token.slot()))
+        return Arrays.stream(hsm.mechanisms(token))
                 .filter(type -> Ckm.name(type).equals(name))
                 .findFirst()
                 .orElseThrow(() -> new CliException(ExitCode.USAGE, "the token has no mechanism " + name));

@@ -8,7 +8,8 @@ import java.util.Map;
 import org.ferrohsm.cli.output.CliException;
 import org.ferrohsm.cli.output.ExitCode;
 import org.ferrohsm.cli.output.PlainText;
-import org.ferrohsm.core.governance.InForce;
+import org.ferrohsm.core.admin.GovernanceOperations.PolicyText;
+import org.ferrohsm.core.governance.policy.PolicyReader;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -25,7 +26,7 @@ public final class PolicyShow extends Verb {
     @Override
     ExitCode run() {
         try (Hsm hsm = invocation.open()) {
-            InForce inForce = present(hsm, choice);
+            PolicyText inForce = present(hsm, choice);
             String text = new String(inForce.text(), StandardCharsets.UTF_8);
             invocation
                     .output()
@@ -37,19 +38,19 @@ public final class PolicyShow extends Verb {
                                     .toList(),
                             Map.of(
                                     "version",
-                                    inForce.policy().version(),
+                                    PolicyReader.read(inForce.text()).version(),
                                     "digest",
-                                    HexFormat.of().formatHex(inForce.hash()),
+                                    HexFormat.of().formatHex(inForce.digest()),
                                     "text",
                                     text));
         }
         return ExitCode.OK;
     }
 
-    static InForce present(Hsm hsm, TokenOption choice) {
-        return hsm.runtime()
+    static PolicyText present(Hsm hsm, TokenOption choice) {
+        return hsm.admin()
                 .governance()
-                .inForce(hsm.id(choice.in(hsm)))
+                .policy(hsm.session(choice.in(hsm)).handle())
                 .orElseThrow(() -> new CliException(ExitCode.NOT_FOUND, "no policy is in force for this token"));
     }
 }

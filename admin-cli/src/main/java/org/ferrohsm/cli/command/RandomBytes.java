@@ -6,7 +6,7 @@ import java.util.Base64;
 import java.util.HexFormat;
 import org.ferrohsm.cli.output.CliException;
 import org.ferrohsm.cli.output.ExitCode;
-import org.ferrohsm.core.session.Session;
+import org.ferrohsm.client.Session;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -52,12 +52,12 @@ public final class RandomBytes extends Verb {
             if (form == Form.raw) {
                 new DataFiles().write(invocation, out -> {
                     for (long left = length; left > 0; left -= PART) {
-                        out.write(hsm.runtime().crypto().random(session, (int) Math.min(left, PART)));
+                        out.write(session.random((int) Math.min(left, PART)));
                     }
                 });
                 return ExitCode.OK;
             }
-            byte[] bytes = hsm.runtime().crypto().random(session, (int) length);
+            byte[] bytes = session.random((int) length);
             invocation
                     .out()
                     .println(

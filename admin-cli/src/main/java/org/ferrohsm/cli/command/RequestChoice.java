@@ -14,8 +14,8 @@ final class RequestChoice {
     @Parameters(paramLabel = "REQUEST", description = "the request's id; for an open request, its beginning is enough")
     String id = "";
 
-    Dossier in(Hsm hsm, UUID token) {
-        List<Dossier> open = hsm.runtime().governance().requests(token).stream()
+    Dossier in(Requests requests) {
+        List<Dossier> open = requests.open().stream()
                 .filter(dossier -> dossier.request().id().toString().startsWith(id))
                 .toList();
         if (open.size() > 1) {
@@ -26,10 +26,7 @@ final class RequestChoice {
             return open.get(0);
         }
         try {
-            return hsm.runtime()
-                    .governance()
-                    .request(token, UUID.fromString(id))
-                    .orElseThrow(this::unknown);
+            return requests.find(UUID.fromString(id)).orElseThrow(this::unknown);
         } catch (IllegalArgumentException e) {
             throw unknown();
         }

@@ -6,7 +6,7 @@ import org.ferrohsm.cli.output.CliException;
 import org.ferrohsm.cli.output.ExitCode;
 import org.ferrohsm.cli.pki.CertificateWriter;
 import org.ferrohsm.cli.pki.SigningMethod;
-import org.ferrohsm.core.session.Session;
+import org.ferrohsm.client.Session;
 import picocli.CommandLine.Option;
 
 /** The options that say how a key signs. */
@@ -22,12 +22,12 @@ final class SigningOptions {
     boolean pss;
 
     /** Writes certificates and requests signed by this key, which know no PSS here. */
-    CertificateWriter certificates(Hsm hsm, Session session, StoredKey key) {
+    CertificateWriter certificates(Session session, StoredKey key) {
         if (pss) {
             throw new CliException(ExitCode.USAGE, "certificates are signed without --pss");
         }
         SigningMethod method = of(key);
-        return new CertificateWriter(key.publicKeyInfo(), method, new DataSigner(hsm, session, key, method)::sign);
+        return new CertificateWriter(key.publicKeyInfo(), method, new DataSigner(session, key, method)::sign);
     }
 
     /** How this key signs. */

@@ -3,9 +3,9 @@
 package org.ferrohsm.cli.command;
 
 import org.ferrohsm.cli.input.Token;
+import org.ferrohsm.client.Session;
 import org.ferrohsm.core.ck.Cku;
 import org.ferrohsm.core.secret.SecretBytes;
-import org.ferrohsm.core.session.Session;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 

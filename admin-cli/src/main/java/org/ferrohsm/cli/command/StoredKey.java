@@ -4,7 +4,6 @@ package org.ferrohsm.cli.command;
 
 import java.math.BigInteger;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -15,18 +14,17 @@ import org.ferrohsm.cli.input.KeyType;
 import org.ferrohsm.cli.input.KeyUsage;
 import org.ferrohsm.cli.output.PlainText;
 import org.ferrohsm.cli.pki.PemText;
-import org.ferrohsm.core.attribute.AttributeSet;
+import org.ferrohsm.client.Session;
 import org.ferrohsm.core.attribute.AttributeValue;
+import org.ferrohsm.core.attribute.Template;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Ckc;
 import org.ferrohsm.core.ck.Ckk;
 import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.object.PolicyTags;
-import org.ferrohsm.core.service.AttributeReading;
-import org.ferrohsm.core.session.Session;
 
 /** A key in a token as operators see it. */
-record StoredKey(long handle, Map<Long, AttributeValue> attributes) {
+record StoredKey(long handle, Template attributes) {
     private static final long[] SHOWN = {
         Cka.CKA_CLASS,
         Cka.CKA_KEY_TYPE,
@@ -68,19 +66,13 @@ record StoredKey(long handle, Map<Long, AttributeValue> attributes) {
             Map.entry("local", Cka.CKA_LOCAL),
             Map.entry("trusted", Cka.CKA_TRUSTED));
 
-    static StoredKey read(Hsm hsm, Session session, long handle) {
-        Map<Long, AttributeValue> attributes = new HashMap<>();
-        for (AttributeReading reading : hsm.runtime().objects().read(session, handle, SHOWN)) {
-            if (reading.value() != null) {
-                attributes.put(reading.type(), reading.value());
-            }
-        }
-        return new StoredKey(handle, attributes);
+    static StoredKey read(Session session, long handle) {
+        return new StoredKey(handle, session.read(handle, SHOWN));
     }
 
     /** A key that an officer has named. */
-    static StoredKey of(AttributeSet attributes) {
-        return new StoredKey(-1, attributes.asMap());
+    static StoredKey of(Template attributes) {
+        return new StoredKey(-1, attributes);
     }
 
     /** CKA_UNIQUE_ID. */

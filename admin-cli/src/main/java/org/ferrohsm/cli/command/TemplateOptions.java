@@ -31,7 +31,7 @@ final class TemplateOptions {
 
     /** CKA_UNWRAP_TEMPLATE and CKA_DERIVE_TEMPLATE, those that were given. */
     Map<Long, Template> in(Hsm hsm, Token token) {
-        long[] mechanisms = hsm.runtime().slots().mechanisms(token.slot());
+        long[] mechanisms = hsm.mechanisms(token);
         Map<Long, Template> templates = new LinkedHashMap<>();
         if (unwrapped != null) {
             templates.put(Cka.CKA_UNWRAP_TEMPLATE, TemplateText.parse(unwrapped, mechanisms));

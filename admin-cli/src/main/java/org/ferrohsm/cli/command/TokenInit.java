@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.cli.command;
 
-import java.util.Arrays;
+import java.util.Optional;
 import org.ferrohsm.cli.input.Confirmation;
 import org.ferrohsm.cli.input.PinSource;
 import org.ferrohsm.cli.input.Token;
@@ -10,11 +10,11 @@ import org.ferrohsm.cli.input.TokenChoice;
 import org.ferrohsm.cli.input.Unreadable;
 import org.ferrohsm.cli.output.CliException;
 import org.ferrohsm.cli.output.ExitCode;
+import org.ferrohsm.client.Session;
 import org.ferrohsm.core.ck.Cku;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.policy.Profile;
 import org.ferrohsm.core.secret.SecretBytes;
-import org.ferrohsm.core.session.Session;
 import org.ferrohsm.core.token.TokenAdmin;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -80,7 +80,7 @@ public final class TokenInit extends Verb {
                     ExitCode.USAGE, "--label " + label + " would look like a slot to --token: choose another label");
         }
         try (Hsm hsm = invocation.open()) {
-            wantedProfile(hsm);
+            wantedProfile();
             Token old = token == null ? null : chosen(hsm, token);
             if (old != null && old.info().initialized()) {
                 confirmation.require(invocation.terminal(), "destroy every key in the token with " + old.described());
@@ -106,12 +106,9 @@ public final class TokenInit extends Verb {
         return ExitCode.OK;
     }
 
-    private Profile wantedProfile(Hsm hsm) {
-        if (profile == null) {
-            return hsm.runtime().config().tokenProfile();
-        }
+    private Optional<String> wantedProfile() {
         try {
-            return Profile.named(profile);
+            return Optional.ofNullable(profile).map(name -> Profile.named(name).toString());
         } catch (HsmException e) {
             throw new CliException(
                     ExitCode.USAGE, "--profile " + profile + " is unknown: use default, strict or compat");
@@ -119,11 +116,11 @@ public final class TokenInit extends Verb {
     }
 
     private Token make(Hsm hsm, long slot, SecretBytes officer, SecretBytes user) {
-        hsm.initToken(slot, officer, label, wantedProfile(hsm));
+        hsm.admin().tokens().initialize(slot, officer, label, wantedProfile());
         Token made = hsm.token(slot);
         Session session = hsm.login(made, Cku.CKU_SO, officer);
-        hsm.runtime().sessions().initPin(session, user);
-        hsm.runtime().sessions().close(session);
+        session.initPin(user);
+        session.logout();
         return hsm.token(slot);
     }
 
@@ -134,7 +131,7 @@ public final class TokenInit extends Verb {
     }
 
     private static long freeSlot(Hsm hsm) {
-        return Arrays.stream(hsm.runtime().slots().slotIds(false))
+        return hsm.admin().tokens().slots().stream()
                 .filter(slot -> !hsm.token(slot).info().initialized())
                 .findFirst()
                 .orElseThrow(() -> new CliException(ExitCode.STORE_FULL, "the store has no free slot left"));

@@ -5,9 +5,9 @@ package org.ferrohsm.cli.command;
 import org.ferrohsm.cli.input.PinSource;
 import org.ferrohsm.cli.input.Token;
 import org.ferrohsm.cli.output.ExitCode;
+import org.ferrohsm.client.Session;
 import org.ferrohsm.core.ck.Cku;
 import org.ferrohsm.core.secret.SecretBytes;
-import org.ferrohsm.core.session.Session;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -49,7 +49,7 @@ public final class TokenSetPin extends Verb {
             try (SecretBytes before = pins.current(pin, whose, "--pin");
                     SecretBytes after = pins.fresh(newPin, whose, "--new-pin")) {
                 Session session = hsm.login(token, officer ? Cku.CKU_SO : Cku.CKU_USER, before);
-                hsm.runtime().sessions().setPin(session, before, after);
+                session.setPin(before, after);
             }
             Token changed = hsm.token(token.slot());
             invocation

@@ -29,13 +29,13 @@ public final class TokenShow extends Verb {
             Map<String, Object> fields = token.fields();
             fields.put("manufacturer", info.manufacturer());
             fields.put("model", info.model());
-            fields.put("profile", hsm.runtime().slots().profile(token.slot()).toString());
+            fields.put("profile", hsm.admin().tokens().profile(token.slot()));
             fields.put("flags", "0x" + Long.toHexString(info.flags()));
             fields.put("minPinLength", info.minPinLength());
             fields.put("maxPinLength", info.maxPinLength());
             fields.put(
                     "mechanisms",
-                    Arrays.stream(hsm.runtime().slots().mechanisms(token.slot()))
+                    Arrays.stream(hsm.mechanisms(token))
                             .mapToObj(Ckm::name)
                             .sorted()
                             .toList());

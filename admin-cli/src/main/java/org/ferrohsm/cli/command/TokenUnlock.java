@@ -4,8 +4,8 @@ package org.ferrohsm.cli.command;
 
 import org.ferrohsm.cli.input.Token;
 import org.ferrohsm.cli.output.ExitCode;
+import org.ferrohsm.client.Session;
 import org.ferrohsm.core.secret.SecretBytes;
-import org.ferrohsm.core.session.Session;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -39,7 +39,7 @@ public final class TokenUnlock extends Verb {
             Token token = choice.in(hsm);
             Session session = officer.login(invocation, hsm, token);
             try (SecretBytes user = invocation.pins().fresh(newPin, "user PIN", "--new-pin")) {
-                hsm.runtime().sessions().initPin(session, user);
+                session.initPin(user);
             }
             Token unlocked = hsm.token(token.slot());
             invocation

@@ -5,8 +5,8 @@ package org.ferrohsm.cli.command;
 import java.util.Map;
 import org.ferrohsm.cli.input.Token;
 import org.ferrohsm.cli.output.ExitCode;
+import org.ferrohsm.client.Session;
 import org.ferrohsm.core.secret.SecretBytes;
-import org.ferrohsm.core.session.Session;
 import org.ferrohsm.core.token.Holder;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -48,7 +48,7 @@ public final class UserAdd extends Verb {
             Token token = choice.in(hsm);
             Session session = pin.login(invocation, hsm, token);
             try (SecretBytes first = invocation.pins().fresh(newPin, "PIN of " + holder.name(), "--new-pin")) {
-                hsm.runtime().sessions().addUser(session, holder, first);
+                hsm.admin().tokens().addUser(session.handle(), holder.name(), user.officer, first);
             }
         }
         String name = holder.name();

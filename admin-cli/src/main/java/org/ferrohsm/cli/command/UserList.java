@@ -27,11 +27,11 @@ public final class UserList extends Verb {
     ExitCode run() {
         List<Map<String, Object>> rows = new ArrayList<>();
         try (Hsm hsm = invocation.open()) {
-            hsm.runtime().sessions().users(hsm.session(choice.in(hsm))).forEach((holder, pin) -> {
+            hsm.admin().tokens().users(hsm.session(choice.in(hsm)).handle()).forEach(user -> {
                 Map<String, Object> row = new LinkedHashMap<>();
-                row.put("name", holder.name());
-                row.put("role", holder.role().name());
-                row.put("triesLeft", pin.triesLeft());
+                row.put("name", user.name());
+                row.put("role", user.officer() ? "SO" : "USER");
+                row.put("triesLeft", user.triesLeft());
                 rows.add(row);
             });
         }

@@ -5,7 +5,7 @@ package org.ferrohsm.cli.command;
 import java.util.Map;
 import org.ferrohsm.cli.input.Token;
 import org.ferrohsm.cli.output.ExitCode;
-import org.ferrohsm.core.session.Session;
+import org.ferrohsm.client.Session;
 import org.ferrohsm.core.token.Holder;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -32,7 +32,7 @@ public final class UserRemove extends Verb {
         try (Hsm hsm = invocation.open()) {
             Token token = choice.in(hsm);
             Session session = pin.login(invocation, hsm, token);
-            hsm.runtime().sessions().removeUser(session, holder);
+            hsm.admin().tokens().removeUser(session.handle(), holder.name(), user.officer);
         }
         invocation
                 .output()

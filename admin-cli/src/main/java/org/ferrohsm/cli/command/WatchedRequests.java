@@ -11,7 +11,6 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import org.ferrohsm.cli.output.Output;
-import org.ferrohsm.core.boot.HsmRuntime;
 import org.ferrohsm.core.governance.approval.Dossier;
 import org.ferrohsm.core.governance.approval.RequestState;
 
@@ -21,36 +20,30 @@ final class WatchedRequests {
     /** Looks after which time alone may have ended a request. */
     private static final int LOOKS_BETWEEN_READS = 10;
 
-    private final HsmRuntime runtime;
-    private final UUID token;
+    private final Requests requests;
     /** What has been said of each that is not over, null before anything has. */
     private final Map<UUID, String> said = new HashMap<>();
 
     private long revision = -1;
 
-    WatchedRequests(HsmRuntime runtime, UUID token, Collection<UUID> named) {
-        this.runtime = runtime;
-        this.token = token;
+    WatchedRequests(Requests requests, Collection<UUID> named) {
+        this.requests = requests;
         named.forEach(id -> said.put(id, ""));
     }
 
     /** Waits for a change of the store, or a while, and says which requests stand otherwise than before. */
     Map<UUID, RequestState> next(Output output) throws InterruptedException {
-        for (int look = 0; look < LOOKS_BETWEEN_READS && runtime.governance().revision() == revision; look++) {
+        for (int look = 0; look < LOOKS_BETWEEN_READS && requests.revision() == revision; look++) {
             TimeUnit.MILLISECONDS.sleep(MILLIS_BETWEEN_LOOKS);
         }
-        revision = runtime.governance().revision();
+        revision = requests.revision();
         Map<UUID, Dossier> present = new LinkedHashMap<>();
-        runtime.governance()
-                .requests(token)
-                .forEach(each -> present.put(each.request().id(), each));
-        List.copyOf(said.keySet())
-                .forEach(
-                        id -> runtime.governance().request(token, id).ifPresent(each -> present.putIfAbsent(id, each)));
+        requests.open().forEach(each -> present.put(each.request().id(), each));
+        List.copyOf(said.keySet()).forEach(id -> requests.find(id).ifPresent(each -> present.putIfAbsent(id, each)));
         Map<UUID, RequestState> changed = new LinkedHashMap<>();
         List<Map<String, Object>> lines = new ArrayList<>();
         present.forEach((id, dossier) -> {
-            RequestState state = runtime.governance().standing(token, id);
+            RequestState state = requests.state(id);
             Map<String, Object> row = RequestText.row(dossier);
             row.put("state", RequestText.name(state));
             String now = row.toString();

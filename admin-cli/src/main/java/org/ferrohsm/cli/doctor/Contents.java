@@ -6,18 +6,20 @@ import java.util.ArrayList;
 import java.util.List;
 import org.ferrohsm.cli.input.Token;
 import org.ferrohsm.cli.output.PlainText;
-import org.ferrohsm.core.boot.HsmRuntime;
+import org.ferrohsm.core.admin.StoreOperations;
+import org.ferrohsm.core.admin.StoreOperations.TokenCheck;
 import org.ferrohsm.core.engine.EngineSource;
 import org.ferrohsm.core.engine.EngineStatus;
 import org.ferrohsm.core.engine.Engines;
-import org.ferrohsm.core.service.HealthService.TokenHealth;
+import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.core.fault.HsmException;
 
 /** Looks at what an open store holds, and at the engines that work for it. */
 public final class Contents {
-    private final HsmRuntime runtime;
+    private final StoreOperations store;
 
-    public Contents(HsmRuntime runtime) {
-        this.runtime = runtime;
+    public Contents(StoreOperations store) {
+        this.store = store;
     }
 
     /** How each source of arithmetic fares. */
@@ -28,9 +30,16 @@ public final class Contents {
     /** Whether what the tokens hold is what was written, and whether their PINs can be used. */
     public List<Finding> tokens(List<Token> tokens) {
         List<Finding> findings = new ArrayList<>();
-        List<TokenHealth> all = runtime.health().tokens();
-        findings.add(Finding.ok("store", runtime.config().store() + ", " + all.size() + " tokens"));
-        all.forEach(token -> findings.add(contents(token)));
+        try {
+            List<TokenCheck> all = store.check();
+            findings.add(Finding.ok("store", store.location().store() + ", " + all.size() + " tokens"));
+            all.forEach(token -> findings.add(contents(token)));
+        } catch (HsmException e) {
+            if (e.fault() != Fault.ACTION_PROHIBITED) {
+                throw e;
+            }
+            findings.add(Finding.ok("store", "not checked: " + e.getMessage()));
+        }
         tokens.forEach(token -> findings.add(pins(token)));
         return findings;
     }
@@ -47,12 +56,13 @@ public final class Contents {
                 : Finding.error(check, detail, "use a Java whose java.security lists its own providers");
     }
 
-    private static Finding contents(TokenHealth token) {
+    private static Finding contents(TokenCheck token) {
         String check = "slot:" + token.slot();
-        if (token.problem() == null) {
+        if (token.problem().isEmpty()) {
             return Finding.ok(check, PlainText.quoted(token.label()) + ", " + token.objects() + " objects intact");
         }
-        return Finding.error(check, token.problem(), "restore the store from a backup; other tokens can still be used");
+        return Finding.error(
+                check, token.problem().get(), "restore the store from a backup; other tokens can still be used");
     }
 
     private static Finding pins(Token token) {

@@ -33,11 +33,16 @@ public final class StoreFiles {
         return !config.store().startsWith(SQLITE) || Files.exists(database());
     }
 
+    /** Which configuration was read. */
+    public Finding configuration() {
+        return Finding.ok(
+                "configuration", config.file() == null ? "none, all defaults" : String.valueOf(config.file()));
+    }
+
     /** Everything found. */
     public List<Finding> findings() {
         List<Finding> findings = new ArrayList<>();
-        findings.add(Finding.ok(
-                "configuration", config.file() == null ? "none, all defaults" : String.valueOf(config.file())));
+
         if (!config.store().startsWith(SQLITE)) {
             findings.add(Finding.warning(
                     "store",

@@ -15,9 +15,12 @@ import java.util.function.Function;
 import org.ferrohsm.client.Cryptoki;
 import org.ferrohsm.client.Session;
 import org.ferrohsm.client.TokenInSlot;
+import org.ferrohsm.core.admin.Administration;
 import org.ferrohsm.core.ck.Ckf;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.core.operation.Output;
+import org.ferrohsm.core.service.TokenInfo;
 import org.ferrohsm.wire.Call;
 import org.ferrohsm.wire.WireReader;
 import org.ferrohsm.wire.WireWriter;
@@ -30,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 public final class DaemonCryptoki implements Cryptoki {
     private static final int MOST_CONNECTIONS = 256;
     private static final int INSTANCE_BYTES = 16;
-    private static final int MOST_SLOTS = 4096;
+
     private static final long SESSION_FLAGS = Ckf.CKF_SERIAL_SESSION | Ckf.CKF_RW_SESSION;
     private static final byte[] HANDSHAKE =
             "PRIVATE-GNOME-KEYRING-PKCS11-PROTOCOL-V-1".getBytes(StandardCharsets.US_ASCII);
@@ -80,17 +83,38 @@ public final class DaemonCryptoki implements Cryptoki {
                 Call.C_GetSlotList,
                 out -> {
                     out.octet(1);
-                    out.u32(MOST_SLOTS);
+                    out.u32(Output.UNLIMITED);
                 },
                 WireReader::ulongs);
         List<TokenInSlot> found = new ArrayList<>();
         for (long slot : slots) {
-            TokenInfoReply info = call(Call.C_GetTokenInfo, out -> out.ulong(slot), TokenInfoReply::read);
+            TokenInfo info = tokenInfo(slot);
             if (info.initialized()) {
                 found.add(new TokenInSlot(slot, info.label(), info.serial()));
             }
         }
         return found;
+    }
+
+    @Override
+    public TokenInfo tokenInfo(long slot) {
+        return call(Call.C_GetTokenInfo, out -> out.ulong(slot), TokenInfoReply::read);
+    }
+
+    @Override
+    public long[] mechanisms(long slot) {
+        return call(
+                Call.C_GetMechanismList,
+                out -> {
+                    out.ulong(slot);
+                    out.u32(Output.UNLIMITED);
+                },
+                WireReader::ulongs);
+    }
+
+    @Override
+    public Administration administration() {
+        return DaemonAdministration.of(this);
     }
 
     @Override

@@ -7,18 +7,20 @@ import java.util.List;
 import org.ferrohsm.client.Session;
 import org.ferrohsm.core.attribute.Template;
 import org.ferrohsm.core.ck.Cks;
-import org.ferrohsm.core.ck.Cku;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.mechanism.MechanismCall;
+import org.ferrohsm.core.mechanism.parameter.MessageParameters;
 import org.ferrohsm.core.operation.OperationKind;
 import org.ferrohsm.core.operation.Output;
 import org.ferrohsm.core.secret.SecretBytes;
 import org.ferrohsm.core.service.Encapsulated;
 import org.ferrohsm.core.service.KeyPairHandles;
+import org.ferrohsm.core.service.MessageOutcome;
 import org.ferrohsm.wire.AttributeKind;
 import org.ferrohsm.wire.Call;
 import org.ferrohsm.wire.WireReader;
 import org.ferrohsm.wire.codec.MechanismWriter;
+import org.ferrohsm.wire.codec.MessageParameterCodec;
 import org.ferrohsm.wire.codec.TemplateReader;
 import org.ferrohsm.wire.codec.TemplateWriter;
 
@@ -34,6 +36,11 @@ final class DaemonSession implements Session {
     }
 
     @Override
+    public long handle() {
+        return calls.handle();
+    }
+
+    @Override
     public boolean isOpen() {
         return calls.isOpen();
     }
@@ -46,10 +53,23 @@ final class DaemonSession implements Session {
     }
 
     @Override
-    public void login(SecretBytes pin) {
+    public void login(long userType, SecretBytes pin) {
         calls.run(Call.C_Login, out -> {
-            out.ulong(Cku.CKU_USER);
+            out.ulong(userType);
             out.pin(pin);
+        });
+    }
+
+    @Override
+    public void initPin(SecretBytes pin) {
+        calls.run(Call.C_InitPIN, out -> out.pin(pin));
+    }
+
+    @Override
+    public void setPin(SecretBytes oldPin, SecretBytes newPin) {
+        calls.run(Call.C_SetPIN, out -> {
+            out.pin(oldPin);
+            out.pin(newPin);
         });
     }
 
@@ -276,6 +296,28 @@ final class DaemonSession implements Session {
     @Override
     public byte[] encryptFinal() {
         return calls.output(Call.C_EncryptFinal, out -> {});
+    }
+
+    @Override
+    public MessageOutcome encryptMessage(
+            long mechanism, long key, MessageParameters parameters, byte[] associated, byte[] data) {
+        calls.run(Call.C_MessageEncryptInit2, out -> {
+            MessageParameterCodec.writeMechanism(out, mechanism);
+            out.ulong(key);
+        });
+        try {
+            return calls.call(
+                    Call.C_EncryptMessage2,
+                    out -> {
+                        MessageParameterCodec.writeParameters(out, parameters);
+                        out.bytes(associated);
+                        out.bytes(data);
+                        out.u32(Output.UNLIMITED);
+                    },
+                    MessageParameterCodec::readOutcome);
+        } finally {
+            cancel(OperationKind.MESSAGE_ENCRYPT);
+        }
     }
 
     @Override

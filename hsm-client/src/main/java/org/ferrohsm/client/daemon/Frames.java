@@ -4,9 +4,13 @@ package org.ferrohsm.client.daemon;
 
 import java.io.EOFException;
 import java.io.IOException;
+import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
+import java.nio.channels.SelectionKey;
+import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
 import java.util.Arrays;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.wire.Call;
@@ -24,6 +28,9 @@ final class Frames {
 
     /** An answer may be a little longer than the request, by a tag and its own header. */
     private static final int LONGEST_ANSWER = LONGEST_REQUEST + (1 << 20);
+
+    /** The daemon may be starting for this very connection. */
+    private static final int GREETING_SECONDS = 30;
 
     private static final int HEADER = 12;
     private static final int FIRST_CAPACITY = 16 << 10;
@@ -47,11 +54,22 @@ final class Frames {
         int wanted = Protocol.CURRENT.version();
         frame.clear().put((byte) wanted).flip();
         flush();
+        awaitGreeting();
         frame.clear().limit(1);
         fill();
         if (frame.get(0) != wanted) {
             throw new IOException("the other end speaks version " + frame.get(0) + " of the protocol, not " + wanted);
         }
+    }
+
+    private void awaitGreeting() throws IOException {
+        try (Selector selector = Selector.open()) {
+            channel.configureBlocking(false).register(selector, SelectionKey.OP_READ);
+            if (selector.select(TimeUnit.SECONDS.toMillis(GREETING_SECONDS)) == 0) {
+                throw new SocketTimeoutException("no answer within " + GREETING_SECONDS + " seconds");
+            }
+        }
+        channel.configureBlocking(true);
     }
 
     /**

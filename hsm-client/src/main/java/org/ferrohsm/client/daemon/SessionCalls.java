@@ -29,6 +29,10 @@ final class SessionCalls {
         this.generation = generation;
     }
 
+    long handle() {
+        return handle;
+    }
+
     /** Whether the daemon that opened the session is still there. */
     boolean isOpen() {
         try {

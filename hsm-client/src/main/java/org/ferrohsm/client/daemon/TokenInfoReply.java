@@ -3,28 +3,43 @@
 package org.ferrohsm.client.daemon;
 
 import org.ferrohsm.core.ck.Ckf;
+import org.ferrohsm.core.service.TokenInfo;
+import org.ferrohsm.core.service.Version;
 import org.ferrohsm.wire.WireReader;
 
-/** What is needed of the answer to C_GetTokenInfo, {@code ssssuuuuuuuuuuuvvs}. */
-record TokenInfoReply(String label, String serial, boolean initialized) {
-    /** Numbers between the flags and the versions. */
-    private static final int NUMBERS = 10;
+/** Reads the answer to C_GetTokenInfo, {@code ssssuuuuuuuuuuuvvs}. */
+final class TokenInfoReply {
+    private TokenInfoReply() {}
 
-    private static final int VERSIONS = 2;
-
-    static TokenInfoReply read(WireReader in) {
+    static TokenInfo read(WireReader in) {
         String label = in.text();
-        in.text();
-        in.text();
+        String manufacturer = in.text();
+        String model = in.text();
         String serial = in.text();
         long flags = in.ulong();
-        for (int i = 0; i < NUMBERS; i++) {
-            in.ulong();
-        }
-        for (int i = 0; i < 2 * VERSIONS; i++) {
-            in.octet();
-        }
-        in.text();
-        return new TokenInfoReply(label, serial, (flags & Ckf.CKF_TOKEN_INITIALIZED) != 0);
+        return new TokenInfo(
+                label,
+                manufacturer,
+                model,
+                serial,
+                flags,
+                in.ulong(),
+                in.ulong(),
+                in.ulong(),
+                in.ulong(),
+                in.ulong(),
+                in.ulong(),
+                in.ulong(),
+                in.ulong(),
+                in.ulong(),
+                in.ulong(),
+                version(in),
+                version(in),
+                in.text(),
+                (flags & Ckf.CKF_TOKEN_INITIALIZED) != 0);
+    }
+
+    private static Version version(WireReader in) {
+        return new Version(Byte.toUnsignedInt(in.octet()), Byte.toUnsignedInt(in.octet()));
     }
 }

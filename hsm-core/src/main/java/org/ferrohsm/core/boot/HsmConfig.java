@@ -54,6 +54,11 @@ public final class HsmConfig {
         return values.file();
     }
 
+    /** See {@link ConfigValues#isSet}. */
+    public boolean isSet(ConfigKey key) {
+        return values.isSet(key);
+    }
+
     /** The store's URL. */
     public String store() {
         return value(ConfigKey.STORE);

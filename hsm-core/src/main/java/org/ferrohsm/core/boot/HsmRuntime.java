@@ -49,6 +49,7 @@ import org.ferrohsm.core.service.OperationStateService;
 import org.ferrohsm.core.service.SavedCalls;
 import org.ferrohsm.core.service.SessionService;
 import org.ferrohsm.core.service.SlotService;
+import org.ferrohsm.core.service.StagedBackups;
 import org.ferrohsm.core.session.Application;
 import org.ferrohsm.core.session.Caller;
 import org.ferrohsm.core.session.Session;
@@ -89,6 +90,7 @@ public final class HsmRuntime implements AutoCloseable {
     private final MessageSigningService messageSigning;
     private final HealthService health;
     private final BackupService backups;
+    private final StagedBackups stagedBackups;
     private final GovernanceService governance;
     private final AwaitedCalls awaited;
     private final SavedCalls saved;
@@ -169,6 +171,12 @@ public final class HsmRuntime implements AutoCloseable {
         messageSigning = new MessageSigningService(gate);
         health = new HealthService(transactions, directory, stateRoot);
         backups = new BackupService(store, root, stateRoot, random, checkpoints, new BackupConsent(governed, audit));
+        stagedBackups = new StagedBackups(
+                backups,
+                config.storeFile()
+                        .orElseGet(config::sealKeyFile)
+                        .toAbsolutePath()
+                        .resolveSibling(""));
         worker = new AuditWorker(checkpoints, anchoring, audit, System::nanoTime);
     }
 
@@ -258,6 +266,7 @@ public final class HsmRuntime implements AutoCloseable {
     /** Ends an application with all its sessions. */
     public void closeApplication(Application application) {
         if (applications.remove(application)) {
+            stagedBackups.discard(application);
             for (Session session : application.close()) {
                 leases.closeSession(session.handle());
                 audit.refusals().closeSession(session.handle());
@@ -353,6 +362,10 @@ public final class HsmRuntime implements AutoCloseable {
 
     public BackupService backups() {
         return backups;
+    }
+
+    public StagedBackups stagedBackups() {
+        return stagedBackups;
     }
 
     /** Ends all applications, closes the open leases with their exact counts, and the store. Idempotent. */

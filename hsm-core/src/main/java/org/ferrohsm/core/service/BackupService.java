@@ -74,17 +74,17 @@ public final class BackupService {
      *     DEVICE_ERROR if an object is not as it was written; ARGUMENTS_BAD if the file cannot be made
      */
     public Manifest create(Application application, Path file, Progress progress) {
-        Asker asker = Gate.asker(application);
+
         Path target = file.toAbsolutePath();
         if (Files.exists(target)) {
             throw Fault.ARGUMENTS_BAD.because(file + " is there already: name a new file");
         }
-        consent.require(asker);
+
         Path part = target.resolveSibling(target.getFileName() + ".part");
         try {
             Files.deleteIfExists(part);
             try {
-                write(asker, part, progress);
+                write(application, part, progress);
                 Files.move(part, target);
             } finally {
                 Files.deleteIfExists(part);
@@ -98,24 +98,31 @@ public final class BackupService {
         return Manifest.read(target, (done, total) -> {});
     }
 
-    private void write(Asker asker, Path part, Progress progress) throws IOException {
+    private void write(Application application, Path part, Progress progress) throws IOException {
         try (FileChannel channel = FileChannel.open(
                 part,
                 Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
                 PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")))) {
-            OutputStream out = Channels.newOutputStream(channel);
-            BackupFile.Written written = new Transactions(store).read(tx -> snapshot(tx, out, progress));
-            long seq = consent.record(asker, event -> Manifest.event(event, written));
-            String checkpoint = checkpoints.make().format();
-            String proof;
-            try (AuditSource log = new StoreSource(store, null)) {
-                proof = ProofService.prove(log, seq, checkpoint).format();
-            }
-            ByteBuffer manifest = StandardCharsets.UTF_8.encode(proof);
-            while (manifest.hasRemaining()) {
-                channel.write(manifest);
-            }
+            write(application, channel, progress);
             channel.force(true);
+        }
+    }
+
+    /** Writes a backup to an empty file. */
+    void write(Application application, FileChannel channel, Progress progress) throws IOException {
+        Asker asker = Gate.asker(application);
+        consent.require(asker);
+        OutputStream out = Channels.newOutputStream(channel);
+        BackupFile.Written written = new Transactions(store).read(tx -> snapshot(tx, out, progress));
+        long seq = consent.record(asker, event -> Manifest.event(event, written));
+        String checkpoint = checkpoints.make().format();
+        String proof;
+        try (AuditSource log = new StoreSource(store, null)) {
+            proof = ProofService.prove(log, seq, checkpoint).format();
+        }
+        ByteBuffer manifest = StandardCharsets.UTF_8.encode(proof);
+        while (manifest.hasRemaining()) {
+            channel.write(manifest);
         }
     }
 

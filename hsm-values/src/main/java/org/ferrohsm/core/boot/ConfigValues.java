@@ -70,6 +70,11 @@ public final class ConfigValues {
         return file;
     }
 
+    /** Whether the file, a variable or an option gives this key a value. */
+    public boolean isSet(ConfigKey key) {
+        return values.containsKey(key);
+    }
+
     /** What this process says it is doing, cut to what approvers can read. */
     public String purpose() {
         String purpose = value(ConfigKey.APPROVAL_PURPOSE);

@@ -33,6 +33,7 @@ public final class Handlers {
             DualCalls::addTo,
             MessageCalls::addTo,
             AsyncCalls::addTo,
+            AdminCalls::addTo,
             Handlers::addNotSupported);
 
     /** What the first {@link #topics} added. Never changed, but replaced. */

@@ -3,6 +3,8 @@
 package org.ferrohsm.bridge.handler;
 
 import java.util.OptionalLong;
+import org.ferrohsm.core.admin.Administration;
+import org.ferrohsm.core.admin.local.LocalAdministration;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.service.AwaitedCalls;
@@ -119,6 +121,11 @@ public final class Library {
     Session session(long handle) {
         Attachment now = running();
         return now.runtime().sessions().require(now.application(), handle);
+    }
+
+    Administration administration() {
+        Attachment now = running();
+        return new LocalAdministration(now.runtime(), now.application()).operations();
     }
 
     SlotService slots() {

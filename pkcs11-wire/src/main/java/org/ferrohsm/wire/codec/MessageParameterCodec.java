@@ -8,6 +8,7 @@ import org.ferrohsm.core.mechanism.parameter.MechanismParameters;
 import org.ferrohsm.core.mechanism.parameter.MessageParameters;
 import org.ferrohsm.core.mechanism.parameter.NoParameters;
 import org.ferrohsm.core.mechanism.parameter.RawParameters;
+import org.ferrohsm.core.operation.Output;
 import org.ferrohsm.core.service.MessageOutcome;
 import org.ferrohsm.wire.WireReader;
 import org.ferrohsm.wire.WireWriter;
@@ -80,5 +81,28 @@ public final class MessageParameterCodec {
         } else {
             out.block(bytes);
         }
+    }
+
+    /** {@code N} of a mechanism whose parameters come with each message. */
+    public static void writeMechanism(WireWriter out, long type) {
+        out.u32((int) type);
+        out.octet(NONE);
+    }
+
+    /** {@code m} of a request. */
+    public static void writeParameters(WireWriter out, MessageParameters parameters) {
+        out.octet(MESSAGE);
+        out.ulong(parameters.dataLength());
+        out.block(parameters.nonce());
+        out.ulong(parameters.fixedBits());
+        out.ulong(parameters.generator());
+        out.block(parameters.tag());
+        out.ulong(parameters.tagBits());
+    }
+
+    /** {@code aym} of an answer. */
+    public static MessageOutcome readOutcome(WireReader in) {
+        Output output = in.output();
+        return in.flag() ? new MessageOutcome(output, in.block(), in.block()) : new MessageOutcome(output, null, null);
     }
 }

@@ -1,0 +1,35 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.cli.command;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import org.ferrohsm.core.admin.GovernanceOperations;
+import org.ferrohsm.core.governance.approval.Dossier;
+import org.ferrohsm.core.governance.approval.RequestState;
+import org.ferrohsm.core.governance.approval.Vote;
+
+/** The approval requests of a session's token, decoded. */
+record Requests(GovernanceOperations governance, long session) {
+    /** Oldest first. */
+    List<Dossier> open() {
+        return governance.requests(session).stream().map(Dossier::decode).toList();
+    }
+
+    Optional<Dossier> find(UUID id) {
+        return governance.request(session, id).map(Dossier::decode);
+    }
+
+    RequestState state(UUID id) {
+        return RequestState.valueOf(governance.state(session, id));
+    }
+
+    Dossier vote(UUID id, Vote vote) {
+        return Dossier.decode(governance.vote(session, id, vote.encode()));
+    }
+
+    long revision() {
+        return governance.revision();
+    }
+}

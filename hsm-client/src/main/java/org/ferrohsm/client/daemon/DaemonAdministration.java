@@ -1,0 +1,50 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.client.daemon;
+
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+import java.util.Arrays;
+import java.util.List;
+import org.ferrohsm.core.admin.Administration;
+import org.ferrohsm.core.admin.AuditOperations;
+import org.ferrohsm.core.admin.GovernanceOperations;
+import org.ferrohsm.core.admin.KeyOperations;
+import org.ferrohsm.core.admin.StoreOperations;
+import org.ferrohsm.core.admin.TokenOperations;
+import org.ferrohsm.wire.Call;
+import org.ferrohsm.wire.admin.AdminOperation;
+import org.jspecify.annotations.Nullable;
+
+/** Turns each call of an administrative interface into a C_Administer message. */
+record DaemonAdministration(DaemonCryptoki daemon, String group) implements InvocationHandler {
+    static Administration of(DaemonCryptoki daemon) {
+        return new Administration(
+                proxy(daemon, "tokens", TokenOperations.class),
+                proxy(daemon, "keys", KeyOperations.class),
+                proxy(daemon, "governance", GovernanceOperations.class),
+                proxy(daemon, "audit", AuditOperations.class),
+                proxy(daemon, "store", StoreOperations.class));
+    }
+
+    private static <T> T proxy(DaemonCryptoki daemon, String group, Class<T> type) {
+        return type.cast(Proxy.newProxyInstance(
+                type.getClassLoader(), new Class<?>[] {type}, new DaemonAdministration(daemon, group)));
+    }
+
+    @Override
+    public @Nullable Object invoke(Object proxy, Method method, Object @Nullable [] arguments) {
+        List<Object> given = arguments == null ? List.of() : Arrays.asList(arguments);
+        return switch (method.getName()) {
+            case "equals" -> proxy == given.get(0);
+            case "hashCode" -> System.identityHashCode(proxy);
+            case "toString" -> group;
+            default -> {
+                AdminOperation operation = AdminOperation.named(group + "." + method.getName());
+                yield daemon.call(Call.C_Administer, out -> operation.writeRequest(given, out), operation::readResult)
+                        .orElse(null);
+            }
+        };
+    }
+}

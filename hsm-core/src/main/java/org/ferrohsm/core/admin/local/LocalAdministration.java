@@ -1,0 +1,36 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.core.admin.local;
+
+import java.util.UUID;
+import org.ferrohsm.core.admin.Administration;
+import org.ferrohsm.core.boot.HsmRuntime;
+import org.ferrohsm.core.session.Application;
+import org.ferrohsm.core.session.Session;
+
+/** One application's access to a runtime, shared by the implementations of its operations. */
+public record LocalAdministration(HsmRuntime runtime, Application application) {
+    /** The operations. They keep no state, so they can be created for each call. */
+    public Administration operations() {
+        return new Administration(
+                new LocalTokens(this),
+                new LocalKeys(this),
+                new LocalGovernance(this),
+                new LocalAudit(this),
+                new LocalStore(this));
+    }
+
+    Session session(long handle) {
+        return runtime.sessions().require(application, handle);
+    }
+
+    UUID token(long session) {
+        return session(session).access().token();
+    }
+
+    /** The runtime, for an action that no PIN protects: without a daemon, it takes access to the store's files. */
+    HsmRuntime asOfficer(String action) {
+        application.caller().requireOfficer(action);
+        return runtime;
+    }
+}

@@ -1,0 +1,124 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.core.admin.local;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.UUID;
+import org.ferrohsm.core.admin.GovernanceOperations;
+import org.ferrohsm.core.audit.cbor.CborException;
+import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.core.governance.approval.Dossier;
+import org.ferrohsm.core.governance.approval.Vote;
+import org.ferrohsm.core.governance.people.Approver;
+import org.ferrohsm.core.governance.policy.ApprovalTerms;
+import org.ferrohsm.core.governance.policy.Decision;
+import org.ferrohsm.core.governance.policy.GovernedOperation;
+import org.ferrohsm.core.service.GovernanceService;
+
+/** Policies, approvers and requests in this process. */
+record LocalGovernance(LocalAdministration hsm) implements GovernanceOperations {
+    @Override
+    public void checkPolicy(byte[] text) {
+        service().check(text);
+    }
+
+    @Override
+    public Optional<PolicyText> policy(long session) {
+        return service().inForce(hsm.token(session)).map(policy -> new PolicyText(policy.text(), policy.hash()));
+    }
+
+    @Override
+    public void applyPolicy(long session, byte[] text) {
+        service().apply(hsm.session(session), text);
+    }
+
+    @Override
+    public Explanation explain(long session, long key, String operation, Optional<Long> mechanism) {
+        GovernedOperation asked = Arrays.stream(GovernedOperation.values())
+                .filter(each -> each.toString().equals(operation))
+                .findFirst()
+                .orElseThrow(() -> Fault.ARGUMENTS_BAD.because("policies have no operation named " + operation));
+        Decision decision = service().explain(hsm.session(session), key, asked, mechanism.orElse(null));
+        Optional<ApprovalTerms> terms =
+                decision instanceof Decision.NeedsApproval needs ? Optional.of(needs.terms()) : Optional.empty();
+        return new Explanation(
+                ruling(decision),
+                decision.reason(),
+                terms.map(usual -> usual.quorum().toString()),
+                terms.map(ApprovalTerms::breakGlass)
+                        .map(glass -> new EmergencyQuorum(
+                                glass.quorum().toString(), glass.after().toString())));
+    }
+
+    private static Ruling ruling(Decision decision) {
+        if (decision instanceof Decision.Allow allow) {
+            return allow.limits().isEmpty() ? Ruling.ALLOWED : Ruling.COUNTED;
+        }
+        return decision instanceof Decision.Deny ? Ruling.DENIED : Ruling.NEEDS_APPROVAL;
+    }
+
+    @Override
+    public List<Enrollment> approvers(long session) {
+        return service().people(hsm.token(session)).all().stream()
+                .map(one -> new Enrollment(
+                        one.name(), one.person(), one.key(), List.copyOf(one.groups()), List.copyOf(one.accounts())))
+                .toList();
+    }
+
+    @Override
+    public void enroll(long session, Enrollment one) {
+        if (one.key().length != Approver.KEY_LENGTH) {
+            throw Fault.ARGUMENTS_BAD.because("an approver's key must have " + Approver.KEY_LENGTH + " bytes");
+        }
+        Approver approver = new Approver(
+                one.name(), one.person(), one.key(), new TreeSet<>(one.groups()), new TreeSet<>(one.accounts()));
+        service().enroll(hsm.session(session), approver);
+    }
+
+    @Override
+    public void removeApprover(long session, String name) {
+        service().remove(hsm.session(session), name);
+    }
+
+    @Override
+    public List<byte[]> requests(long session) {
+        return service().requests(hsm.token(session)).stream()
+                .map(Dossier::encode)
+                .toList();
+    }
+
+    @Override
+    public Optional<byte[]> request(long session, UUID id) {
+        return service().request(hsm.token(session), id).map(Dossier::encode);
+    }
+
+    @Override
+    public String state(long session, UUID id) {
+        return service().standing(hsm.token(session), id).name();
+    }
+
+    @Override
+    public byte[] vote(long session, UUID id, byte[] vote) {
+        return service().vote(hsm.token(session), id, decode(vote)).encode();
+    }
+
+    private static Vote decode(byte[] vote) {
+        try {
+            return Vote.decode(vote);
+        } catch (CborException e) {
+            throw Fault.DATA_INVALID.because("the vote is damaged: " + e.getMessage(), e);
+        }
+    }
+
+    @Override
+    public long revision() {
+        return service().revision();
+    }
+
+    private GovernanceService service() {
+        return hsm.runtime().governance();
+    }
+}

@@ -1,0 +1,59 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.core.admin.local;
+
+import java.util.List;
+import org.ferrohsm.core.admin.KeyOperations;
+import org.ferrohsm.core.attribute.AttributeSet;
+import org.ferrohsm.core.attribute.Template;
+import org.ferrohsm.core.ck.Cka;
+import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.core.secret.SecretBytes;
+import org.ferrohsm.core.service.KeyPairHandles;
+
+/** Keys in this process. */
+record LocalKeys(LocalAdministration hsm) implements KeyOperations {
+    @Override
+    public KeyPairHandles importPair(long session, SecretBytes pkcs8, Template publicKey, Template privateKey) {
+        return hsm.runtime().imports().store(hsm.session(session), pkcs8, publicKey, privateKey);
+    }
+
+    @Override
+    public void tag(long session, long key, String tags) {
+        hsm.runtime().objects().retag(hsm.session(session), key, tags);
+    }
+
+    @Override
+    public List<Template> find(long session, Template template) {
+        return hsm.runtime().officer().find(hsm.session(session), template).stream()
+                .map(LocalKeys::template)
+                .toList();
+    }
+
+    @Override
+    public void trust(long session, String uniqueId, boolean trusted) {
+        hsm.runtime().officer().trust(hsm.session(session), uniqueId, trusted);
+    }
+
+    @Override
+    public void impose(long session, String uniqueId, long attribute, Template template) {
+        if (attribute != Cka.CKA_UNWRAP_TEMPLATE && attribute != Cka.CKA_DERIVE_TEMPLATE) {
+            throw Fault.ATTRIBUTE_TYPE_INVALID.because(Cka.name(attribute) + " cannot be imposed on a key");
+        }
+        hsm.runtime().officer().impose(hsm.session(session), uniqueId, attribute, template);
+    }
+
+    @Override
+    public List<Concern> review(long session) {
+        return hsm.runtime().health().keys(hsm.session(session)).stream()
+                .map(concern ->
+                        new Concern(template(concern.key()), concern.kind().name()))
+                .toList();
+    }
+
+    private static Template template(AttributeSet attributes) {
+        Template.Builder template = Template.builder();
+        attributes.asMap().forEach(template::put);
+        return template.build();
+    }
+}

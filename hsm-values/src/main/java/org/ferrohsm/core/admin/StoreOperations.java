@@ -1,0 +1,26 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.core.admin;
+
+import java.util.List;
+import java.util.Optional;
+
+/** The store as a whole. Except for {@link #location}, these are for the daemon's officers. */
+public interface StoreOperations {
+    /** The store's URL and the path of its seal key, as the process that has them open sees them. */
+    record Location(String store, String sealKey) {}
+
+    /** The result of reading all objects of a token. */
+    record TokenCheck(long slot, String label, long objects, Optional<String> problem) {}
+
+    Location location();
+
+    /** Reads every token and object, which takes seconds for a million. */
+    List<TokenCheck> check();
+
+    /** Makes a backup for {@link #readBackup}, in place of any that was not read to its end, and returns its length. */
+    long createBackup();
+
+    /** The next part of the backup; empty at its end. */
+    byte[] readBackup();
+}
