@@ -74,10 +74,16 @@ class Governance:
 
     def __init__(self):
         self.changes, self.requests, self.approved = {}, {}, {}
+        # In a pruned log, requests can have been opened in records that are not there.
+        self.pruned = False
 
     def objects(self, value):
         detail, token, digest = value.get(19, {}), value.get(12), value.get(16)
         gap = False
+        if value[10] == "TOKEN_STATE":
+            repeated = detail.get("last-change", 0)
+            gap = repeated != self.changes.get(token, repeated if self.pruned else 0)
+            self.changes[token] = repeated
         if isinstance(detail.get("governance"), int) and token is not None:
             gap = detail["governance"] != self.changes.get(token, 0) + 1
             self.changes[token] = detail["governance"]
@@ -89,7 +95,7 @@ class Governance:
                 return False
             request = self.approved.get(digest)
             if request is None or request["state"] != "approved":
-                return True
+                return request is not None or not self.pruned
             request["done"] = True
             return False
         return self.step(step, detail, (value.get(15), digest), value.get(8))
@@ -103,6 +109,8 @@ class Governance:
                 "digests": digests, "needed": needed, "persons": {}, "state": "pending", "left": None, "done": False}
             return again
         request = self.requests.get(identifier)
+        if request is None and self.pruned:
+            return False
         turns = {"APPROVE": ("pending",), "DENY": ("pending",), "REVOKE": ("approved",), "USE": ("approved",)}
         if (request is None or digests != request["digests"]
                 or request["state"] not in turns.get(step, ("pending", "approved"))):

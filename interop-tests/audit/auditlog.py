@@ -197,8 +197,11 @@ class Keys:
 
 
 class Tree:
-    def __init__(self):
-        self.stack = []
+    def __init__(self, size=0, frontier=b""):
+        widths = [1 << bit for bit in reversed(range(64)) if size >> bit & 1]
+        if len(frontier) != 32 * len(widths):
+            raise ValueError("not a frontier of this size")
+        self.stack = [(width, frontier[32 * i:32 * i + 32]) for i, width in enumerate(widths)]
 
     def add(self, leaf):
         width = 1
@@ -272,18 +275,12 @@ class CheckpointKey:
 # --- notes ----------------------------------------------------------------------------------------------------------
 
 
+NOTE = re.compile("(ferrohsm/audit/[0-9a-f-]{36}\n[0-9]{1,18}\n[A-Za-z0-9+/]{43}=\n\n)((?:\u2014 \\S+ [A-Za-z0-9+/=]+\n)+)")
+
+
 def notes(path):
-    """The notes of a file one by one, empty lines between them or not."""
-    lines, signed = [], False
-    for line in open(path, encoding="utf-8", newline="\n"):
-        if line.startswith("\u2014 "):
-            signed = True
-        elif signed or not lines and line == "\n":
-            if lines:
-                yield "".join(lines)
-            lines, signed = [], False
-            if line == "\n":
-                continue
-        lines.append(line)
-    if lines:
-        yield "".join(lines)
+    """The checkpoints in a file, without torn signatures and any other text."""
+    for match in NOTE.finditer(open(path, encoding="utf-8", errors="replace").read()):
+        whole = [line for line in match[2].splitlines(True) if re.search(" (?:\\S{4}){23,}$", line)]
+        if whole:
+            yield match[1] + "".join(whole)

@@ -21,13 +21,14 @@ import uuid
 from approvals import Governance, papers
 from auditlog import EPOCH, HEAD_FIELDS, CheckpointKey, Keys, NotCanonical, Tree, fields, leaf_hash, mac, notes, record
 
-TOLERANCE_MS = 5000
 CODES = {kind: 40 + code for code, kind in enumerate((
     "NOT_CANONICAL", "EDITED", "MAC_MISSING", "MAC_INVALID", "REKEYED", "MISSING", "REORDERED", "DUPLICATE", "INSERTED",
     "FOREIGN_LOG", "FORKED", "TRUNCATED", "HEAD_MISSING", "HEAD_INVALID", "BEYOND_HEAD", "CLOCK_REWOUND",
     "LEASE_INCONSISTENT", "STATE_ROOT_MISMATCH", "SPLICED", "GENESIS_REKEYED", "STORE_ROLLED_BACK",
     "CHECKPOINT_INVALID", "CHECKPOINT_MISMATCH", "CHECKPOINT_AHEAD", "DUPLICATE_KEY", "INTEGER_NOT_SHORTEST",
-    "BEGINNING_MISSING", "GOVERNANCE_INCONSISTENT"))}
+    "BEGINNING_MISSING", "GOVERNANCE_INCONSISTENT", "CHECKPOINT_MISSING"))}
+GRAVEST_FIRST = ("CHECKPOINT_MISMATCH", "CHECKPOINT_AHEAD", "CHECKPOINT_INVALID", "CHECKPOINT_MISSING",
+                 "GOVERNANCE_INCONSISTENT", "LEASE_INCONSISTENT", "CLOCK_REWOUND")
 
 
 class Damage(Exception):
@@ -42,52 +43,58 @@ class Damage(Exception):
 CHECKPOINT = re.compile(r"([^\s+]+)\n(0|[1-9][0-9]{0,17})\n([A-Za-z0-9+/]{43}=)\n")
 
 
-class Checkpoints:
-    """The checkpoints of one source, each looked at when the log has got to its size."""
+def genuine(text, keys):
+    """The size and root of a checkpoint that one of the keys has signed, or None."""
+    body, _, lines = text.rpartition("\n\n")
+    head, signed = CHECKPOINT.fullmatch(body + "\n"), False
+    for line in lines.split("\n")[:-1] if head and text.endswith("\n") else ():
+        match = re.fullmatch("\u2014 ([^\\s+]+) ([A-Za-z0-9+/]+={0,2})", line)
+        if not match:
+            return None
+        content, size, root = base64.b64decode(match[2]), int(head[2]), base64.b64decode(head[3])
+        for key in keys:
+            if match[1] == key.name and content[:4] == key.id and key.is_checkable():
+                if not key.verifies(head[0], head[1], size, root, content[4:]):
+                    return None
+                signed = True
+    return (size, root) if signed else None
 
-    def __init__(self, texts):
-        self.texts = iter(texts)
-        self.size = -1
-        self.advance()
+
+class Checkpoints:
+    """The checkpoints of one source, each compared when the log reaches its size."""
+
+    def __init__(self, texts, run):
+        self.texts, self.run, self.waiting = iter(texts), run, None
+        self.compared = self.archived = False
 
     def advance(self):
-        self.text = next(self.texts, None)
-        if self.text is None:
-            self.size = None
-            return
-        end = self.text.rfind("\n\n")
-        match = CHECKPOINT.fullmatch(self.text[:end + 1]) if end >= 0 else None
-        if not match or int(match[2]) < self.size:
-            raise Damage("CHECKPOINT_INVALID", 0)
-        self.body, self.lines = self.text[:end + 1], self.text[end + 2:].split("\n")[:-1]
-        self.origin, self.size = match[1], int(match[2])
-        self.root = base64.b64decode(match[3])
+        for text in self.texts:
+            if self.run.log is None or text.startswith("ferrohsm/audit/%s\n" % uuid.UUID(bytes=self.run.log)):
+                self.waiting = genuine(text, self.run.trusted)
+                if self.waiting:
+                    return True
+                if not self.run.given:
+                    self.run.wrong("CHECKPOINT_INVALID")
+        return False
 
-    def verify(self, log, keys):
-        if log is not None and self.origin != "ferrohsm/audit/" + str(uuid.UUID(bytes=log)):
-            raise Damage("CHECKPOINT_INVALID", self.size)
-        signed = False
-        for line in self.lines:
-            match = re.fullmatch("\u2014 ([^\\s+]+) ([A-Za-z0-9+/]+={0,2})", line)
-            if not match:
-                raise Damage("CHECKPOINT_INVALID", self.size)
-            content = base64.b64decode(match[2])
-            for key in keys:
-                if match[1] == key.name and content[:4] == key.id and key.is_checkable():
-                    if not key.verifies(self.body, self.origin, self.size, self.root, content[4:]):
-                        raise Damage("CHECKPOINT_INVALID", self.size)
-                    signed = True
-        if not signed:
-            raise Damage("CHECKPOINT_INVALID", self.size)
+    def compare(self):
+        while (self.waiting or self.advance()) and self.waiting[0] <= self.run.count:
+            (size, root), self.waiting = self.waiting, None
+            if size < self.run.first:
+                self.archived = True
+                continue
+            self.compared = True
+            if size < self.run.count:
+                self.run.wrong("CHECKPOINT_INVALID")
+            elif root != self.run.tree.root():
+                self.run.wrong("CHECKPOINT_MISMATCH")
 
-    def upto(self, count, tree, log, keys):
-        while self.size == count:
-            self.verify(log, keys)
-            if self.root != tree.root():
-                raise Damage("CHECKPOINT_MISMATCH", 0)
-            self.advance()
-        if self.size is not None and self.size < count:
-            raise Damage("CHECKPOINT_INVALID", self.size)
+    def end(self):
+        self.compare()
+        if self.waiting:
+            self.run.wrong("CHECKPOINT_AHEAD")
+        elif not self.compared:
+            self.run.wrong("CHECKPOINT_MISSING" if self.archived else "CHECKPOINT_INVALID")
 
 
 # --- what the records mean ------------------------------------------------------------------------------------------
@@ -95,27 +102,27 @@ class Checkpoints:
 
 class Meaning:
     def __init__(self):
-        self.monotonic, self.wall, self.leases = {}, {}, {}
+        self.monotonic, self.leases = {}, {}
         self.governance = Governance()
-        self.finding = None
+        self.findings, self.pruned = {}, 0
 
     def wrong(self, kind, seq):
-        if self.finding is None:
-            self.finding = Damage(kind, seq)
+        self.findings.setdefault(kind, seq)
 
-    def see(self, seq, value):
-        boot, node = value[5], value[4]
-        if value[7] < self.monotonic.get(boot, 0) or value[6] < self.wall.get(node, 0) - TOLERANCE_MS:
+    def see(self, seq, value, first):
+        boot = value[5]
+        if value[7] < self.monotonic.get(boot, 0):
             self.wrong("CLOCK_REWOUND", seq)
         self.monotonic[boot] = value[7]
-        self.wall[node] = max(self.wall.get(node, 0), value[6])
         detail = value.get(19, {})
         same = tuple(value.get(key) for key in (5, 8, 9, 11, 12, 13, 14, 21)) + (detail.get("operation"),)
         if value[10] == "KEY_USE_OPEN":
             self.leases[seq] = (same, detail.get("uses"))
             if not isinstance(detail.get("uses"), int) or not isinstance(detail.get("operation"), str):
                 self.wrong("LEASE_INCONSISTENT", seq)
-        elif value[10] == "KEY_USE_CLOSE":
+        elif value[10] == "LOG_PRUNE" and value[17] == "ok":
+            self.pruned = detail.get("before", 0)
+        elif value[10] == "KEY_USE_CLOSE" and detail.get("lease", -1) not in range(first):
             opened = self.leases.pop(detail.get("lease", -1), None)
             uses, failures = detail.get("uses"), detail.get("failures")
             if (opened is None or opened[0] != same or not isinstance(uses, int) or not isinstance(failures, int)
@@ -179,13 +186,23 @@ class Verification:
     def __init__(self, export, keys, anchors, given):
         self.export, self.keys, self.given, self.trusted = export, keys, given, list(given)
         self.log = keys.log if keys else export.log
-        self.count, self.last, self.finding = 0, bytes(32), None
-        self.tree, self.meaning, self.sources = Tree(), Meaning(), []
-        for texts in [notes(anchor) for anchor in anchors] + [iter([export.checkpoint])] * (export.checkpoint is not None):
-            try:
-                self.sources.append(Checkpoints(texts))
-            except Damage as damage:
-                self.finding = self.finding or damage
+        self.first, self.count, self.last = 0, 0, bytes(32)
+        self.tree, self.meaning = Tree(), Meaning()
+        own = [] if export.checkpoint is None else [[export.checkpoint]]
+        self.sources = [Checkpoints(texts, self) for texts in own + [notes(anchor) for anchor in anchors]]
+
+    def wrong(self, kind):
+        self.meaning.wrong(kind, self.count)
+
+    def start(self, value):
+        """A pruned log starts with a record that has the tree of the archived ones."""
+        try:
+            parts = (value[19].get("tree-%d" % part, "") for part in range(11))
+            self.tree = Tree(value[3], base64.b64decode("".join(parts), validate=True))
+        except (KeyError, TypeError, ValueError):
+            return
+        self.first, self.count, self.last = value[3], value[3], value[20]
+        self.meaning.governance.pruned = True
 
     def covers(self, seq):
         return self.keys is not None and self.keys.covers(seq)
@@ -195,17 +212,22 @@ class Verification:
 
     def run(self):
         row = self.export.row()
+        if row is not None and isinstance(row[3], dict) and row[3][10] == "LOG_SEGMENT":
+            self.start(row[3])
         while row is not None:
             self.check(*row)
             row = self.export.row()
         self.check_head()
+        if self.meaning.pruned < self.first:
+            raise Damage("BEGINNING_MISSING", 0)
         for source in self.sources:
-            if self.finding is None and source.size is not None:
-                source.verify(self.log, self.trusted)
-                raise Damage("CHECKPOINT_AHEAD", self.count)
-        if self.finding or self.meaning.finding:
-            raise self.finding or self.meaning.finding
-        return self.count
+            source.end()
+        if self.given and not self.sources:
+            self.wrong("CHECKPOINT_MISSING")
+        for kind in GRAVEST_FIRST:
+            if kind in self.meaning.findings:
+                raise Damage(kind, self.meaning.findings[kind])
+        return self.count - self.first
 
     def check(self, number, data, tag, value):
         n = self.count
@@ -223,28 +245,28 @@ class Verification:
             raise self.unlinked(data, tag, leaf)
         if len(tag) != 32 or self.covers(n) and not self.is_right(n, data, tag):
             raise self.wrong_mac(data, tag, leaf)
+        self.learn(value)
         self.last, self.count = leaf, n + 1
-        self.meaning.see(n, value)
+        self.meaning.see(n, value, self.first)
         self.tree.add(leaf)
-        if self.finding is None and self.sources:
-            try:
-                self.learn(n, value)
-                for source in self.sources:
-                    source.upto(self.count, self.tree, self.log, self.trusted)
-            except Damage as damage:
-                self.finding = damage
+        self.compare()
 
-    def learn(self, seq, value):
+    def compare(self):
+        for source in self.sources if self.trusted else ():
+            source.compare()
+
+    def learn(self, value):
         """The log's own record names the keys of checkpoints; keys that were given have to be those."""
         detail = value.get(19, {})
-        if value[10] != "CHECKPOINT_KEY" or "ed25519" not in detail:
+        if value[10] not in ("CHECKPOINT_KEY", "LOG_SEGMENT") or "ed25519" not in detail:
             return
         try:
             self.trusted = self.given or [CheckpointKey(detail["ed25519"])]
         except (ValueError, IndexError):
-            raise Damage("CHECKPOINT_INVALID", seq)
+            self.wrong("CHECKPOINT_INVALID")
         if not all(key.is_named_by(detail) for key in self.trusted):
-            raise Damage("CHECKPOINT_INVALID", seq)
+            self.wrong("CHECKPOINT_INVALID")
+        self.compare()
 
     def rest(self):
         row = self.export.row()
@@ -330,9 +352,8 @@ def main():
         parser.add_argument(name, action="append", default=[])
     options = parser.parse_args()
     for path in options.anchor:
-        texts = list(notes(path))
-        if not texts or not all(CHECKPOINT.fullmatch(text[:text.rfind("\n\n") + 1]) for text in texts):
-            parser.error(path + " has no checkpoint, or something else besides")
+        if not any(notes(path)):
+            parser.error(path + " has no checkpoint")
     given = [CheckpointKey(vkey) for vkey in options.vkey]
     for key in given:
         if not key.is_checkable():

@@ -134,7 +134,7 @@ class SecondVerifierTest {
         edited[edited.length - 36] ^= 1;
         cases.put("FORKED " + (BAD + 1), log.with(BAD_LINE, thief.line(BAD, edited)));
         cases.put("BEYOND_HEAD " + BAD, log.with(log.lines().size() - 1, last(thief.cut(BAD))));
-        cases.put("CLOCK_REWOUND " + BAD, thief.rewritten(BAD, each -> at(each, each.wallMillis() - 3_600_000)));
+        cases.put("CLOCK_REWOUND " + BAD, thief.rewritten(BAD, each -> at(each, 0)));
         cases.put("LEASE_INCONSISTENT " + BAD, thief.rewritten(BAD, each -> telling(each, closing())));
         cases.put("GOVERNANCE_INCONSISTENT " + BAD, thief.rewritten(BAD, each -> telling(each, approved())));
         assertFound(cases, log, List.of());
@@ -148,14 +148,14 @@ class SecondVerifierTest {
         return lines.get(lines.size() - 1);
     }
 
-    private static AuditRecord at(AuditRecord record, long millis) {
+    private static AuditRecord at(AuditRecord record, long monotonic) {
         return new AuditRecord(
                 record.log(),
                 record.seq(),
                 record.node(),
                 record.boot(),
-                millis,
-                record.monotonicNanos(),
+                record.wallMillis(),
+                monotonic,
                 record.event(),
                 record.previous());
     }
@@ -212,6 +212,17 @@ class SecondVerifierTest {
         List<String> notes = log.checkpoints();
         assertEquals(List.of("OK"), verdicts(log, whole, true, notes.subList(1, 3)));
         assertEquals(List.of("OK"), verdicts(log, whole, false, notes));
+        assertEquals(
+                List.of("OK"),
+                verdicts(
+                        log,
+                        whole,
+                        true,
+                        List.of(
+                                notes.get(0),
+                                "rubbish",
+                                other.checkpoints().get(2),
+                                notes.get(1).substring(0, 900) + notes.get(2))));
         List<String> invalid = List.of("CHECKPOINT_INVALID");
         assertEquals(invalid, verdicts(log, whole, true, other.checkpoints()));
         assertEquals(invalid, verdicts(log, whole, true, List.of(notes.get(1), notes.get(0))));
@@ -225,7 +236,7 @@ class SecondVerifierTest {
         ExportedLog log = export("one", 30);
         Path export = Files.write(folder.resolve("export"), log.lines());
         String note = log.checkpoints().get(0);
-        for (String content : List.of("", "\n", "<html>404 Not Found</html>\n", note + "\nrubbish\n")) {
+        for (String content : List.of("", "\n", "<html>404 Not Found</html>\n", note.substring(0, 180))) {
             Path anchor = Files.writeString(folder.resolve("download"), content);
             SecondVerifier.Said said = SecondVerifier.run(List.of(export.toString(), "--anchor", anchor.toString()));
             assertEquals(2, said.exitCode(), said.lines().toString());
@@ -247,6 +258,9 @@ class SecondVerifierTest {
         List<String> notes = log.checkpoints();
         assertEquals(2, log.vkeys().size());
         assertEquals(List.of("OK"), both.verdicts(whole, new SecondVerifier.Evidence(log.key(), notes, log.vkeys())));
+        assertEquals(
+                List.of("CHECKPOINT_MISSING"),
+                both.verdicts(List.of(log.without(1)), new SecondVerifier.Evidence(log.key(), List.of(), log.vkeys())));
         List<String> mixed = List.of(log.vkeys().get(0), other.vkeys().get(1));
         for (List<String> vkeys : List.of(mixed, other.vkeys())) {
             assertEquals(
@@ -266,5 +280,16 @@ class SecondVerifierTest {
         byte[] record = log.record(BAD);
         cases.put("REKEYED " + BAD, log.with(BAD_LINE, ExportedLog.line(BAD, record, thief.laterMac(record))));
         assertFound(cases, log, log.checkpoints());
+    }
+
+    @Test
+    void they_agree_on_a_pruned_log() throws Exception {
+        ExportedLog log = ExportedLog.of(folder.resolve("one"), 30, true);
+        assertEquals(
+                List.of("OK", "BEGINNING_MISSING 0"),
+                verdicts(log, List.of(log.lines(), log.without(ExportedLog.FIRST)), true, log.checkpoints()));
+        assertEquals(
+                List.of("CHECKPOINT_MISSING"),
+                verdicts(log, List.of(log.lines()), true, log.checkpoints().subList(0, 2)));
     }
 }

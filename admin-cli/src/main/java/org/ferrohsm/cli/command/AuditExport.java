@@ -43,7 +43,7 @@ public final class AuditExport extends Verb {
     @Override
     ExitCode run() {
         try (HsmAudit audit = HsmAudit.open(invocation.config())) {
-            NewFile.write(file, false, out -> {
+            NewFile.write(file, true, out -> {
                 if (format == null) {
                     audit.service().export(from, before, out);
                 } else {

@@ -2,7 +2,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.cli.command;
 
+import java.nio.file.Path;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -35,6 +37,12 @@ public final class AuditShow extends Verb {
     @Option(names = "--from", paramLabel = "SEQ", description = "only records from number SEQ on")
     long from;
 
+    @Option(
+            names = "--file",
+            paramLabel = "FILE",
+            description = "read archives or exports instead of the store; oldest first")
+    List<Path> files = new ArrayList<>();
+
     AuditShow(Invocation invocation) {
         super(invocation);
     }
@@ -43,18 +51,31 @@ public final class AuditShow extends Verb {
     ExitCode run() {
         filter.requireKnown();
         filter.findToken(invocation);
+        if (!files.isEmpty()) {
+            AuditService.readExport(
+                    files, entries -> print(entries.filter(entry -> entry.record() == null || entry.seq() >= from)));
+            return ExitCode.OK;
+        }
         try (HsmAudit audit = HsmAudit.open(invocation.config())) {
             AuditService service = audit.service();
-            Stream<Map<String, Object>> fitting = stream(service.from(start(service)))
-                    .filter(entry -> filter.accepts(entry.record()))
-                    .map(AuditShow::view);
-            invocation.output().stream(
-                    tail < 0 ? fitting.iterator() : newest(fitting.iterator()), view -> List.of(line(view)));
+            long start = start(service);
+            print(stream(service.from(start)));
+            if (start < service.first()) {
+                invocation.remark(
+                        "The records before " + service.first() + " have been archived: read them with --file.");
+            }
             if (service.last().isEmpty()) {
                 invocation.remark("The store has no audit records yet.");
             }
         }
         return ExitCode.OK;
+    }
+
+    private void print(Stream<AuditService.Entry> entries) {
+        Iterator<Map<String, Object>> matching = entries.filter(entry -> filter.accepts(entry.record()))
+                .map(AuditShow::view)
+                .iterator();
+        invocation.output().stream(tail < 0 ? matching : newest(matching), view -> List.of(line(view)));
     }
 
     /** Where every record fits, the newest are found without reading the others. */

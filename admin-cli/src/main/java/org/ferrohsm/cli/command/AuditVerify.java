@@ -4,16 +4,13 @@ package org.ferrohsm.cli.command;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HexFormat;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.ferrohsm.cli.output.CliException;
 import org.ferrohsm.cli.output.ExitCode;
 import org.ferrohsm.core.audit.VerifyReport;
@@ -28,8 +25,8 @@ import picocli.CommandLine.Option;
 @Command(
         name = "verify",
         description = {
-            "checks that the audit log has not been changed, and names the first record that has",
-            "The exit code is 0, or 40 to 67 for the kind of damage (docs/spec/audit.md)."
+            "checks that the audit log has not been changed, and says what it was compared with",
+            "The exit code is 0, or 40 to 68 for the gravest finding (docs/spec/audit.md)."
         })
 public final class AuditVerify implements Callable<Integer> {
     private final Invocation invocation;
@@ -46,6 +43,12 @@ public final class AuditVerify implements Callable<Integer> {
             paramLabel = "FILE",
             description = "verify files that `audit export` wrote instead of the store; oldest segment first")
     List<Path> files = new ArrayList<>();
+
+    @Option(
+            names = "--archive",
+            paramLabel = "FILE",
+            description = "also verify the records that `audit prune` moved to this file; oldest archive first")
+    List<Path> archives = new ArrayList<>();
 
     @Option(
             names = "--anchor",
@@ -67,79 +70,30 @@ public final class AuditVerify implements Callable<Integer> {
 
     @Override
     public Integer call() {
+        AuditEvidence evidence = new AuditEvidence(key, checkpointKeys, anchors);
         if (!files.isEmpty()) {
-            String names = files.stream().map(Path::toString).collect(Collectors.joining(", "));
+            List<Path> pieces = Stream.concat(archives.stream(), files.stream()).toList();
+            String names = pieces.stream().map(Path::toString).collect(Collectors.joining(", "));
             VerifyReport report = watched(
-                    AuditService.lastExported(files),
-                    progress -> AuditService.verifyExport(files, evidence(key), progress));
-            return tell(report, "the log in " + names, key, names + " is an export");
+                    AuditService.lastExported(pieces),
+                    progress -> AuditService.verifyExport(pieces, evidence, progress));
+            return print(report, "the log in " + names, "an export does not contain the tokens.");
         }
         try (HsmAudit audit = HsmAudit.open(invocation.config())) {
-            Path used = key == null ? audit.service().keyFile() : key;
-            if (used == null && audit.service().last().isEmpty()) {
-                throw new CliException(ExitCode.NOT_FOUND, "the store has no audit log yet: nothing can be verified");
-            }
-            VerifyReport report =
-                    watched(audit.service().last(), progress -> audit.service().verify(evidence(used), progress));
-            return tell(report, "the audit log", used, audit.stateUnknown());
+            VerifyReport report = watched(
+                    audit.service().last(),
+                    progress -> evidence.use(archives, inputs -> audit.service().verifyStore(inputs, progress)));
+            return print(report, "the audit log", audit.stateUnknown());
         }
     }
 
-    private AuditEvidence evidence(@Nullable Path used) {
-        return new AuditEvidence(used, checkpointKeys, anchors);
-    }
-
-    private int tell(VerifyReport report, String what, @Nullable Path used, @Nullable String stateUnknown) {
-        Map<String, Object> fields = fields(report);
-        fields.put("stateCompared", stateUnknown == null);
-        List<String> lines = new ArrayList<>();
-        VerifyReport.Finding finding = report.finding();
-        if (finding == null && report.count() == 0) {
-            throw new CliException(ExitCode.NOT_FOUND, what + " has no record: nothing can be verified");
+    private int print(VerifyReport report, String what, @Nullable String stateUnknown) {
+        if (report.isOk() && report.count() == 0) {
+            throw new CliException(ExitCode.NOT_FOUND, what + " has no records: nothing can be verified");
         }
-        if (finding == null) {
-            lines.add("OK: " + what + " is intact, " + Plural.of(report.count(), "record") + ", "
-                    + Plural.of(report.checkpoints(), "checkpoint") + ".");
-        } else {
-            lines.add("DAMAGED: record " + finding.seq() + " of " + what + ": "
-                    + finding.damage().name().toLowerCase(Locale.ROOT).replace('_', ' ') + ": " + finding.detail()
-                    + ".");
-            lines.add("The " + report.count() + " records before it are intact.");
-        }
-        if (used == null) {
-            lines.add("No MAC was checked: give the verification key with --key.");
-        }
-        if (finding == null && anchors.isEmpty()) {
-            lines.add("The log was not compared with an anchor, so missing records at its end would go"
-                    + " unnoticed: give the anchor's checkpoints with --anchor.");
-        }
-        if (stateUnknown != null) {
-            lines.add("The tokens' state was not compared with the log: " + stateUnknown);
-        }
-        invocation.output().statement(lines, fields);
+        VerifyView view = new VerifyView(report, what, checkpointKeys != null, stateUnknown);
+        invocation.output().statement(view.lines(), view.fields());
         return report.exitCode();
-    }
-
-    private static Map<String, Object> fields(VerifyReport report) {
-        Map<String, Object> fields = new LinkedHashMap<>();
-        fields.put("ok", report.isOk());
-        if (report.log() != null) {
-            fields.put("log", report.log().toString());
-        }
-        fields.put("records", report.count());
-        fields.put("head", HexFormat.of().formatHex(report.headHash()));
-        fields.put("openLeases", report.openLeases());
-        fields.put("checkpoints", report.checkpoints());
-        if (report.macsCheckedFrom() != null) {
-            fields.put("macsCheckedFrom", report.macsCheckedFrom());
-        }
-        VerifyReport.Finding finding = report.finding();
-        if (finding != null) {
-            fields.put("damage", finding.damage().name());
-            fields.put("seq", finding.seq());
-            fields.put("detail", finding.detail());
-        }
-        return fields;
     }
 
     private VerifyReport watched(OptionalLong last, Function<LongConsumer, VerifyReport> verification) {

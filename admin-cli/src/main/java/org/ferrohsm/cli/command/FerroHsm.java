@@ -140,6 +140,7 @@ public final class FerroHsm {
                         new AuditExport(run),
                         new AuditCheckpoint(run),
                         new AuditAnchor(run),
+                        new AuditPrune(run),
                         new AuditProve(run)));
         nouns.put(
                 BackupCommand.class,

@@ -115,6 +115,17 @@ public final class Anchoring implements Checkpoints.Listener {
         }
     }
 
+    /** Fails with FUNCTION_FAILED unless every anchor has a checkpoint of at least {@code size} records. */
+    void requireAnchored(long size) {
+        for (AnchorSpool spool : spools) {
+            if (read(spool::state).kept().size() < size) {
+                throw Fault.FUNCTION_FAILED.because(
+                        "anchor " + spool.name()
+                                + " does not have the latest checkpoint, so no record was deleted: see `ferrohsm audit anchor`");
+            }
+        }
+    }
+
     /** Whether an anchor does not have every checkpoint. */
     public boolean isPending() {
         return !anchors.isEmpty()
@@ -189,7 +200,8 @@ public final class Anchoring implements Checkpoints.Listener {
 
     /** The tree of the first {@code size} records, from one that is known if that is not larger. */
     private Frontier tree(Frontier known, long size) {
-        Frontier frontier = known.size() <= size ? known.copy() : new Frontier();
+        Frontier archived = read(Segments::archivedTree);
+        Frontier frontier = known.size() <= size && known.size() >= archived.size() ? known.copy() : archived;
         Leaves leaves = new Leaves(frontier.size());
         while (frontier.size() < size) {
             frontier.add(leaves.next());

@@ -8,6 +8,14 @@ public enum AuditAction {
     LOG_CREATE,
     /** The first record of a process that writes to a log it did not create. */
     LOG_START,
+    /** The first record of a segment, from which the log can be verified without the records before it. */
+    LOG_SEGMENT,
+    /** Repeats, at the start of a segment, what earlier records last said about a token. */
+    TOKEN_STATE,
+    /** The records before a segment were moved to an archive. */
+    LOG_PRUNE,
+    /** The machine's clock was set back. */
+    CLOCK_SET,
 
     TOKEN_INIT,
     /** A token was removed with everything in it. */

@@ -7,6 +7,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.io.Writer;
 import java.nio.ByteBuffer;
@@ -77,7 +78,12 @@ public final class AuditExport implements AuditSource {
 
     /** Opens a file that {@link #write} has written. */
     public static AuditExport open(Path file) throws IOException {
-        TextLines lines = TextLines.openDamaged(file, MAX_LINE);
+        return open(file.toString(), Files.newInputStream(file));
+    }
+
+    /** The same for a stream, which is closed with the result. */
+    public static AuditExport open(String name, InputStream in) throws IOException {
+        TextLines lines = TextLines.openDamaged(name, in, MAX_LINE);
         boolean done = false;
         try {
             AuditExport export = new AuditExport(lines);
@@ -119,11 +125,23 @@ public final class AuditExport implements AuditSource {
      * head, and is verified together with what goes before and after it.
      */
     public static void write(AuditSource source, long before, Writer out) throws IOException {
+        boolean whole = before == Long.MAX_VALUE;
+        writeRecords(source, whole ? source.checkpoint() : null, before, out);
+        writeHead(whole ? source.end().head() : null, out);
+    }
+
+    /** Writes the log as it was at the end of a segment. */
+    static void write(AuditSource source, Checkpoints.SegmentEnd end, Writer out) throws IOException {
+        writeRecords(source, end.checkpoint().format(), end.head().count(), out);
+        writeHead(end.head().encode(), out);
+    }
+
+    private static void writeRecords(AuditSource source, @Nullable String checkpoint, long before, Writer out)
+            throws IOException {
         Base64.Encoder base64 = Base64.getEncoder();
         UUID log = source.claimedLog();
         out.write(TITLE + (log == null ? "unknown" : log.toString()) + "\n");
-        String checkpoint = source.checkpoint();
-        if (checkpoint != null && before == Long.MAX_VALUE) {
+        if (checkpoint != null) {
             out.write("checkpoint " + base64.encodeToString(checkpoint.getBytes(UTF_8)) + "\n");
         }
         AuditRow row = source.next();
@@ -132,9 +150,11 @@ public final class AuditExport implements AuditSource {
                     + base64.encodeToString(row.mac()) + "\n");
             row = source.next();
         }
-        byte[] head = row == null && before == Long.MAX_VALUE ? source.end().head() : null;
+    }
+
+    private static void writeHead(byte @Nullable [] head, Writer out) throws IOException {
         if (head != null) {
-            out.write("head " + base64.encodeToString(head) + "\n");
+            out.write("head " + Base64.getEncoder().encodeToString(head) + "\n");
         }
     }
 

@@ -65,6 +65,9 @@ public final class AuditLog implements AutoCloseable {
     /** Where this run's LOG_START went; it may have been undone with its transaction until it is confirmed. */
     private long startSeq = -1;
 
+    /** The time of the last record that this run wrote or, before that, found. */
+    private long lastMillis;
+
     private boolean startConfirmed;
     private boolean closed;
 
@@ -199,6 +202,10 @@ public final class AuditLog implements AutoCloseable {
         }
     }
 
+    LogSummary savedSummary(StoreReader tx) {
+        return LogSummary.load(tx, head(tx).log(), settings.key());
+    }
+
     private VerificationKey withState(StoreReader tx) {
         synchronized (lock) {
             ChainState state = current(tx);
@@ -235,7 +242,18 @@ public final class AuditLog implements AutoCloseable {
         long epoch = state.key().epoch();
         if (!startIsWritten(tx, state)) {
             startSeq = state.count();
+            long before = timeOfLastRecord(tx, state);
             state = add(tx, state, start(AuditAction.LOG_START));
+            lastMillis = before;
+        }
+        long setBack = lastMillis - settings.clock().millis();
+        if (setBack > AuditVerifier.CLOCK_TOLERANCE.toMillis()) {
+            state = add(
+                    tx,
+                    state,
+                    AuditEvent.of(AuditAction.CLOCK_SET)
+                            .detail("back-ms", setBack)
+                            .build());
         }
         long first = state.count();
         for (AuditEvent event : events) {
@@ -251,17 +269,28 @@ public final class AuditLog implements AutoCloseable {
         return first;
     }
 
+    /** 0 if another node wrote it, or if it is damaged, which is for the verifier to report. */
+    private long timeOfLastRecord(StoreReader tx, ChainState state) {
+        return tx.audit(state.count() - 1, 1).stream()
+                .findFirst()
+                .flatMap(AuditRecord::of)
+                .filter(record -> record.node().equals(settings.origin().node()))
+                .map(AuditRecord::wallMillis)
+                .orElse(0L);
+    }
+
     private static boolean isNew(AuditEvent event) {
         return event.result().equals(AuditEvent.OK) && !NOT_NEW.contains(event.operation());
     }
 
     private ChainState add(StoreWriter tx, ChainState state, AuditEvent event) {
+        lastMillis = settings.clock().millis();
         byte[] record = new AuditRecord(
                         state.log(),
                         state.count(),
                         settings.origin().node(),
                         settings.origin().boot(),
-                        settings.clock().millis(),
+                        lastMillis,
                         settings.nanos().getAsLong() - openedNanos,
                         event,
                         state.last())

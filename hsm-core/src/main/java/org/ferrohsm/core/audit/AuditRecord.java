@@ -7,12 +7,14 @@ import java.util.Collections;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.regex.Pattern;
 import org.ferrohsm.core.audit.cbor.CborException;
 import org.ferrohsm.core.audit.cbor.CborValue;
 import org.ferrohsm.core.audit.cbor.CborWriter;
+import org.ferrohsm.store.api.AuditRow;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -197,6 +199,15 @@ public record AuditRecord(
             view.put(name, id.toString());
         } else if (value != null) {
             view.put(name, value);
+        }
+    }
+
+    /** The record in a row; empty if its bytes are not a record. */
+    public static Optional<AuditRecord> of(AuditRow row) {
+        try {
+            return Optional.of(parse(row.record()));
+        } catch (CborException e) {
+            return Optional.empty();
         }
     }
 }

@@ -14,13 +14,13 @@ import org.jspecify.annotations.Nullable;
  * rest of the log anew.
  */
 public final class AuditVerifier {
-    /** How far one node's clock may be set back. */
+    /** A clock that is set back by no more than this is not worth mentioning. */
     public static final Duration CLOCK_TOLERANCE = Duration.ofSeconds(5);
 
     private final Duration clockTolerance;
     private final long epochLength;
 
-    /** A verifier that lets a node's clock be set back by no more than {@code clockTolerance} at a time. */
+    /** A verifier that lists where a node's clock was set back by more than {@code clockTolerance}. */
     public AuditVerifier(Duration clockTolerance) {
         this(clockTolerance, EpochKey.LENGTH);
     }
@@ -39,8 +39,8 @@ public final class AuditVerifier {
     VerifyReport verifyFrom(
             long next, byte[] last, AuditSource source, @Nullable VerificationKey key, Evidence evidence) {
         try (MacCheck macs = new MacCheck(key, epochLength)) {
-            CheckpointCheck checkpoints = new CheckpointCheck(evidence, source.checkpoint());
-            return new Verification(next, last, source, key, macs, new ClockCheck(clockTolerance), checkpoints).run();
+
+            return new Verification(next, last, source, key, macs, new ClockCheck(clockTolerance), evidence).run();
         }
     }
 }

@@ -3,41 +3,41 @@
 package org.ferrohsm.core.audit;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.text.TextLines;
-import org.ferrohsm.core.tlog.Checkpoint;
-import org.ferrohsm.core.tlog.NoteException;
 import org.ferrohsm.core.tlog.SignedNote;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Checkpoints one after the other in a file, with or without empty lines between them, as the anchor in a file keeps them.
- * {@link UncheckedIOException} where the file cannot be read, ARGUMENTS_BAD where it holds something else: that says nothing
- * about the log.
- */
+/** The checkpoints that an auditor got from an anchor. Reading throws {@link UncheckedIOException}. */
 public final class CheckpointFile implements AutoCloseable {
-    private static final String SIGNATURE = "\u2014 ";
-
     private final TextLines lines;
-    private @Nullable String ahead;
+    private final NoteScanner notes;
     private @Nullable SignedNote first;
 
     /**
      * Opens a file.
      *
-     * @throws HsmException ARGUMENTS_BAD if it does not begin with a checkpoint
+     * @throws HsmException ARGUMENTS_BAD if it has no checkpoint, which says nothing about the log
      */
     public CheckpointFile(Path file) throws IOException {
-        this.lines = TextLines.open(file, SignedNote.MAX_LENGTH);
+        this(file.toString(), Files.newInputStream(file));
+    }
+
+    /** The same for a stream, which is closed with this object. */
+    public CheckpointFile(String name, InputStream in) throws IOException {
+        this.lines = TextLines.openDamaged(name, in, SignedNote.MAX_LENGTH);
+        this.notes = new NoteScanner(lines);
         boolean opened = false;
         try {
-            this.first = read();
+            this.first = notes.next();
             if (first == null) {
-                throw Fault.ARGUMENTS_BAD.because(
-                        file + " is empty: without a checkpoint it proves nothing; fetch it from the anchor again");
+                throw Fault.ARGUMENTS_BAD.because(name + (notes.skipped() == 0 ? " is empty" : " has no checkpoint")
+                        + ", so it proves nothing: fetch it from the anchor again");
             }
             opened = true;
         } finally {
@@ -55,45 +55,18 @@ public final class CheckpointFile implements AutoCloseable {
     /** The next one, null at the end. */
     @Nullable
     SignedNote next() {
-        SignedNote note = first == null ? read() : first;
-        first = null;
-        return note;
-    }
-
-    private @Nullable SignedNote read() {
-        long from = 0;
         try {
-            StringBuilder note = new StringBuilder();
-            boolean signed = false;
-            String line = ahead == null ? lines.next() : ahead;
-            ahead = null;
-            while (line != null && line.isEmpty()) {
-                line = lines.next();
-            }
-            from = lines.number();
-            while (line != null && (line.startsWith(SIGNATURE) || !signed)) {
-                signed |= line.startsWith(SIGNATURE);
-                if (note.append(line).append('\n').length() > SignedNote.MAX_LENGTH) {
-                    throw new NoteException("it is too long for one");
-                }
-                line = lines.next();
-            }
-            ahead = line;
-            return note.length() == 0 ? null : checkpoint(note.toString());
-        } catch (NoteException e) {
-            throw Fault.ARGUMENTS_BAD.because(
-                    name() + " has something else than a checkpoint from line " + from + " on (" + e.getMessage()
-                            + "): fetch it from the anchor again",
-                    e);
+            SignedNote note = first == null ? notes.next() : first;
+            first = null;
+            return note;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    private static SignedNote checkpoint(String text) throws NoteException {
-        SignedNote note = SignedNote.parse(text);
-        Checkpoint.parse(note.text());
-        return note;
+    /** How many pieces of text so far were not checkpoints. */
+    long skipped() {
+        return notes.skipped();
     }
 
     @Override

@@ -75,9 +75,9 @@ final class CheckpointKeys {
                 signers.stream().map(signer -> signer.sign(checkpoint, seconds)).toList());
     }
 
-    /** What the log is told. */
-    AuditEvent event() {
-        AuditEvent.Builder event = AuditEvent.of(AuditAction.CHECKPOINT_KEY);
+    /** A record that names the public keys. */
+    AuditEvent.Builder event(AuditAction action) {
+        AuditEvent.Builder event = AuditEvent.of(action);
         for (NoteKey key : publicKeys()) {
             if (key.algorithm() == NoteAlgorithm.ED25519) {
                 event.detail(ED25519_DETAIL, key.text());
@@ -85,7 +85,7 @@ final class CheckpointKeys {
                 event.detail(ML_DSA_DETAIL, hash(key));
             }
         }
-        return event.build();
+        return event;
     }
 
     /** By what the log's record names an ML-DSA key. */

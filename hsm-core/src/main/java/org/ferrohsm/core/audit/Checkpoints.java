@@ -4,10 +4,12 @@ package org.ferrohsm.core.audit;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.ferrohsm.core.audit.cbor.CborException;
 import org.ferrohsm.core.engine.Engines;
@@ -106,13 +108,46 @@ public final class Checkpoints {
 
     /** Makes a checkpoint of all records that there are; the newest one again if none has been added since. */
     public SignedNote make() {
+        return write(this::finish);
+    }
+
+    /** The end of a segment: its checkpoint, and the head that the log had there. */
+    record SegmentEnd(SignedNote checkpoint, AuditHead head) {}
+
+    /** Makes a checkpoint and starts a new segment right after it. */
+    SegmentEnd endSegment() {
+        return write((tx, draft) -> {
+            // Writes LOG_START if this run has none yet, which would otherwise come between the checkpoint and the
+            // segment.
+            log.append(tx, List.of());
+            SegmentEnd end = new SegmentEnd(finish(tx, draft), log.head(tx));
+            if (!draft.summary.advanceTo(tx, end.head) || !draft.summary.isComplete()) {
+                throw Fault.DEVICE_ERROR.because("the audit log is damaged: run `ferrohsm audit verify`");
+            }
+            List<AuditEvent> events = new ArrayList<>();
+            events.add(
+                    Segments.start(TreeState.load(tx, draft.id, settings.key()).frontier(), keys(tx, draft)));
+            events.addAll(draft.summary.events());
+            if (log.append(tx, events) != end.head.count()) {
+                throw Fault.FUNCTION_FAILED.because("the clock has just been set back: try again");
+            }
+            return end;
+        });
+    }
+
+    /** The work that is done before the write transaction, so that other writers need not wait for it. */
+    private record Draft(UUID id, TreeState tree, LogSummary summary, CheckpointKeys keys) {}
+
+    private <T> T write(BiFunction<StoreWriter, Draft, T> work) {
         try {
             UUID id = log.id();
-            TreeState state = store.read(tx -> TreeState.load(tx, id, settings.key()));
+            TreeState tree = store.read(tx -> TreeState.load(tx, id, settings.key()));
             CheckpointKeys keys = store.read(tx -> CheckpointKeys.load(tx, id, settings.key(), engines))
                     .orElseGet(() -> CheckpointKeys.generate(engines, id));
-            catchUp(state);
-            return store.write(tx -> finish(tx, id, state, keys));
+            LogSummary summary = store.read(log::savedSummary);
+            store.read(tx -> summary.advanceTo(tx, log.head(tx)));
+            catchUp(tree);
+            return store.write(tx -> work.apply(tx, new Draft(id, tree, summary, keys)));
         } catch (StoreException e) {
             throw AuditFaults.of(e);
         }
@@ -127,13 +162,17 @@ public final class Checkpoints {
         }
     }
 
-    private SignedNote finish(StoreWriter tx, UUID id, TreeState state, CheckpointKeys prepared) {
-        CheckpointKeys keys = CheckpointKeys.load(tx, id, settings.key(), engines)
-                .orElseGet(() -> {
-                    prepared.save(tx, id, settings.key(), settings.random());
-                    log.append(tx, prepared.event());
-                    return prepared;
-                });
+    private CheckpointKeys keys(StoreWriter tx, Draft draft) {
+        return CheckpointKeys.load(tx, draft.id, settings.key(), engines).orElseGet(() -> {
+            draft.keys.save(tx, draft.id, settings.key(), settings.random());
+            log.append(tx, draft.keys.event(AuditAction.CHECKPOINT_KEY).build());
+            return draft.keys;
+        });
+    }
+
+    private SignedNote finish(StoreWriter tx, Draft draft) {
+        UUID id = draft.id;
+        CheckpointKeys keys = keys(tx, draft);
         AuditHead head = log.head(tx);
         TreeState stored = TreeState.load(tx, id, settings.key());
         if (stored.size() > head.count()) {
@@ -144,6 +183,7 @@ public final class Checkpoints {
         if (stored.size() == head.count() && latest.isPresent()) {
             return latest.get();
         }
+        TreeState state = stored.size() > draft.tree.size() ? stored : draft.tree;
         List<AuditRow> page = tx.audit(state.size(), PAGE);
         while (!page.isEmpty()) {
             state.add(page);
@@ -156,6 +196,9 @@ public final class Checkpoints {
         SignedNote note = keys.sign(state.size(), state.frontier().root(), now / 1000);
         tx.putEntry(Scopes.STORE, ENTRY, note.format().getBytes(UTF_8));
         state.save(tx, id, now, settings.key(), settings.random());
+        if (draft.summary.advanceTo(tx, head)) {
+            draft.summary.saveIfDue(tx, id, settings.key(), settings.random());
+        }
         listener.made(tx, note);
         return note;
     }

@@ -3,12 +3,15 @@
 package org.ferrohsm.core.audit;
 
 import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.ferrohsm.core.audit.VerifyReport.Finding;
 import org.jspecify.annotations.Nullable;
 
-/** Time does not run backwards: never within a run of the program, and on one node not beyond a tolerance. */
+/** Monotonic time never runs backwards within a run. A node's clock can be set back, which is listed but is not damage. */
 final class ClockCheck implements MeaningCheck {
     private static final int MAX_RUNS = 4096;
     private static final int MAX_NODES = 1024;
@@ -17,26 +20,32 @@ final class ClockCheck implements MeaningCheck {
     private final Map<UUID, Long> monotonic = new RecentMap<>(MAX_RUNS, (boot, last) -> {});
     private final Map<String, Long> wall = new RecentMap<>(MAX_NODES, (node, last) -> {});
 
+    private final Deque<VerifyReport.ClockStep> steps = new ArrayDeque<>();
+
     ClockCheck(Duration tolerance) {
         this.toleranceMillis = tolerance.toMillis();
     }
 
     @Override
     public @Nullable Finding check(AuditRecord record) {
-        Long lastMonotonic = monotonic.put(record.boot(), record.monotonicNanos());
-        if (lastMonotonic != null && record.monotonicNanos() < lastMonotonic) {
-            return rewound(record, "the monotonic time of its run is before the record's before it");
+        long setBack = wall.merge(record.node(), record.wallMillis(), Math::max) - record.wallMillis();
+        if (setBack > toleranceMillis) {
+            wall.put(record.node(), record.wallMillis());
+            steps.add(new VerifyReport.ClockStep(record.seq(), record.node(), setBack));
+            if (steps.size() > VerifyReport.MAX_LISTED) {
+                steps.remove();
+            }
         }
-        Long lastWall = wall.get(record.node());
-        if (lastWall != null && record.wallMillis() < lastWall - toleranceMillis) {
-            return rewound(
-                    record, "its time is " + (lastWall - record.wallMillis()) + " ms before an earlier record's");
-        }
-        wall.merge(record.node(), record.wallMillis(), Math::max);
-        return null;
+        Long before = monotonic.put(record.boot(), record.monotonicNanos());
+        return before != null && record.monotonicNanos() < before
+                ? new Finding(
+                        Damage.CLOCK_REWOUND,
+                        record.seq(),
+                        "its monotonic time is earlier than in the same program's previous record")
+                : null;
     }
 
-    private static Finding rewound(AuditRecord record, String detail) {
-        return new Finding(Damage.CLOCK_REWOUND, record.seq(), detail);
+    List<VerifyReport.ClockStep> steps() {
+        return List.copyOf(steps);
     }
 }

@@ -34,7 +34,7 @@ public enum Damage {
     HEAD_INVALID(53),
     /** There are records after the end that the head tells of. */
     BEYOND_HEAD(54),
-    /** Time ran backwards; the chain itself is whole. */
+    /** A program's monotonic time ran backwards; the chain itself is whole. */
     CLOCK_REWOUND(55),
     /** A lease's end does not agree with its beginning; the chain itself is whole. */
     LEASE_INCONSISTENT(56),
@@ -69,7 +69,10 @@ public enum Damage {
     BEGINNING_MISSING(66),
 
     /** What records tell of requests and approvals cannot have been; the chain itself is whole. */
-    GOVERNANCE_INCONSISTENT(67);
+    GOVERNANCE_INCONSISTENT(67),
+
+    /** Checkpoint keys or an anchor were given, but there was no checkpoint to compare the log with. */
+    CHECKPOINT_MISSING(68);
 
     private final int exitCode;
 
@@ -80,5 +83,25 @@ public enum Damage {
     /** The exit code of the command. */
     public int exitCode() {
         return exitCode;
+    }
+
+    /** Whether the records themselves cannot be trusted from here on, as opposed to contradicting something. */
+    public boolean breaksChain() {
+        return rank() == 0;
+    }
+
+    /** The lower, the graver. */
+    int rank() {
+        return switch (this) {
+            case CHECKPOINT_MISMATCH -> 1;
+            case CHECKPOINT_AHEAD -> 2;
+            case CHECKPOINT_INVALID -> 3;
+            case CHECKPOINT_MISSING -> 4;
+            case STORE_ROLLED_BACK, STATE_ROOT_MISMATCH -> 5;
+            case GOVERNANCE_INCONSISTENT -> 6;
+            case LEASE_INCONSISTENT -> 7;
+            case CLOCK_REWOUND -> 8;
+            default -> 0;
+        };
     }
 }

@@ -5,6 +5,7 @@ package org.ferrohsm.core.audit;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.UUID;
 import org.ferrohsm.core.audit.VerifyReport.Finding;
@@ -16,13 +17,22 @@ import org.jspecify.annotations.Nullable;
  * approvals on record and as often as that allows. Who the approvers were is in the store alone.
  */
 final class GovernanceCheck implements MeaningCheck {
-    private static final String CHANGE = "governance";
+
     private static final int MAX_REQUESTS = 16_384;
 
     private final Map<UUID, Long> changes = new HashMap<>();
     private final Map<String, RequestHistory> requests = new RecentMap<>(MAX_REQUESTS, (id, request) -> forget());
     private final Map<String, RequestHistory> approved = new RecentMap<>(MAX_REQUESTS, (digest, request) -> forget());
     private boolean hasForgotten;
+
+    /** Whether counts are taken from TOKEN_STATE records: only in those that open a pruned log. */
+    private boolean starting;
+
+    @Override
+    public void startAt(long first) {
+        starting = true;
+        forget();
+    }
 
     private void forget() {
         hasForgotten = true;
@@ -38,8 +48,16 @@ final class GovernanceCheck implements MeaningCheck {
     }
 
     private @Nullable String numbering(AuditEvent event) {
-        OptionalLong number = event.number(CHANGE);
+        OptionalLong number = event.number(TokenSummary.CHANGE);
         UUID token = event.token();
+        starting &= event.is(AuditAction.LOG_SEGMENT) || event.is(AuditAction.TOKEN_STATE);
+        if (token != null && event.is(AuditAction.TOKEN_STATE)) {
+            long repeated = event.number(TokenSummary.LAST_CHANGE).orElse(0);
+            long known = Objects.requireNonNullElse(changes.put(token, repeated), 0L);
+            return starting || known == repeated
+                    ? null
+                    : "it counts " + repeated + " changes to the token's governance, but the log has " + known;
+        }
         if (number.isEmpty() || token == null) {
             return null;
         }

@@ -46,6 +46,11 @@ final class LeaseCheck implements MeaningCheck {
         return null;
     }
 
+    @Override
+    public void startAt(long first) {
+        forgottenUpTo = first - 1;
+    }
+
     long openLeases() {
         return open.size() + forgotten;
     }

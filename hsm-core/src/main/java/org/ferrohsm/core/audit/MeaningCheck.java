@@ -10,4 +10,7 @@ interface MeaningCheck {
     /** What is wrong with this record after those before it, null if nothing is. */
     @Nullable
     Finding check(AuditRecord record);
+
+    /** Says that the records before {@code first} will not be shown, although later ones may refer to them. */
+    default void startAt(long first) {}
 }

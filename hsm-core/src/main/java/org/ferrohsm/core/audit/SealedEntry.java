@@ -33,7 +33,7 @@ record SealedEntry(String name) {
 
     void save(StoreWriter tx, UUID log, RecordFields fields, SecretBytes root, SecureRandom random) {
         byte[] plain = CborWriter.encode(fields.dictionary());
-        tx.putEntry(Scopes.STORE, name, Envelope.seal(root, associated(log), plain, random));
+        saveBytes(tx, log, plain, root, random);
         Arrays.fill(plain, (byte) 0);
     }
 
@@ -43,8 +43,7 @@ record SealedEntry(String name) {
      * @throws org.ferrohsm.core.fault.HsmException DEVICE_ERROR if it is not as it was written
      */
     Optional<RecordFields> load(StoreReader tx, UUID log, SecretBytes root) {
-        return tx.entry(Scopes.STORE, name).map(entry -> {
-            byte[] plain = Envelope.open(root, associated(log), entry, "the store's entry " + name);
+        return loadBytes(tx, log, root).map(plain -> {
             try {
                 return RecordFields.parse(plain);
             } catch (CborException e) {
@@ -53,5 +52,15 @@ record SealedEntry(String name) {
                 Arrays.fill(plain, (byte) 0);
             }
         });
+    }
+
+    /** For content that can be larger than a CBOR map may be. */
+    void saveBytes(StoreWriter tx, UUID log, byte[] plain, SecretBytes root, SecureRandom random) {
+        tx.putEntry(Scopes.STORE, name, Envelope.seal(root, associated(log), plain, random));
+    }
+
+    Optional<byte[]> loadBytes(StoreReader tx, UUID log, SecretBytes root) {
+        return tx.entry(Scopes.STORE, name)
+                .map(entry -> Envelope.open(root, associated(log), entry, "the store's entry " + name));
     }
 }

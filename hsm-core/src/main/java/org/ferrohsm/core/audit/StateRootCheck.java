@@ -8,7 +8,6 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.UUID;
 import org.ferrohsm.core.audit.VerifyReport.Finding;
-import org.jspecify.annotations.Nullable;
 
 /** Each token is in the state that the last record about it tells of. */
 final class StateRootCheck {
@@ -20,7 +19,7 @@ final class StateRootCheck {
     private final Map<UUID, Logged> last = new HashMap<>();
     private final Map<ByteBuffer, Long> earlier = new RecentMap<>(MAX_EARLIER, (root, seq) -> {});
 
-    void see(AuditRecord record) {
+    void see(AuditRecord record, Findings findings) {
         AuditEvent event = record.event();
         UUID token = event.token();
         if (token == null) {
@@ -30,37 +29,40 @@ final class StateRootCheck {
         if (event.is(AuditAction.TOKEN_DESTROY) && event.result().equals(AuditEvent.OK)) {
             last.remove(token);
         } else if (root != null) {
-            last.put(token, new Logged(record.seq(), root));
+            Logged before = last.put(token, new Logged(record.seq(), root));
+            if (event.is(AuditAction.TOKEN_STATE) && before != null && !Arrays.equals(before.root, root)) {
+                findings.add(new Finding(
+                        Damage.STATE_ROOT_MISMATCH,
+                        record.seq(),
+                        "it does not repeat the state in record " + before.seq));
+            }
             earlier.put(ByteBuffer.wrap(root), record.seq());
         }
     }
 
     /** Compares with the store's roots; {@code nextSeq} stands for a record that should be there and is not. */
-    @Nullable
-    Finding compare(Map<UUID, byte[]> stored, long nextSeq) {
+    void compare(Map<UUID, byte[]> stored, long nextSeq, Findings findings) {
         for (Map.Entry<UUID, Logged> entry : last.entrySet()) {
             Logged logged = entry.getValue();
             byte[] root = stored.get(entry.getKey());
             Long seq = root == null ? null : earlier.get(ByteBuffer.wrap(root));
             if (seq != null && seq < logged.seq) {
-                return new Finding(
+                findings.add(new Finding(
                         Damage.STORE_ROLLED_BACK,
                         logged.seq,
-                        "token " + entry.getKey() + " is in the state that record " + seq + " tells of");
-            }
-            if (!Arrays.equals(logged.root, root)) {
-                return new Finding(
+                        "token " + entry.getKey() + " is back in the state of record " + seq));
+            } else if (!Arrays.equals(logged.root, root)) {
+                findings.add(new Finding(
                         Damage.STATE_ROOT_MISMATCH,
                         logged.seq,
-                        "token " + entry.getKey() + " is not in the state that this record tells of");
+                        "token " + entry.getKey() + " is not in the state that this record describes"));
             }
         }
         for (UUID token : stored.keySet()) {
             if (!last.containsKey(token)) {
-                return new Finding(
-                        Damage.STATE_ROOT_MISMATCH, nextSeq, "no record tells of the state of token " + token);
+                findings.add(
+                        new Finding(Damage.STATE_ROOT_MISMATCH, nextSeq, "the log has no state for token " + token));
             }
         }
-        return null;
     }
 }

@@ -10,6 +10,7 @@ import java.util.Queue;
 import java.util.UUID;
 import java.util.function.Function;
 import org.ferrohsm.core.audit.cbor.CborException;
+import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.store.api.AuditRow;
 import org.ferrohsm.store.api.Scopes;
 import org.ferrohsm.store.api.StoreReader;
@@ -42,7 +43,7 @@ public final class StoreSource implements AuditSource {
 
     /** The same from record {@code from} on. */
     public StoreSource(TokenStore store, @Nullable Function<StoreReader, Map<UUID, byte[]>> stateRoots, long from) {
-        this.nextSeq = from;
+        this.nextSeq = Math.max(from, store.read(Segments::first));
         this.store = store;
         this.stateRoots = stateRoots;
         this.claimedLog = store.read(tx ->
@@ -66,6 +67,9 @@ public final class StoreSource implements AuditSource {
     public @Nullable AuditRow next() {
         if (page.isEmpty() && end == null) {
             store.read(tx -> {
+                if (Segments.first(tx) > nextSeq) {
+                    throw Fault.FUNCTION_FAILED.because("the audit log was pruned while it was being read: try again");
+                }
                 page.addAll(tx.audit(nextSeq, PAGE));
                 if (page.isEmpty()) {
                     end = new End(

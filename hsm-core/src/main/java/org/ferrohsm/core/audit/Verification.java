@@ -16,6 +16,9 @@ import org.jspecify.annotations.Nullable;
  * takes to say in which way.
  */
 final class Verification {
+    /** The MAC key is ratcheted up to the first record, so a forged number must not keep the verifier busy for years. */
+    private static final long MAX_ARCHIVED = 1L << 38;
+
     private final AuditSource source;
     private final boolean hasKey;
     private final MacCheck macs;
@@ -23,6 +26,8 @@ final class Verification {
     private final LeaseCheck leases = new LeaseCheck();
     private final StateRootCheck stateRoots = new StateRootCheck();
     private final List<MeaningCheck> meanings;
+    private final ClockCheck clocks;
+    private final Findings findings = new Findings();
 
     private @Nullable UUID log;
 
@@ -32,11 +37,11 @@ final class Verification {
     /** The last right record's leaf hash. */
     private byte[] last;
 
-    /** In which way checkpoints contradict the chain, the first of it. */
-    private @Nullable Finding anchored;
+    /** The record at which a pruned log starts. */
+    private long first;
 
-    /** What genuine records say wrongly, the first of it. */
-    private @Nullable Finding meaning;
+    /** The records before this one are on record as archived. */
+    private long pruned;
 
     Verification(
             long next,
@@ -45,20 +50,24 @@ final class Verification {
             @Nullable VerificationKey key,
             MacCheck macs,
             ClockCheck clocks,
-            CheckpointCheck checkpoints) {
+            Evidence evidence) {
         this.next = next;
         this.last = last;
         this.source = source;
         this.hasKey = key != null;
         this.macs = macs;
         this.meanings = List.of(clocks, leases, new GovernanceCheck());
-        this.checkpoints = checkpoints;
+        this.clocks = clocks;
+        this.checkpoints = new CheckpointCheck(evidence, source.checkpoint(), findings);
         this.log = key != null ? key.log() : source.claimedLog();
     }
 
     VerifyReport run() {
         Finding finding = null;
         AuditRow row = source.next();
+        if (row != null && next == 0) {
+            AuditRecord.of(row).ifPresent(this::startAt);
+        }
         while (row != null && finding == null) {
             finding = check(row);
             if (finding == null) {
@@ -66,17 +75,49 @@ final class Verification {
             }
         }
         if (finding == null) {
-            finding = checkEnd(source.end());
+            compareEnd(source.end());
         }
+        findings.add(finding);
         Long from = macs.coversFrom();
         return new VerifyReport(
                 log,
+                first,
                 next,
                 last,
-                from != null && from < next ? from : null,
+                from != null && from < next ? Long.valueOf(Math.max(from, first)) : null,
                 leases.openLeases(),
-                checkpoints.checked(),
-                finding);
+                checkpoints.own(),
+                checkpoints.anchors(),
+                clocks.steps(),
+                findings.gravestFirst(),
+                findings.unlisted());
+    }
+
+    /** Skips the archived records if the first record starts a segment. */
+    private void startAt(AuditRecord record) {
+        Segments.treeBefore(record).filter(tree -> tree.size() <= MAX_ARCHIVED).ifPresent(tree -> {
+            first = record.seq();
+            next = first;
+            last = record.previous();
+            checkpoints.startAt(tree);
+            meanings.forEach(check -> check.startAt(first));
+        });
+    }
+
+    /** The chain is unbroken: does its end agree with everything else? */
+    private void compareEnd(AuditSource.End end) {
+        Finding head = checkHead(end);
+        findings.add(head);
+        if (pruned < first) {
+            findings.add(finding(
+                    Damage.BEGINNING_MISSING,
+                    0,
+                    "the log begins with record " + first + ", and does not say that the earlier ones were archived"));
+        }
+        checkpoints.checkEnd(log);
+        if (head == null && next > 0 && end.stateRoots() != null) {
+            stateRoots.compare(end.stateRoots(), next, findings);
+        }
     }
 
     private @Nullable Finding check(AuditRow row) {
@@ -92,10 +133,12 @@ final class Verification {
             log = record.log();
         }
         if (!record.log().equals(log)) {
-            return linked && next > 0
+            return linked && next > first
                     ? finding(Damage.EDITED, next, "it names another log, but follows the record before it")
                     : finding(
-                            next == 0 ? Damage.FOREIGN_LOG : Damage.SPLICED, next, "it belongs to log " + record.log());
+                            next == first ? Damage.FOREIGN_LOG : Damage.SPLICED,
+                            next,
+                            "it belongs to log " + record.log());
         }
         if (row.seq() != next || record.seq() != next) {
             return misplaced(row, record, leaf, linked);
@@ -111,8 +154,7 @@ final class Verification {
         }
         last = leaf;
         next++;
-        Finding anchor = checkpoints.check(record, leaf);
-        anchored = anchored == null ? anchor : anchored;
+        checkpoints.check(record, leaf);
         weigh(record);
         return null;
     }
@@ -126,10 +168,10 @@ final class Verification {
     }
 
     private void weigh(AuditRecord record) {
-        stateRoots.see(record);
-        for (MeaningCheck check : meanings) {
-            Finding finding = check.check(record);
-            meaning = meaning == null ? finding : meaning;
+        stateRoots.see(record, findings);
+        meanings.forEach(check -> findings.add(check.check(record)));
+        if (record.event().is(AuditAction.LOG_PRUNE) && record.event().result().equals(AuditEvent.OK)) {
+            pruned = record.event().number(Segments.BEFORE).orElse(0);
         }
     }
 
@@ -205,11 +247,11 @@ final class Verification {
                 && !macs.isRight(row, 1, TreeHash.leaf(row.record()));
     }
 
-    private @Nullable Finding checkEnd(AuditSource.End end) {
+    private @Nullable Finding checkHead(AuditSource.End end) {
         AuditHead head = head(end);
         if (end.head() == null) {
             if (next == 0) {
-                return hasKey ? finding(Damage.TRUNCATED, 0, "the whole log is gone") : checkpoints.checkEnd(log);
+                return hasKey ? finding(Damage.TRUNCATED, 0, "the whole log is gone") : null;
             }
             return finding(Damage.HEAD_MISSING, next, "nothing tells that this is the end");
         }
@@ -233,16 +275,7 @@ final class Verification {
                     ? finding(Damage.EDITED, next - 1, "the head names another record as the last")
                     : finding(Damage.FORKED, next, "the head names another record as the last");
         }
-        return contradiction(end);
-    }
-
-    /** The chain is whole: does it agree with everything else? */
-    private @Nullable Finding contradiction(AuditSource.End end) {
-        Finding finding = anchored == null ? checkpoints.checkEnd(log) : anchored;
-        if (finding == null && end.stateRoots() != null) {
-            finding = stateRoots.compare(end.stateRoots(), next);
-        }
-        return finding == null ? meaning : finding;
+        return null;
     }
 
     /** Whether a record of that number stands further on. */
@@ -293,11 +326,7 @@ final class Verification {
     }
 
     private static @Nullable AuditRecord parse(AuditRow row) {
-        try {
-            return AuditRecord.parse(row.record());
-        } catch (CborException e) {
-            return null;
-        }
+        return AuditRecord.of(row).orElse(null);
     }
 
     private static Finding finding(Damage damage, long seq, String detail) {

@@ -3,23 +3,20 @@
 package org.ferrohsm.core.audit;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
-import static java.nio.file.StandardOpenOption.CREATE_NEW;
-import static java.nio.file.StandardOpenOption.READ;
-import static java.nio.file.StandardOpenOption.WRITE;
 
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.channels.Channels;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Arrays;
 import java.util.HexFormat;
-import java.util.Set;
 import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.secret.SecretBytes;
 import org.ferrohsm.core.text.SmallText;
 
@@ -34,6 +31,8 @@ public final class VerificationKey implements AutoCloseable {
             epoch ([0-9]{1,15})
             key ([0-9a-f]{64})
             """);
+
+    private static final int MAX_FILE = 1 << 16;
 
     private final UUID log;
     private final EpochKey key;
@@ -69,10 +68,24 @@ public final class VerificationKey implements AutoCloseable {
      * @throws org.ferrohsm.core.fault.HsmException ARGUMENTS_BAD if it is none or cannot be read
      */
     public static VerificationKey read(Path file) {
+        try (InputStream in = Files.newInputStream(file)) {
+            return read(file.toString(), in);
+        } catch (IOException e) {
+            throw unreadable(file.toString(), e);
+        }
+    }
+
+    private static HsmException unreadable(String file, IOException cause) {
+        return Fault.ARGUMENTS_BAD.because(
+                "cannot read the audit verification key " + file + ": check its path and permissions", cause);
+    }
+
+    /** The same for a stream; {@code file} is what messages call it. */
+    public static VerificationKey read(String file, InputStream in) {
         byte[] content = new byte[0];
         try {
-            content = SmallText.bytes(file);
-            Matcher matcher = FILE.matcher(SmallText.clean(content, file.toString()));
+            content = in.readNBytes(MAX_FILE);
+            Matcher matcher = FILE.matcher(SmallText.clean(content, file));
             if (!matcher.matches()) {
                 throw Fault.ARGUMENTS_BAD.because(file
                         + " is not an audit verification key, which begins with ferrohsm-audit-verification-key 1:"
@@ -82,7 +95,7 @@ public final class VerificationKey implements AutoCloseable {
             return new VerificationKey(
                     UUID.fromString(matcher.group(1)), new EpochKey(Long.parseLong(matcher.group(2)), key));
         } catch (IOException e) {
-            throw Fault.ARGUMENTS_BAD.because("cannot read the audit verification key " + file, e);
+            throw unreadable(file, e);
         } finally {
             Arrays.fill(content, (byte) 0);
         }
@@ -96,19 +109,10 @@ public final class VerificationKey implements AutoCloseable {
                                 + HexFormat.of().formatHex(bytes) + "\n")
                         .getBytes(US_ASCII));
         try {
-            try (FileChannel channel = FileChannel.open(
-                    file,
-                    Set.of(CREATE_NEW, WRITE),
-                    PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")))) {
-                ByteBuffer buffer = ByteBuffer.wrap(content);
-                while (buffer.hasRemaining()) {
-                    channel.write(buffer);
-                }
-                channel.force(true);
+            try (OutputStream out = Channels.newOutputStream(DurableFiles.create(file))) {
+                out.write(content);
             }
-            try (FileChannel directory = FileChannel.open(folder, READ)) {
-                directory.force(true);
-            }
+            DurableFiles.sync(file);
             return file;
         } catch (IOException e) {
             throw Fault.DEVICE_ERROR.because("cannot write the audit verification key " + file, e);

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.ferrohsm.core.audit.AuditSource;
+import org.ferrohsm.core.audit.Segments;
 import org.ferrohsm.store.api.AuditRow;
 import org.ferrohsm.store.api.IndexColumn;
 import org.ferrohsm.store.api.ObjectPosition;
@@ -53,7 +54,7 @@ final class RowOutput {
         for (TokenRow token : tokens) {
             objects += tx.countObjects(token.id());
         }
-        long records = tx.lastAudit().orElse(-1) + 1;
+        long records = tx.lastAudit().orElse(-1) + 1 - Segments.first(tx);
         total = tokens.size() + objects + records;
         entries(tx, Scopes.STORE);
         for (TokenRow token : tokens) {

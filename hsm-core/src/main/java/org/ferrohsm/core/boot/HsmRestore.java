@@ -7,9 +7,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.io.Writer;
+import java.nio.channels.Channels;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.util.ArrayList;
@@ -21,6 +21,7 @@ import org.ferrohsm.core.audit.AuditAction;
 import org.ferrohsm.core.audit.AuditEvent;
 import org.ferrohsm.core.audit.AuditExport;
 import org.ferrohsm.core.audit.AuditLog;
+import org.ferrohsm.core.audit.DurableFiles;
 import org.ferrohsm.core.audit.VerificationKey;
 import org.ferrohsm.core.backup.BackupFile;
 import org.ferrohsm.core.backup.Manifest;
@@ -115,10 +116,11 @@ public final class HsmRestore {
         Path file = folder.resolve("audit-" + log.claimedLog() + ".export");
         try {
             Files.createDirectories(folder);
-            try (Writer out = Files.newBufferedWriter(file, UTF_8, StandardOpenOption.CREATE_NEW)) {
+            try (Writer out = Channels.newWriter(DurableFiles.create(file), UTF_8)) {
                 written.add(file);
                 AuditExport.write(log, out);
             }
+            DurableFiles.sync(file);
             return file;
         } catch (IOException e) {
             throw Fault.ARGUMENTS_BAD.because(

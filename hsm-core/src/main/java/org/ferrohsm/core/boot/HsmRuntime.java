@@ -14,6 +14,7 @@ import org.ferrohsm.core.audit.AuditLog;
 import org.ferrohsm.core.audit.AuditOrigin;
 import org.ferrohsm.core.audit.AuditSettings;
 import org.ferrohsm.core.audit.Checkpoints;
+import org.ferrohsm.core.audit.Pruning;
 import org.ferrohsm.core.audit.UsageLeases;
 import org.ferrohsm.core.engine.Engines;
 import org.ferrohsm.core.fault.Fault;
@@ -292,6 +293,10 @@ public final class HsmRuntime implements AutoCloseable {
 
     public Anchoring anchoring() {
         return anchoring;
+    }
+
+    public Pruning pruning() {
+        return new Pruning(store, audit, checkpoints, anchoring);
     }
 
     public Checkpoints checkpoints() {

@@ -52,7 +52,7 @@ final class LastStates implements AuditSource {
     public @Nullable AuditRow next() {
         AuditRow row = log.next();
         if (row != null) {
-            count++;
+            count = row.seq() + 1;
             last = TreeHash.leaf(row.record());
             try {
                 AuditEvent event = AuditRecord.parse(row.record()).event();

@@ -2,19 +2,19 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.service;
 
+import java.io.Closeable;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
-import org.ferrohsm.core.audit.CheckpointFile;
-import org.ferrohsm.core.audit.Evidence;
-import org.ferrohsm.core.engine.Engines;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.text.SmallText;
 import org.ferrohsm.core.tlog.NoteException;
 import org.ferrohsm.core.tlog.NoteKey;
-import org.ferrohsm.core.tlog.NoteVerifier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,26 +26,40 @@ import org.jspecify.annotations.Nullable;
  */
 public record AuditEvidence(
         @Nullable Path keyFile, @Nullable Path checkpointKeys, List<Path> anchors) {
-    /** Runs {@code work} with the files opened. */
-    <T> T use(Function<Evidence, T> work) {
-        List<CheckpointFile> files = new ArrayList<>();
-        try {
-            for (Path anchor : anchors) {
-                files.add(openFile(anchor));
-            }
-            List<NoteKey> keys = checkpointKeys == null ? List.of() : keys(checkpointKeys);
-            return work.apply(new Evidence(new NoteVerifier(new Engines()), keys, files));
-        } finally {
-            files.forEach(CheckpointFile::close);
+    /** No evidence at all. */
+    public static final AuditEvidence NONE = new AuditEvidence(null, null, List.of());
+
+    /** Runs {@code work} with these files and {@code exports} open. */
+    public <T> T use(List<Path> exports, Function<AuditInputs, T> work) {
+        try (OpenFiles files = new OpenFiles()) {
+            return work.apply(new AuditInputs(
+                    keyFile == null ? null : files.open(keyFile),
+                    checkpointKeys == null ? List.of() : keys(checkpointKeys),
+                    anchors.stream().map(files::open).toList(),
+                    exports.stream().map(files::open).toList()));
+        } catch (IOException | UncheckedIOException e) {
+            throw Fault.ARGUMENTS_BAD.because("cannot read one of the files: " + e.getMessage(), e);
         }
     }
 
-    private static CheckpointFile openFile(Path file) {
-        try {
-            return new CheckpointFile(file);
-        } catch (IOException e) {
-            throw Fault.ARGUMENTS_BAD.because(
-                    "cannot read the checkpoints in " + file + ": check its path and mode", e);
+    private static final class OpenFiles implements Closeable {
+        private final List<InputStream> streams = new ArrayList<>();
+
+        AuditInputs.Input open(Path file) {
+            try {
+                InputStream in = Files.newInputStream(file);
+                streams.add(in);
+                return new AuditInputs.Input(file.toString(), in);
+            } catch (IOException e) {
+                throw AuditInputs.unreadable(file.toString(), e);
+            }
+        }
+
+        @Override
+        public void close() throws IOException {
+            for (InputStream in : streams) {
+                in.close();
+            }
         }
     }
 

@@ -3,29 +3,29 @@
 package org.ferrohsm.core.service;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.NoSuchElementException;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.UUID;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
+import java.util.stream.Stream;
 import org.ferrohsm.core.audit.AuditExport;
 import org.ferrohsm.core.audit.AuditRecord;
 import org.ferrohsm.core.audit.AuditSource;
 import org.ferrohsm.core.audit.AuditVerifier;
-import org.ferrohsm.core.audit.JoinedSource;
+import org.ferrohsm.core.audit.Segments;
 import org.ferrohsm.core.audit.StoreSource;
 import org.ferrohsm.core.audit.VerificationKey;
 import org.ferrohsm.core.audit.VerifyReport;
-import org.ferrohsm.core.audit.cbor.CborException;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.tlog.InclusionProof;
@@ -70,6 +70,11 @@ public final class AuditService {
         this.keyFolder = keyFolder;
     }
 
+    /** The number of the first record that has not been archived. */
+    public long first() {
+        return read(Segments::first);
+    }
+
     /** The number of the newest record, empty if there is none. */
     public OptionalLong last() {
         return read(StoreReader::lastAudit);
@@ -78,8 +83,8 @@ public final class AuditService {
     /** The records from {@code seq} on, read page by page. */
     public Iterator<Entry> from(long seq) {
         return new Iterator<>() {
-            private long next = seq;
-            private Iterator<AuditRow> page = page(seq);
+            private long next = Math.max(seq, first());
+            private Iterator<AuditRow> page = page(next);
 
             @Override
             public boolean hasNext() {
@@ -118,12 +123,21 @@ public final class AuditService {
      * Verifies the store's log, and the tokens' state against it.
      *
      * @param evidence without a verification key no MAC is checked
-     * @param progress is told how many records have been read
+     * @param progress is told the number of the next record
      */
     public VerifyReport verify(AuditEvidence evidence, LongConsumer progress) {
+        return evidence.use(List.of(), inputs -> verifyStore(inputs, null, progress));
+    }
+
+    /** The same, with the archives in {@code inputs} first. Without a key it uses {@link #keyFile}, if that exists. */
+    public VerifyReport verifyStore(AuditInputs inputs, LongConsumer progress) {
+        return verifyStore(inputs, keyFile(), progress);
+    }
+
+    private VerifyReport verifyStore(AuditInputs inputs, @Nullable Path defaultKey, LongConsumer progress) {
         StateRoot roots = stateRoot;
         try (AuditSource source = new StoreSource(store, roots == null ? null : reader -> stateRoots(roots, reader))) {
-            return verify(source, evidence, progress);
+            return verify(inputs.log(List.of(source)), inputs, defaultKey, progress);
         } catch (StoreException e) {
             throw Transactions.fault(e);
         }
@@ -131,7 +145,7 @@ public final class AuditService {
 
     /** Verifies a log that {@link #export} wrote, in one piece or several, the oldest first. */
     public static VerifyReport verifyExport(List<Path> pieces, AuditEvidence evidence, LongConsumer progress) {
-        return withExport(pieces, source -> verify(source, evidence, progress));
+        return evidence.use(pieces, inputs -> verify(inputs.log(List.of()), inputs, null, progress));
     }
 
     /** The number of the last record of a log that {@link #export} wrote, empty if its end has none. */
@@ -157,23 +171,18 @@ public final class AuditService {
         return withExport(pieces, source -> ProofService.prove(source, seq, checkpoint));
     }
 
+    /** Passes the records of exports or archives to {@code work}. */
+    public static void readExport(List<Path> pieces, Consumer<Stream<Entry>> work) {
+        withExport(pieces, source -> {
+            work.accept(Stream.generate(() -> Optional.ofNullable(source.next()))
+                    .takeWhile(Optional::isPresent)
+                    .map(row -> entry(row.orElseThrow())));
+            return true;
+        });
+    }
+
     private static <T> T withExport(List<Path> pieces, Function<AuditSource, T> work) {
-        List<AuditSource> opened = new ArrayList<>();
-        try {
-            for (Path piece : pieces) {
-                AuditExport export = AuditExport.open(piece);
-                opened.add(export);
-                if (!export.isExport()) {
-                    throw Fault.ARGUMENTS_BAD.because(
-                            piece + " is not a log: it has none of the lines that `ferrohsm audit export` writes");
-                }
-            }
-            return work.apply(new JoinedSource(opened));
-        } catch (IOException | UncheckedIOException e) {
-            throw Fault.ARGUMENTS_BAD.because("cannot read " + pieces + ": check paths and modes", e);
-        } finally {
-            opened.forEach(AuditSource::close);
-        }
+        return AuditEvidence.NONE.use(pieces, inputs -> work.apply(inputs.log(List.of())));
     }
 
     /** Writes the log to {@code out}, to be verified elsewhere. */
@@ -190,16 +199,19 @@ public final class AuditService {
         }
     }
 
-    private static VerifyReport verify(AuditSource source, AuditEvidence evidence, LongConsumer progress) {
-        AuditVerifier verifier = new AuditVerifier(AuditVerifier.CLOCK_TOLERANCE);
-        AuditSource counted = new CountedSource(source, progress);
-        Path keyFile = evidence.keyFile();
-        if (keyFile == null) {
-            return evidence.use(files -> verifier.verify(counted, null, files));
+    private static VerifyReport verify(
+            AuditSource source, AuditInputs inputs, @Nullable Path defaultKey, LongConsumer progress) {
+        try (VerificationKey key = key(inputs.key(), defaultKey)) {
+            return new AuditVerifier(AuditVerifier.CLOCK_TOLERANCE)
+                    .verify(new CountedSource(source, progress), key, inputs.evidence());
         }
-        try (VerificationKey key = VerificationKey.read(keyFile)) {
-            return evidence.use(files -> verifier.verify(counted, key, files));
+    }
+
+    private static @Nullable VerificationKey key(AuditInputs.@Nullable Input given, @Nullable Path defaultKey) {
+        if (given != null) {
+            return VerificationKey.read(given.name(), given.bytes());
         }
+        return defaultKey == null ? null : VerificationKey.read(defaultKey);
     }
 
     /** A token whose state cannot be told is in none that the log could tell of. */
@@ -228,18 +240,13 @@ public final class AuditService {
     }
 
     private static Entry entry(AuditRow row) {
-        try {
-            return new Entry(row.seq(), AuditRecord.parse(row.record()));
-        } catch (CborException e) {
-            return new Entry(row.seq(), null);
-        }
+        return new Entry(row.seq(), AuditRecord.of(row).orElse(null));
     }
 
     /** Tells how far it has been read. */
     private static final class CountedSource implements AuditSource {
         private final AuditSource source;
         private final LongConsumer progress;
-        private long count;
 
         CountedSource(AuditSource source, LongConsumer progress) {
             this.source = source;
@@ -260,7 +267,7 @@ public final class AuditService {
         public @Nullable AuditRow next() {
             AuditRow row = source.next();
             if (row != null) {
-                progress.accept(++count);
+                progress.accept(row.seq() + 1);
             }
             return row;
         }

@@ -5,12 +5,15 @@ package org.ferrohsm.core.service;
 import java.util.Iterator;
 import java.util.List;
 import java.util.NoSuchElementException;
+import java.util.Optional;
 import org.ferrohsm.core.audit.AuditRecord;
 import org.ferrohsm.core.audit.AuditSource;
+import org.ferrohsm.core.audit.Segments;
 import org.ferrohsm.core.audit.cbor.CborException;
 import org.ferrohsm.core.engine.Engines;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.tlog.Checkpoint;
+import org.ferrohsm.core.tlog.Frontier;
 import org.ferrohsm.core.tlog.InclusionProof;
 import org.ferrohsm.core.tlog.NoteException;
 import org.ferrohsm.core.tlog.NoteKey;
@@ -63,7 +66,10 @@ public final class ProofService {
                         + " only: make a newer one with `ferrohsm audit checkpoint`");
             }
             Leaves leaves = new Leaves(source, seq);
-            List<byte[]> hashes = TreeProof.inclusion(seq, head.size(), leaves);
+            if (seq >= 0 && seq < leaves.archived.size()) {
+                throw Fault.ARGUMENTS_BAD.because("record " + seq + " has been archived: give its archive with --file");
+            }
+            List<byte[]> hashes = TreeProof.inclusion(seq, head.size(), leaves.archived, leaves);
             leaves.upTo(seq);
             InclusionProof proof = new InclusionProof(leaves.wanted(), seq, hashes, note);
             if (!proof.isRight()) {
@@ -109,6 +115,7 @@ public final class ProofService {
     private static final class Leaves implements Iterator<byte[]> {
         private final AuditSource source;
         private final long wanted;
+        private final Frontier archived;
         private long next;
         private @Nullable AuditRow row;
         private byte @Nullable [] kept;
@@ -117,6 +124,11 @@ public final class ProofService {
             this.source = source;
             this.wanted = wanted;
             this.row = source.next();
+            this.archived = Optional.ofNullable(row)
+                    .flatMap(AuditRecord::of)
+                    .flatMap(Segments::treeBefore)
+                    .orElseGet(Frontier::new);
+            this.next = archived.size();
         }
 
         /** Reads on until record {@code seq} has been read. */

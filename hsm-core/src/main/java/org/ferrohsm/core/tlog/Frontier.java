@@ -90,6 +90,14 @@ public final class Frontier {
         throw new IllegalArgumentException("leaves " + from + " to " + to + " are inside a subtree");
     }
 
+    /** The subtree that starts at leaf {@code from}, as far as it has grown; empty if it starts after the last leaf. */
+    Frontier subtree(long from) {
+        Frontier subtree = new Frontier();
+        subtree.size = Math.max(0, size - from);
+        subtree.roots.addAll(roots.subList(roots.size() - Long.bitCount(subtree.size), roots.size()));
+        return subtree;
+    }
+
     private byte[] fold(int first, int end) {
         byte[] hash = roots.get(end - 1);
         for (int i = end - 2; i >= first; i--) {

@@ -24,12 +24,17 @@ public final class TreeProof {
      * @throws IllegalArgumentException if the tree has no such leaf, or there are too few leaves
      */
     public static List<byte[]> inclusion(long index, long size, Iterator<byte[]> leaves) {
-        if (index < 0 || index >= size) {
+        return inclusion(index, size, new Frontier(), leaves);
+    }
+
+    /** The same for a leaf after the tree {@code known}; {@code leaves} are those that follow that tree. */
+    public static List<byte[]> inclusion(long index, long size, Frontier known, Iterator<byte[]> leaves) {
+        if (index < known.size() || index >= size) {
             throw new IllegalArgumentException("no leaf " + index + " in a tree of " + size);
         }
         List<Range> path = new ArrayList<>();
         path(index, new Range(0, size), path);
-        return hashes(path, new Frontier(), leaves);
+        return hashes(path, known, leaves);
     }
 
     /**
@@ -119,7 +124,7 @@ public final class TreeProof {
                 found.put(range.from, known.hash(range.from, range.to));
                 continue;
             }
-            Frontier subtree = new Frontier();
+            Frontier subtree = known.subtree(range.from);
             for (; next < range.to; next++) {
                 if (!leaves.hasNext()) {
                     throw new IllegalArgumentException("there are only " + next + " leaves");

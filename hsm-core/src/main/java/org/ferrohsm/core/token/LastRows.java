@@ -3,10 +3,8 @@
 package org.ferrohsm.core.token;
 
 import java.util.Arrays;
-import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.concurrent.ConcurrentHashMap;
 import org.ferrohsm.core.audit.AuditLog;
 import org.ferrohsm.core.audit.AuditTail;
 import org.ferrohsm.core.fault.Fault;
@@ -21,8 +19,8 @@ public final class LastRows {
     private final Transactions store;
     private final Slots slots;
     private final StateRoot stateRoot;
-    private final AuditLog audit;
-    private final Map<UUID, AuditTail> tails = new ConcurrentHashMap<>();
+
+    private final AuditTail tail;
 
     private record Found(Optional<ObjectRow> row, boolean isCertain) {}
 
@@ -30,7 +28,7 @@ public final class LastRows {
         this.store = store;
         this.slots = slots;
         this.stateRoot = stateRoot;
-        this.audit = audit;
+        this.tail = new AuditTail(audit);
     }
 
     /**
@@ -68,11 +66,7 @@ public final class LastRows {
             throw Fault.DEVICE_ERROR.because("object " + row.id() + " of token " + token
                     + " has been put back: it was changed or destroyed since; restore the store from a backup");
         }
-        boolean isOnRecord = tails.computeIfAbsent(token, id -> new AuditTail(audit))
-                .last(tx, event -> token.equals(event.token()) && event.stateRoot() != null)
-                .filter(event -> Arrays.equals(event.stateRoot(), stateRoot.current(tx, token)))
-                .isPresent();
-        if (!isOnRecord) {
+        if (!Arrays.equals(tail.of(tx, token).stateRoot(), stateRoot.current(tx, token))) {
             throw Fault.DEVICE_ERROR.because("the objects of token " + token
                     + " are not those that the audit log tells of: an earlier state has been put back; restore the store"
                     + " from a backup");

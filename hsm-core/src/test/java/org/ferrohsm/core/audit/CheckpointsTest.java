@@ -14,7 +14,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -228,9 +227,9 @@ class CheckpointsTest {
         SignedNote swapped = new SignedNote(second.text(), first.signatures());
         assertFound(Damage.CHECKPOINT_INVALID, 8, verify(anchor(first, swapped)));
         SignedNote foreign = CheckpointKeys.generate(engines, new UUID(6, 6)).sign(5, new byte[32], 0);
-        assertFound(Damage.CHECKPOINT_INVALID, 0, verify(anchor(foreign)));
+        assertFound(Damage.CHECKPOINT_INVALID, 8, verify(anchor(foreign)));
         SignedNote forged = CheckpointKeys.generate(engines, log.id()).sign(5, new byte[32], 0);
-        assertFound(Damage.CHECKPOINT_INVALID, 0, verify(anchor(forged)));
+        assertFound(Damage.CHECKPOINT_INVALID, 8, verify(anchor(forged)));
         assertNull(verify(anchor(first, second)).finding());
         assertNull(verify(anchor(first, first, second)).finding());
     }
@@ -255,13 +254,26 @@ class CheckpointsTest {
     }
 
     @Test
-    void a_file_that_is_something_else_after_its_first_checkpoint_is_refused_with_the_line() throws Exception {
-        logins(1);
-        Path file = anchor(checkpoints.make());
-        long lines = Files.readAllLines(file).size();
-        Files.writeString(file, "and so on\n", StandardOpenOption.APPEND);
-        HsmException refusal = assertThrows(HsmException.class, () -> verify(file));
-        assertTrue(String.valueOf(refusal.getMessage()).contains("line " + (lines + 1)), () -> String.valueOf(refusal));
+    void a_note_torn_at_any_point_does_not_spoil_the_checkpoints_around_it() throws IOException {
+        String first = checkpoints.make().format();
+        log.append(AuditFixture.login());
+        String second = checkpoints.make().format();
+        for (int length = 1; length < second.length(); length += length < 400 ? 13 : 997) {
+            VerifyReport report = verify(
+                    Files.writeString(folder.resolve("torn"), first + "\n" + second.substring(0, length) + second));
+            assertEquals(List.of(), report.findings(), "torn after " + length);
+            assertEquals(report.count(), report.anchored());
+        }
+    }
+
+    @Test
+    void a_forged_checkpoint_in_an_anchor_is_ignored_only_if_the_auditor_brought_the_keys() throws IOException {
+        String note = checkpoints.make().format();
+        Path file = Files.writeString(folder.resolve("forged"), note.replaceFirst("\n[0-9]+\n", "\n999999\n") + note);
+        VerifyReport report = verify(store, checkpoints.publicKeys(), file);
+        assertEquals(
+                List.of(new VerifyReport.Comparison(file.toString(), true, 1, report.count(), 0, 1)), report.anchors());
+        assertFound(Damage.CHECKPOINT_INVALID, report.count(), verify(file));
     }
 
     @Test

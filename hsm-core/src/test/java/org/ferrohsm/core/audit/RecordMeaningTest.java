@@ -12,6 +12,8 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.ferrohsm.core.audit.VerifyReport.Finding;
@@ -77,25 +79,48 @@ class RecordMeaningTest {
     }
 
     @Test
-    void a_clock_set_back_beyond_the_tolerance_is_found_and_within_it_is_not() {
+    void a_clock_set_back_beyond_the_tolerance_is_listed_once_and_within_it_is_not() {
         try (AuditLog log = open(new UUID(1, 1))) {
             time.wall(Duration.ofSeconds(-5));
             log.append(login());
-            assertNull(verify(null).finding());
+            assertEquals(List.of(), verify(null).clockSteps());
             time.wall(Duration.ofMillis(-1));
             log.append(login());
+            log.append(login());
         }
-        assertFound(Damage.CLOCK_REWOUND, 2, verify(null));
+        assertNull(verify(null).finding());
+        assertEquals(
+                List.of(new VerifyReport.ClockStep(2, "node-1", 5001)),
+                verify(null).clockSteps());
     }
 
     @Test
-    void a_clock_set_back_between_two_runs_is_found() {
+    void a_clock_set_back_between_two_runs_is_recorded_and_is_not_damage() {
         open(new UUID(1, 1)).close();
         time.wall(Duration.ofDays(-1));
         try (AuditLog log = open(new UUID(2, 2))) {
             log.append(login());
         }
-        assertFound(Damage.CLOCK_REWOUND, 1, verify(null));
+        assertNull(verify(null).finding());
+        assertEquals(List.of("LOG_CREATE", "LOG_START", "CLOCK_SET", "LOGIN"), AuditFixture.operations(store));
+        assertEquals(
+                86_400_000,
+                AuditFixture.records(store).get(2).event().number("back-ms").orElseThrow());
+    }
+
+    @Test
+    void many_small_findings_do_not_hide_a_graver_one_after_them() {
+        try (AuditLog log = open(new UUID(1, 1))) {
+            log.append(Collections.nCopies(150, closing(leaseKey(1), 0, 1, 0)));
+            log.append(
+                    AuditEvent.of(AuditAction.SIGN).approvalHash(new byte[32]).build());
+        }
+        VerifyReport report = verify(Map.of(AuditFixture.TOKEN, new byte[32]));
+        assertEquals(
+                List.of(Damage.STATE_ROOT_MISMATCH, Damage.GOVERNANCE_INCONSISTENT, Damage.LEASE_INCONSISTENT),
+                report.findings().stream().map(Finding::damage).distinct().toList());
+        assertEquals(102, report.findings().size());
+        assertEquals(50, report.unlisted());
     }
 
     private static AuditEvent closing(LeaseKey key, long lease, long uses, long failures) {
@@ -187,12 +212,11 @@ class RecordMeaningTest {
     void damage_to_the_chain_is_named_before_what_earlier_records_say_wrongly() {
         Tape tape;
         try (AuditLog log = open(new UUID(1, 1))) {
-            time.wall(Duration.ofDays(-1));
-            log.append(login());
+            log.append(closing(leaseKey(1), 0, 1, 0));
             log.append(login());
             tape = Tape.of(store, log, folder);
         }
-        assertFound(Damage.CLOCK_REWOUND, 1, verify(null));
+        assertFound(Damage.LEASE_INCONSISTENT, 1, verify(null));
         VerifyReport report = tape.with(tape.rows().subList(0, 2)).verify();
         assertEquals(Damage.TRUNCATED.exitCode(), report.exitCode());
     }

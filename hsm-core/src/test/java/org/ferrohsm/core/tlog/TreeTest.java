@@ -126,4 +126,21 @@ class TreeTest {
                         3,
                         IntStream.empty().mapToObj(TreeTest::leaf).iterator()));
     }
+
+    @Test
+    void a_proof_is_the_same_when_earlier_leaves_are_known_only_by_their_frontier() {
+        List<byte[]> all = IntStream.range(0, 37)
+                .mapToObj(i -> TreeHash.leaf(new byte[] {(byte) i}))
+                .toList();
+        Frontier known = new Frontier();
+        for (int first = 0; first < all.size(); first++) {
+            for (int index = first; index < all.size(); index++) {
+                assertArrayEquals(
+                        TreeProof.inclusion(index, all.size(), all.iterator()).toArray(),
+                        TreeProof.inclusion(index, all.size(), known, all.listIterator(first))
+                                .toArray());
+            }
+            known.add(all.get(first));
+        }
+    }
 }

@@ -47,25 +47,31 @@ public final class TextLines implements Closeable {
 
     /** Opens a file of any length, whose lines are cut where they are longer than {@code maxLine} characters. */
     public static TextLines open(Path file, int maxLine) throws IOException {
-        return open(file, maxLine, CodingErrorAction.REPORT);
+        return open(file.toString(), Files.newInputStream(file), maxLine, CodingErrorAction.REPORT);
     }
 
     /** The same for who names what is not UTF-8 as damage: it reads as U+FFFD. */
     public static TextLines openDamaged(Path file, int maxLine) throws IOException {
-        return open(file, maxLine, CodingErrorAction.REPLACE);
+        return openDamaged(file.toString(), Files.newInputStream(file), maxLine);
     }
 
-    private static TextLines open(Path file, int maxLine, CodingErrorAction whenMalformed) throws IOException {
-        InputStream bytes = new BufferedInputStream(Files.newInputStream(file));
+    /** The same for a stream, which is closed with the result. */
+    public static TextLines openDamaged(String name, InputStream in, int maxLine) throws IOException {
+        return open(name, in, maxLine, CodingErrorAction.REPLACE);
+    }
+
+    private static TextLines open(String name, InputStream in, int maxLine, CodingErrorAction whenMalformed)
+            throws IOException {
+        InputStream bytes = new BufferedInputStream(in);
         boolean opened = false;
         try {
             bytes.mark(ByteOrderMark.LOOK);
-            ByteOrderMark.length(bytes.readNBytes(ByteOrderMark.LOOK), file.toString());
+            ByteOrderMark.length(bytes.readNBytes(ByteOrderMark.LOOK), name);
             bytes.reset();
             Reader reader = new InputStreamReader(
                     bytes, StandardCharsets.UTF_8.newDecoder().onMalformedInput(whenMalformed));
             opened = true;
-            return new TextLines(file.toString(), reader, maxLine);
+            return new TextLines(name, reader, maxLine);
         } finally {
             if (!opened) {
                 bytes.close();

@@ -55,4 +55,7 @@ public interface StoreWriter extends StoreReader {
      * @throws StoreConflictException if its number is not the next one
      */
     void appendAudit(AuditRow row);
+
+    /** Removes the audit records before number {@code before}. The newest always stays, so that numbers are never reused. */
+    void dropAudit(long before);
 }

@@ -108,8 +108,8 @@ class MemoryReader implements StoreReader {
 
     @Override
     public OptionalLong lastAudit() {
-        int size = snapshot().audit().size();
-        return size == 0 ? OptionalLong.empty() : OptionalLong.of(size - 1L);
+        long next = snapshot().audit().next();
+        return next == 0 ? OptionalLong.empty() : OptionalLong.of(next - 1);
     }
 
     @Override

@@ -146,11 +146,21 @@ final class MemoryWriter extends MemoryReader implements StoreWriter {
     public void appendAudit(AuditRow row) {
         Rows.check(row);
         ready();
-        if (row.seq() != audit.size()) {
-            throw conflict("The next audit record is number " + audit.size() + ", not " + row.seq() + ".");
+        if (row.seq() != audit.next()) {
+            throw conflict("The next audit record is number " + audit.next() + ", not " + row.seq() + ".");
         }
         audit = audit.append(copy(row));
         changed();
+    }
+
+    @Override
+    public void dropAudit(long before) {
+        ready();
+        long first = Math.min(before, audit.next() - 1);
+        if (first > audit.first()) {
+            audit = audit.from(first);
+            changed();
+        }
     }
 
     private Map<String, byte[]> ownEntries(UUID scope) {

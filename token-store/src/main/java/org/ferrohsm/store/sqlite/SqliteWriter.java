@@ -122,6 +122,11 @@ final class SqliteWriter extends SqliteReader implements StoreWriter {
         update("INSERT INTO audit (seq, record, mac) VALUES (?, ?, ?)", row.seq(), row.record(), row.mac());
     }
 
+    @Override
+    public void dropAudit(long before) {
+        update("DELETE FROM audit WHERE seq < ?", Math.min(before, lastAudit().orElse(0)));
+    }
+
     private int update(String sql, @Nullable Object... parameters) {
         int count = session().update(sql, parameters);
         changed |= count > 0;

@@ -11,6 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import java.util.UUID;
+import java.util.stream.LongStream;
 import org.ferrohsm.store.api.AuditRow;
 import org.ferrohsm.store.api.Scopes;
 import org.ferrohsm.store.api.StoreConflictException;
@@ -139,5 +140,26 @@ public interface EntryAndAuditContract extends StoreFixture {
         AuditRow read = store().read(reader -> reader.audit(0, 1)).get(0);
         assertArrayEquals(bytes("record"), read.record());
         assertArrayEquals(bytes("mac"), read.mac());
+    }
+
+    @Test
+    default void dropping_audit_records_keeps_the_newest_and_the_numbering() {
+        change(writer -> LongStream.range(0, 10).forEach(seq -> writer.appendAudit(audit(seq))));
+        change(writer -> writer.dropAudit(7));
+        assertEquals(
+                List.of(7L, 8L),
+                store().read(reader -> reader.audit(0, 2)).stream()
+                        .map(AuditRow::seq)
+                        .toList());
+        change(writer -> {
+            writer.dropAudit(Long.MAX_VALUE);
+            writer.appendAudit(audit(10));
+            writer.dropAudit(3);
+        });
+        assertEquals(
+                List.of(9L, 10L),
+                store().read(reader -> reader.audit(8, 5)).stream()
+                        .map(AuditRow::seq)
+                        .toList());
     }
 }

@@ -5,14 +5,12 @@ package org.ferrohsm.core.governance.ledger;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Predicate;
 import org.ferrohsm.core.audit.AuditEvent;
 import org.ferrohsm.core.audit.AuditLog;
 import org.ferrohsm.core.audit.AuditTail;
+import org.ferrohsm.core.audit.TokenSummary;
 import org.ferrohsm.core.audit.cbor.CborException;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.seal.RootKey;
@@ -29,16 +27,17 @@ public final class Ledger {
     public static final String BOOK = "book";
 
     /** The detail of an audit record that holds the change's number. */
-    public static final String CHANGE = "governance";
+    public static final String CHANGE = TokenSummary.CHANGE;
 
     private final AuditLog audit;
     private final GovernanceTime time;
     private final RowSealer sealer;
     private final StateRoot stateRoot;
-    private final Map<UUID, AuditTail> tails = new ConcurrentHashMap<>();
+    private final AuditTail tail;
 
     public Ledger(RootKey root, AuditLog audit, GovernanceTime time, SecureRandom random) {
         this.audit = audit;
+        this.tail = new AuditTail(audit);
         this.time = time;
         this.sealer = new RowSealer(root, random);
         this.stateRoot = new StateRoot(root, random);
@@ -51,12 +50,8 @@ public final class Ledger {
      */
     public Optional<Book> read(StoreReader tx, UUID token) {
         return stored(tx, token).map(book -> {
-            long change = book.changes();
-            Predicate<AuditEvent> changes = event -> isChangeOf(token, event);
-            boolean last =
-                    tails.computeIfAbsent(token, id -> new AuditTail(audit)).isLast(tx, book.recorded(), changes);
-            boolean same = last && recordedChange(tx, book) == change;
-            if (!same) {
+            TokenSummary logged = tail.of(tx, token);
+            if (logged.change() != book.changes() || logged.changeSeq() != book.recorded()) {
                 throw Fault.DEVICE_ERROR.because("the governance of token " + token
                         + " is not what the audit log says: an earlier state has been put back, or the log is damaged");
             }
@@ -89,7 +84,7 @@ public final class Ledger {
      */
     public Book readOrBegin(StoreReader tx, UUID token) {
         return read(tx, token).orElseGet(() -> {
-            if (!new AuditTail(audit).hasNone(tx, event -> isChangeOf(token, event))) {
+            if (tail.of(tx, token).change() > 0) {
                 throw Fault.DEVICE_ERROR.because("the governance of token " + token
                         + " is gone, of which the audit log tells: restore the store from a backup");
             }
@@ -103,20 +98,12 @@ public final class Ledger {
         for (int i = 0; i < events.size(); i++) {
             AuditEvent.Builder event = events.get(i).token(book.token());
             if (i == events.size() - 1) {
-                // So that whoever looks for the state on record need not look further back than for this.
+                // Ties the change to the objects that the token has at this moment.
                 event.detail(CHANGE, book.changes() + 1).stateRoot(stateRoot.current(tx, book.token()));
             }
             records.add(event.build());
         }
         long first = audit.append(tx, records);
         sealer.seal(tx, book.token(), BOOK, book.encode(book.changes() + 1, first + records.size() - 1));
-    }
-
-    private static boolean isChangeOf(UUID token, AuditEvent event) {
-        return token.equals(event.token()) && event.number(CHANGE).isPresent();
-    }
-
-    private static long recordedChange(StoreReader tx, Book book) {
-        return AuditTail.event(tx, book.recorded()).number(CHANGE).orElse(-1);
     }
 }
