@@ -15,7 +15,7 @@ MVN = LC_ALL=C.UTF-8 JAVA_HOME=$(JDK) mvn -q -B -ntp
 # The same with a line now and then.
 MVN_TESTS = LC_ALL=C.UTF-8 JAVA_HOME=$(JDK) scripts/test-progress.sh target/test.log mvn -B -ntp
 
-PRODUCT := hsm-values pkcs11-wire hsm-client token-store hsm-core hsm-embedded jca-provider pkcs11-native pkcs11-bridge admin-cli
+PRODUCT := hsm-values pkcs11-wire hsm-client token-store hsm-core hsm-embedded ferrohsm-embedded jca-provider pkcs11-native pkcs11-bridge admin-cli
 # Folders too, so that a deleted file is noticed.
 SOURCES := $(shell find pom.xml .mvn $(PRODUCT) \( -name target -o -path '*/src/test' \) -prune \
 	-o \( -type f -o -type d -path '*/src/*' \) ! -name .jqwik-database -print)

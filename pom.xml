@@ -26,6 +26,7 @@
     <module>token-store</module>
     <module>hsm-core</module>
     <module>hsm-embedded</module>
+    <module>ferrohsm-embedded</module>
     <module>jca-provider</module>
     <module>pkcs11-bridge</module>
     <module>admin-cli</module>
@@ -120,6 +121,11 @@
       <dependency>
         <groupId>org.ferrohsm</groupId>
         <artifactId>hsm-embedded</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.ferrohsm</groupId>
+        <artifactId>ferrohsm-embedded</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -654,6 +660,23 @@
               </execution>
             </executions>
           </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- The jars that applications see are modules. -->
+    <profile>
+      <id>module</id>
+      <activation>
+        <file>
+          <exists>src/main/module/module-info.java</exists>
+        </file>
+      </activation>
+      <properties>
+        <!-- A descriptor can only be added to a jar that has none. -->
+        <maven.jar.forceCreation>true</maven.jar.forceCreation>
+      </properties>
+      <build>
+        <plugins>
           <!-- Adds the module descriptor to the jar: compiler, tests and Javadoc, which run before, go on with the class path. -->
           <plugin>
             <groupId>org.moditect</groupId>

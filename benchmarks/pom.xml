@@ -16,7 +16,7 @@
   <dependencies>
     <dependency>
       <groupId>org.ferrohsm</groupId>
-      <artifactId>hsm-core</artifactId>
+      <artifactId>hsm-embedded</artifactId>
     </dependency>
     <dependency>
       <groupId>org.ferrohsm</groupId>
@@ -25,6 +25,13 @@
     <dependency>
       <groupId>org.ferrohsm</groupId>
       <artifactId>ferrohsm-jca</artifactId>
+      <!-- Code here opens the provider's stores itself, which needs the same copy of SQLite. -->
+      <exclusions>
+        <exclusion>
+          <groupId>org.ferrohsm</groupId>
+          <artifactId>ferrohsm-embedded</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>org.openjdk.jmh</groupId>

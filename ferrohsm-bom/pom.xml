@@ -47,6 +47,11 @@
       </dependency>
       <dependency>
         <groupId>org.ferrohsm</groupId>
+        <artifactId>ferrohsm-embedded</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.ferrohsm</groupId>
         <artifactId>pkcs11-wire</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -23,11 +23,25 @@
       <groupId>org.ferrohsm</groupId>
       <artifactId>ferrohsm-jca</artifactId>
       <scope>test</scope>
+      <!-- Code here opens the provider's stores itself, which needs the same copy of SQLite. -->
+      <exclusions>
+        <exclusion>
+          <groupId>org.ferrohsm</groupId>
+          <artifactId>ferrohsm-embedded</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>org.ferrohsm</groupId>
       <artifactId>ferrohsm-jca</artifactId>
       <type>test-jar</type>
+      <!-- Code here opens the provider's stores itself, which needs the same copy of SQLite. -->
+      <exclusions>
+        <exclusion>
+          <groupId>org.ferrohsm</groupId>
+          <artifactId>ferrohsm-embedded</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <!-- The provider's tests make certificates with it. -->
     <dependency>

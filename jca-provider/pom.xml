@@ -18,9 +18,16 @@
       <groupId>org.ferrohsm</groupId>
       <artifactId>hsm-client</artifactId>
     </dependency>
+    <!-- Programs that only use a daemon can exclude it. -->
+    <dependency>
+      <groupId>org.ferrohsm</groupId>
+      <artifactId>ferrohsm-embedded</artifactId>
+      <scope>runtime</scope>
+    </dependency>
     <dependency>
       <groupId>org.ferrohsm</groupId>
       <artifactId>hsm-embedded</artifactId>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>org.bouncycastle</groupId>
@@ -107,6 +114,8 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
+          <!-- The tests open the provider's stores themselves, which needs the same copy of SQLite. -->
+          <classpathDependencyExcludes>org.ferrohsm:ferrohsm-embedded</classpathDependencyExcludes>
           <systemPropertyVariables>
             <log4j2.StatusLogger.level>OFF</log4j2.StatusLogger.level>
             <java.util.logging.config.file>${project.basedir}/src/test/resources/logging.properties</java.util.logging.config.file>

@@ -22,6 +22,15 @@ put() {
     changed=yes
 }
 
+# thin JAR: puts it without the jars nested in it, which lie next to it here.
+thin() {
+    scratch=$(mktemp -d)
+    (cd "$scratch" && "$jar" xf "$OLDPWD/$1" &&
+        "$jar" --create --no-manifest --date=2026-11-01T00:00:00Z --file thin.jar $(find . -type f ! -name '*.jar' | LC_ALL=C sort))
+    put 644 "$scratch/thin.jar" "$dist/lib/java/${1##*/}"
+    rm -r "$scratch"
+}
+
 # unpack JAR FOLDER-IN-JAR LIBRARY
 unpack() {
     if [ ! -e "$dist/lib/native/$3" ] || [ "$1" -nt "$dist/lib/native/$3" ]; then
@@ -40,6 +49,7 @@ for file in target/java/*.jar pkcs11-bridge/target/ferrohsm-pkcs11-bridge.jar jc
     case $file in
         *AmazonCorrettoCryptoProvider*"$accp".jar) ;;
         *AmazonCorrettoCryptoProvider*) continue ;;
+        */ferrohsm-embedded-*) thin "$file"; continue ;;
     esac
     put 644 "$file" "$dist/lib/java/${file##*/}"
 done

@@ -3,8 +3,7 @@
 # SPDX-License-Identifier: Apache-2.0
 #
 # publish.sh URL [MAVEN-OPTION...]: puts what Java programs depend on into a Maven repository: the BOM, and each jar with its
-# module descriptor, sources, Javadoc and CycloneDX SBOM. JAVA_HOME is the JDK that builds. Jars are built again, because a
-# module descriptor can be added only once.
+# sources, Javadoc and CycloneDX SBOM. JAVA_HOME is the JDK that builds.
 set -eu
 cd "$(dirname "$0")/.."
 url=$1
@@ -15,4 +14,4 @@ deploy() {
     mvn -q -B -ntp -Dmaven.test.skip -Dmaven.install.skip -Dmaven.jar.forceCreation -Dspotless.check.skip "-DaltDeploymentRepository=ferrohsm::$url" "$@" deploy
 }
 deploy -pl :ferrohsm,ferrohsm-bom "$@"
-deploy -Ppublish -pl token-store,hsm-core,pkcs11-wire,jca-provider "$@"
+deploy -Ppublish -pl hsm-values,pkcs11-wire,hsm-client,token-store,hsm-core,hsm-embedded,ferrohsm-embedded,jca-provider "$@"

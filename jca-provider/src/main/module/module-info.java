@@ -2,8 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 /** The JCA provider FerroHSM. */
 module org.ferrohsm.jca {
-    requires org.ferrohsm.core;
-    requires org.ferrohsm.wire;
+    requires org.ferrohsm.client;
 
     exports org.ferrohsm.jca;
     exports org.ferrohsm.jca.approval;

@@ -11,11 +11,13 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.fields;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaModifier;
+import com.tngtech.archunit.core.domain.properties.HasModifiers;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.lang.ArchCondition;
@@ -108,6 +110,47 @@ class ArchitectureTest {
                 .dependOnClassesThat(are(resideInAnyPackage(
                         "org.ferrohsm.store.sqlite..", "org.ferrohsm.store.memory..", "org.ferrohsm.store.support..")))
                 .check(CLASSES);
+    }
+
+    /** In a Java application they have different class loaders, so the JVM treats them as different packages. */
+    @Test
+    void the_core_uses_only_what_is_public_in_the_packages_that_it_shares_with_the_values() {
+        assertTrue(CLASSES.stream().anyMatch(ArchitectureTest::isValue));
+        List<String> hidden = CLASSES.stream()
+                .filter(type -> !isValue(type))
+                .flatMap(type -> type.getAccessesFromSelf().stream())
+                .filter(access -> isValue(access.getTargetOwner()))
+                .filter(access -> !isPublic(access.getTargetOwner())
+                        || access.getTarget()
+                                .resolveMember()
+                                .filter(member -> !isPublic(member))
+                                .isPresent())
+                .map(access -> access.getDescription())
+                .toList();
+        assertEquals(List.of(), hidden);
+    }
+
+    @Test
+    void the_provider_needs_nothing_of_the_core_but_its_values() {
+        List<String> needed = CLASSES.stream()
+                .filter(resideInAnyPackage("org.ferrohsm.jca.."))
+                .flatMap(type -> type.getDirectDependenciesFromSelf().stream())
+                .map(dependency -> dependency.getTargetClass().getBaseComponentType())
+                .filter(resideInAnyPackage("org.ferrohsm.core..", "org.ferrohsm.embedded.."))
+                .filter(type -> !isValue(type))
+                .map(JavaClass::getName)
+                .toList();
+        assertEquals(List.of(), needed);
+    }
+
+    private static boolean isValue(JavaClass type) {
+        return type.getSource()
+                .filter(source -> source.getUri().toString().contains("/hsm-values"))
+                .isPresent();
+    }
+
+    private static boolean isPublic(HasModifiers part) {
+        return part.getModifiers().contains(JavaModifier.PUBLIC);
     }
 
     @Test

@@ -20,7 +20,7 @@ final class HeldSession {
     /** Holds a session whose operation is about to be started by {@code owner}. */
     HeldSession(Object owner, Token token, OperationKind kind) {
         this.way = new Return(token, token.borrow(), kind);
-        this.cleanable = token.cleaner().register(owner, way);
+        this.cleanable = token.cleanups().register(owner, way);
     }
 
     Session session() {

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.jca.key;
 
+import java.lang.ref.Cleaner;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongFunction;
 import org.ferrohsm.client.Session;
@@ -20,7 +21,7 @@ public final class ObjectReference {
     private final Token token;
     private final boolean lasting;
     private final String uniqueId;
-    private final @Nullable SessionObject sessionObject;
+    private final Cleaner.@Nullable Cleanable sessionObject;
     private final AtomicBoolean released = new AtomicBoolean();
     private volatile long handle;
 
@@ -29,10 +30,7 @@ public final class ObjectReference {
         this.handle = handle;
         this.lasting = lasting;
         this.uniqueId = uniqueId;
-        this.sessionObject = lasting ? null : new SessionObject(token, handle);
-        if (sessionObject != null) {
-            token.cleaner().register(this, sessionObject);
-        }
+        this.sessionObject = lasting ? null : token.cleanups().register(this, () -> destroy(token, handle));
     }
 
     /** An object that stays in the token. */
@@ -86,7 +84,7 @@ public final class ObjectReference {
     /** Gives the object up; a session object ends with that. */
     void release() {
         if (released.compareAndSet(false, true) && sessionObject != null) {
-            sessionObject.run();
+            sessionObject.clean();
         }
     }
 
@@ -127,31 +125,15 @@ public final class ObjectReference {
         return lasting ? uniqueId.hashCode() : Long.hashCode(handle);
     }
 
-    /** What is left to do when the reference is gone; it must not refer to the reference. */
-    private static final class SessionObject implements Runnable {
-        private final Token token;
-        private final long handle;
-        private final AtomicBoolean done = new AtomicBoolean();
-
-        SessionObject(Token token, long handle) {
-            this.token = token;
-            this.handle = handle;
-        }
-
-        @Override
-        public void run() {
-            if (!done.compareAndSet(false, true)) {
-                return;
-            }
-            try {
-                token.call(session -> {
-                    session.destroy(handle);
-                    return true;
-                });
-            } catch (HsmException e) {
-                // A logout has ended it before, or the core is closing: either way the object is gone.
-                done.set(true);
-            }
+    @SuppressWarnings("EmptyCatch")
+    private static void destroy(Token token, long handle) {
+        try {
+            token.call(session -> {
+                session.destroy(handle);
+                return true;
+            });
+        } catch (HsmException e) {
+            // A logout or the end of the daemon has destroyed it already.
         }
     }
 }

@@ -9,12 +9,12 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import org.ferrohsm.client.Cryptoki;
+import org.ferrohsm.client.EmbeddedTokens;
 import org.ferrohsm.client.TokenInSlot;
 import org.ferrohsm.client.daemon.DaemonCryptoki;
 import org.ferrohsm.core.boot.ConfigKey;
-import org.ferrohsm.core.boot.HsmConfig;
+import org.ferrohsm.core.boot.ConfigValues;
 import org.ferrohsm.core.fault.Fault;
-import org.ferrohsm.embedded.LocalCryptoki;
 
 /** A way to tokens, and those of them that the provider uses. */
 final class Hsm {
@@ -30,10 +30,10 @@ final class Hsm {
      * @throws org.ferrohsm.core.fault.HsmException if the configuration is not usable
      */
     Hsm(Map<String, String> settings) {
-        HsmConfig config = HsmConfig.load(System.getenv(), settings);
+        ConfigValues config = ConfigValues.load(System.getenv(), settings);
         applications = config.value(ConfigKey.MODE).equals(DAEMON)
                 ? () -> new DaemonCryptoki(config.daemonSockets(), applicationName(), config.purpose())
-                : () -> new LocalCryptoki(config, applicationName());
+                : EmbeddedTokens.find().applications(config, applicationName());
         first = applications.get();
     }
 

@@ -2,12 +2,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.jca.token;
 
-import java.lang.ref.Cleaner;
 import java.lang.ref.WeakReference;
 import java.util.Deque;
 import java.util.EnumSet;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import javax.security.auth.callback.CallbackHandler;
 import org.ferrohsm.client.Cryptoki;
@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * are used by many threads: each running operation borrows a session and gives it back.
  */
 public final class Token {
-    private static final Cleaner CLEANER = Cleaner.create();
+
     private static final Set<Fault> PIN_REFUSED =
             EnumSet.of(Fault.PIN_INCORRECT, Fault.PIN_LOCKED, Fault.USER_PIN_NOT_INITIALIZED);
 
@@ -37,6 +37,8 @@ public final class Token {
     private final Cryptoki application;
     private final long slot;
     private final Deque<Session> idle = new ConcurrentLinkedDeque<>();
+    private final Cleanups cleanups = new Cleanups();
+    private final AtomicBoolean watched = new AtomicBoolean();
     private final Object loginLock = new Object();
     private volatile boolean loggedIn;
     private volatile String pinDigest = "";
@@ -50,12 +52,17 @@ public final class Token {
         this.applications = applications;
         this.application = application;
         this.slot = slot;
-        CLEANER.register(this, application::close);
+        closeWhenUnreachable();
     }
 
-    /** Returns what objects that nobody holds any more had taken. */
-    public Cleaner cleaner() {
-        return CLEANER;
+    private void closeWhenUnreachable() {
+        if (watched.compareAndSet(false, true)) {
+            cleanups.register(this, application::close);
+        }
+    }
+
+    public Cleanups cleanups() {
+        return cleanups;
     }
 
     /** A session for one operation; {@link #giveBack} it, with no operation running. */
@@ -118,6 +125,7 @@ public final class Token {
             if (application.outlivesApplication()) {
                 kept = given.pin().copy();
             }
+            closeWhenUnreachable();
             pinDigest = given.digest();
             loggedIn = true;
         }
@@ -181,11 +189,14 @@ public final class Token {
     }
 
     private void end() {
+        cleanups.cancelAll();
+        watched.set(false);
         idle.clear();
         application.close();
     }
 
     private Session open() {
+        closeWhenUnreachable();
         Session session = application.open(slot);
         if (loggedIn && application.outlivesApplication() && !session.isLoggedIn()) {
             loginAgain(session);

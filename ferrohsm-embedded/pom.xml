@@ -1,0 +1,59 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0"
+         xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+
+  <parent>
+    <groupId>org.ferrohsm</groupId>
+    <artifactId>ferrohsm</artifactId>
+    <version>0.1.0-SNAPSHOT</version>
+  </parent>
+
+  <artifactId>ferrohsm-embedded</artifactId>
+  <description>Runs tokens in a Java application's process, with libraries that the application never sees</description>
+
+  <properties>
+    <nested.folder>${project.build.outputDirectory}/META-INF/ferrohsm</nested.folder>
+  </properties>
+
+  <dependencies>
+    <dependency>
+      <groupId>org.ferrohsm</groupId>
+      <artifactId>hsm-client</artifactId>
+    </dependency>
+    <!-- Nested in the jar with its libraries, so that Maven has no versions to mediate. -->
+    <dependency>
+      <groupId>org.ferrohsm</groupId>
+      <artifactId>hsm-embedded</artifactId>
+      <scope>provided</scope>
+    </dependency>
+  </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>nested-jars</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>copy-dependencies</goal>
+              <goal>build-classpath</goal>
+            </goals>
+            <configuration>
+              <includeScope>provided</includeScope>
+              <outputDirectory>${nested.folder}</outputDirectory>
+              <overWriteSnapshots>true</overWriteSnapshots>
+              <outputFile>${nested.folder}/index</outputFile>
+              <prefix>.</prefix>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
+
+</project>

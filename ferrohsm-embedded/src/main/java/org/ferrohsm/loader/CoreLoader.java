@@ -1,0 +1,62 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.loader;
+
+import java.io.BufferedInputStream;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipInputStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Loads the token model for one application. It takes the values and the client's interfaces from the application, and
+ * everything else from the {@link Libraries}. It keeps no file open, so nobody has to close it.
+ */
+final class CoreLoader extends ClassLoader {
+    static {
+        registerAsParallelCapable();
+    }
+
+    private final Map<String, byte[]> entries = new ConcurrentHashMap<>();
+    private final ClassLoader application;
+
+    CoreLoader(List<Jar> jars, ClassLoader application, ClassLoader libraries) throws IOException {
+        super("ferrohsm-core", libraries);
+        this.application = application;
+        for (Jar jar : jars) {
+            try (ZipInputStream zip = new ZipInputStream(new BufferedInputStream(jar.open()))) {
+                for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
+                    entries.put(entry.getName(), zip.readAllBytes());
+                }
+            }
+        }
+    }
+
+    @Override
+    protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
+        if (!name.startsWith("org.ferrohsm.")) {
+            return getParent().loadClass(name);
+        }
+        synchronized (getClassLoadingLock(name)) {
+            Class<?> loaded = findLoadedClass(name);
+            if (loaded != null) {
+                return loaded;
+            }
+            byte[] code = entries.get(name.replace('.', '/') + ".class");
+            return code == null
+                    ? application.loadClass(name)
+                    : defineClass(name, code, 0, code.length, CoreLoader.class.getProtectionDomain());
+        }
+    }
+
+    @Override
+    public @Nullable InputStream getResourceAsStream(String name) {
+        byte[] content = entries.get(name);
+        return content == null ? super.getResourceAsStream(name) : new ByteArrayInputStream(content);
+    }
+}

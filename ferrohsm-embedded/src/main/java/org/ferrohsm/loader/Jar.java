@@ -1,0 +1,86 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.loader;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URISyntaxException;
+import java.net.URL;
+import java.net.URLConnection;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.CodeSource;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** A jar that the tokens need. From Maven it is nested in this module's jar; in an installation it lies next to it. */
+record Jar(String name, URL location) {
+    private static final String FOLDER = "/META-INF/ferrohsm/";
+
+    /** The jars for this machine, or none if any of them is missing. */
+    static List<Jar> all() throws IOException {
+        URL index = Jar.class.getResource(FOLDER + "index");
+        if (index == null) {
+            return List.of();
+        }
+        String otherMachine = "aarch64".equals(System.getProperty("os.arch")) ? "-x86_64.jar" : "-aarch_64.jar";
+        List<Jar> jars = new ArrayList<>();
+        for (String entry :
+                new String(read(index), StandardCharsets.UTF_8).strip().split(":", -1)) {
+            String name = entry.substring(entry.lastIndexOf('/') + 1);
+            if (name.endsWith(otherMachine)) {
+                continue;
+            }
+            URL nested = Jar.class.getResource(FOLDER + name);
+            URL location = nested != null ? nested : sibling(name);
+            if (location == null) {
+                return List.of();
+            }
+            jars.add(new Jar(name, location));
+        }
+        return jars;
+    }
+
+    /** Whether it is FerroHSM's, rather than a third-party library. */
+    boolean isOwn() {
+        return name.startsWith("hsm-") || name.startsWith("token-store-");
+    }
+
+    InputStream open() throws IOException {
+        return open(location);
+    }
+
+    private static InputStream open(URL resource) throws IOException {
+        URLConnection connection = resource.openConnection();
+        // The JDK's cache would keep the application's jar open after it is undeployed.
+        connection.setUseCaches(false);
+        return connection.getInputStream();
+    }
+
+    static byte[] read(URL resource) throws IOException {
+        try (InputStream in = open(resource)) {
+            return in.readAllBytes();
+        }
+    }
+
+    private static @Nullable URL sibling(String name) throws IOException {
+        CodeSource source = Jar.class.getProtectionDomain().getCodeSource();
+        URL self = source == null ? null : source.getLocation();
+        if (self == null || !self.getProtocol().equals("file")) {
+            return null;
+        }
+        Path file = path(self).toRealPath().resolveSibling(name);
+        return Files.isRegularFile(file) ? file.toUri().toURL() : null;
+    }
+
+    private static Path path(URL file) {
+        try {
+            return Path.of(file.toURI());
+        } catch (URISyntaxException e) {
+            // Some class loaders do not escape the spaces in a path.
+            return Path.of(file.getPath());
+        }
+    }
+}

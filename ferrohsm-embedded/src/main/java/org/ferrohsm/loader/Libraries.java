@@ -1,0 +1,108 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.loader;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URL;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.CodeSource;
+import java.security.ProtectionDomain;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
+import org.ferrohsm.core.fault.Fault;
+
+/**
+ * Finds or starts the JVM's one copy of the third-party libraries. Their native code cannot be unloaded, so a copy for each
+ * deployment would leak. And two copies of SQLite in one process would not see each other's file locks.
+ */
+final class Libraries {
+    private static final String LOADER_JAR = "loader.jar";
+
+    private Libraries() {}
+
+    /** The class loader of {@code jars}. */
+    static ClassLoader shared(List<Jar> jars) throws IOException {
+        if (ModuleLayer.boot().findModule("java.sql").isEmpty()) {
+            throw Fault.GENERAL_ERROR.because(
+                    "this JVM runs without the module java.sql: start it with --add-modules=java.sql,"
+                            + " or -J--add-modules=java.sql if it is keytool or jarsigner");
+        }
+        List<String> versions = jars.stream().map(Jar::name).sorted().toList();
+        String name = "ferrohsm-libraries-" + Integer.toHexString(versions.hashCode());
+        // Other applications have their own copy of this class, but the same interned string.
+        synchronized (name.intern()) {
+            for (Thread thread : Thread.getAllStackTraces().keySet()) {
+                if (thread.getName().equals(name)) {
+                    return thread.getContextClassLoader();
+                }
+            }
+            return start(name, jars);
+        }
+    }
+
+    /** Works on copies, because the application's jars may be replaced. A deleted copy stays readable while it is open. */
+    private static ClassLoader start(String name, List<Jar> jars) throws IOException {
+        Path folder = Files.createTempDirectory("ferrohsm");
+        try {
+            List<URL> copies = new ArrayList<>();
+            for (Jar jar : jars) {
+                Path copy = folder.resolve(jar.name());
+                try (InputStream in = jar.open()) {
+                    Files.copy(in, copy);
+                }
+                copies.add(copy.toUri().toURL());
+            }
+            return (ClassLoader) loaderClass(folder.resolve(LOADER_JAR))
+                    .getMethod("start", String.class, List.class)
+                    .invoke(null, name, copies);
+        } catch (ReflectiveOperationException e) {
+            if (e.getCause() instanceof InterruptedException) {
+                Thread.currentThread().interrupt();
+                throw Fault.FUNCTION_CANCELED.because("interrupted while loading FerroHSM's libraries", e);
+            }
+            throw Fault.GENERAL_ERROR.because(
+                    "cannot load SQLite's native library from "
+                            + System.getProperty("org.sqlite.tmpdir", System.getProperty("java.io.tmpdir"))
+                            + ". If that folder is full or mounted noexec, name another with -Djava.io.tmpdir=FOLDER,"
+                            + " or set mode = daemon",
+                    e);
+        } finally {
+            jars.forEach(jar -> folder.resolve(jar.name()).toFile().delete());
+            folder.resolve(LOADER_JAR).toFile().delete();
+            folder.toFile().delete();
+        }
+    }
+
+    /**
+     * A copy of {@link LibraryLoader} with no reference to the application. That takes two steps: a first copy hides the
+     * application's protection domains, but its class loader is still of a class of the application.
+     */
+    private static Class<?> loaderClass(Path jar) throws IOException, ReflectiveOperationException {
+        byte[] code = Jar.read(Objects.requireNonNull(Libraries.class.getResource("LibraryLoader.class")));
+        try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(jar))) {
+            zip.putNextEntry(new ZipEntry(LibraryLoader.class.getName().replace('.', '/') + ".class"));
+            zip.write(code);
+        }
+        return (Class<?>) new Detached()
+                .define(code)
+                .getMethod("copyFrom", URL.class)
+                .invoke(null, jar.toUri().toURL());
+    }
+
+    /** Defines a class whose protection domain refers to no class loader. */
+    private static final class Detached extends ClassLoader {
+        Detached() {
+            super(null);
+        }
+
+        Class<?> define(byte[] code) {
+            CodeSource source = Libraries.class.getProtectionDomain().getCodeSource();
+            return defineClass(null, code, 0, code.length, new ProtectionDomain(source, null, null, null));
+        }
+    }
+}

@@ -1,0 +1,11 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+/** Internal: only for FerroHSM's own modules. */
+module org.ferrohsm.client {
+    requires transitive org.ferrohsm.wire;
+
+    exports org.ferrohsm.client;
+    exports org.ferrohsm.client.daemon;
+
+    uses org.ferrohsm.client.EmbeddedTokens;
+}

@@ -1,0 +1,17 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+/** Internal: only for FerroHSM's own modules. */
+module org.ferrohsm.values {
+    exports org.ferrohsm.core.attribute;
+    exports org.ferrohsm.core.boot;
+    exports org.ferrohsm.core.ck;
+    exports org.ferrohsm.core.fault;
+    exports org.ferrohsm.core.mechanism;
+    exports org.ferrohsm.core.mechanism.parameter;
+    exports org.ferrohsm.core.object;
+    exports org.ferrohsm.core.operation;
+    exports org.ferrohsm.core.secret;
+    exports org.ferrohsm.core.service;
+    exports org.ferrohsm.core.session;
+    exports org.ferrohsm.core.text;
+}
