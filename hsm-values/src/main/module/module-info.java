@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 /** Internal: only for FerroHSM's own modules. */
 module org.ferrohsm.values {
+    exports org.ferrohsm.core.admin;
     exports org.ferrohsm.core.attribute;
     exports org.ferrohsm.core.boot;
     exports org.ferrohsm.core.ck;

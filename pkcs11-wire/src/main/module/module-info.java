@@ -5,5 +5,6 @@ module org.ferrohsm.wire {
     requires transitive org.ferrohsm.values;
 
     exports org.ferrohsm.wire;
+    exports org.ferrohsm.wire.admin;
     exports org.ferrohsm.wire.codec;
 }

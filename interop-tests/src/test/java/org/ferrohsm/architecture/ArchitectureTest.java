@@ -23,6 +23,9 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
@@ -141,6 +144,15 @@ class ArchitectureTest {
                 .map(JavaClass::getName)
                 .toList();
         assertEquals(List.of(), needed);
+    }
+
+    @Test
+    void the_module_of_the_values_exports_all_its_packages() throws IOException {
+        String descriptor = Files.readString(Path.of("../hsm-values/src/main/module/module-info.java"));
+        CLASSES.stream()
+                .filter(ArchitectureTest::isValue)
+                .map(JavaClass::getPackageName)
+                .forEach(name -> assertTrue(descriptor.contains("exports " + name + ";"), name));
     }
 
     private static boolean isValue(JavaClass type) {

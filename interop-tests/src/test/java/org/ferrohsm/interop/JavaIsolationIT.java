@@ -81,6 +81,7 @@ class JavaIsolationIT {
                 TestProcess.jdk("java"),
                 "-XX:TieredStopAtLevel=1",
                 "-XX:+UseSerialGC",
+                "-XX:SoftRefLRUPolicyMSPerMB=0",
                 "-cp",
                 tests,
                 Deployments.class.getName(),

@@ -61,6 +61,7 @@ public final class TokenSource {
             all = List.copyOf(open.values());
         }
         all.forEach(Hsm::logout);
+        RecordCaches.clear();
     }
 
     /** Whom to ask for the PIN where a call names nobody; null for nobody. */
