@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -98,9 +99,8 @@ class DataTest extends CliTest {
         Files.write(data, plain);
         operator.makesKey(type, "vault", "--usage", "decrypt");
         operator.succeeds("key", "encrypt", "vault", "--pin", "env:PIN", "--in", in("data"), "--out", in("data.enc"));
-        assertFalse(
-                new String(Files.readAllBytes(folder.resolve("data.enc")), java.nio.charset.StandardCharsets.ISO_8859_1)
-                        .contains(new String(plain, java.nio.charset.StandardCharsets.ISO_8859_1) + "x"));
+        String encrypted = Files.readString(folder.resolve("data.enc"), StandardCharsets.ISO_8859_1);
+        assertFalse(length > 0 && encrypted.contains(new String(plain, 0, 16, StandardCharsets.ISO_8859_1)));
         operator.succeeds("key", "decrypt", "vault", "--pin", "env:PIN", "--in", in("data.enc"), "--out", in("back"));
         assertArrayEquals(plain, Files.readAllBytes(folder.resolve("back")));
     }
