@@ -8,7 +8,6 @@ import java.nio.file.Path;
 import java.util.Iterator;
 import java.util.Map;
 import org.ferrohsm.cli.output.ExitCode;
-import org.ferrohsm.core.boot.HsmAudit;
 import org.ferrohsm.core.service.AuditService;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -42,7 +41,7 @@ public final class AuditExport extends Verb {
 
     @Override
     ExitCode run() {
-        try (HsmAudit audit = HsmAudit.open(invocation.config())) {
+        try (OpenLog audit = OpenLog.of(invocation)) {
             NewFile.write(file, true, out -> {
                 if (format == null) {
                     audit.service().export(from, before, out);

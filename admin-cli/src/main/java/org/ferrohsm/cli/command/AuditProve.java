@@ -11,7 +11,6 @@ import java.util.concurrent.Callable;
 import org.ferrohsm.cli.output.CliException;
 import org.ferrohsm.cli.output.ExitCode;
 import org.ferrohsm.core.audit.Damage;
-import org.ferrohsm.core.boot.HsmAudit;
 import org.ferrohsm.core.service.AuditEvidence;
 import org.ferrohsm.core.service.AuditService;
 import org.ferrohsm.core.service.ProofService;
@@ -81,7 +80,7 @@ public final class AuditProve implements Callable<Integer> {
         String note = checkpoint == null ? null : TextFile.text(checkpoint);
         String proof;
         if (files.isEmpty()) {
-            try (HsmAudit audit = HsmAudit.open(invocation.config())) {
+            try (OpenLog audit = OpenLog.of(invocation)) {
                 proof = audit.service().prove(what.record, note).format();
             }
         } else {

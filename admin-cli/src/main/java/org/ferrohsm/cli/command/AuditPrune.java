@@ -2,16 +2,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.cli.command;
 
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.ferrohsm.cli.output.CliException;
 import org.ferrohsm.cli.output.ExitCode;
-import org.ferrohsm.core.audit.DurableFiles;
+import org.ferrohsm.core.admin.AuditOperations;
 import org.ferrohsm.core.audit.Pruning;
 import org.ferrohsm.core.audit.VerifyReport;
-import org.ferrohsm.core.boot.HsmRuntime;
+import org.ferrohsm.core.boot.PagedLog;
 import org.ferrohsm.core.service.AuditEvidence;
 import org.ferrohsm.core.service.AuditService;
 import picocli.CommandLine.Command;
@@ -34,11 +33,15 @@ public final class AuditPrune extends Verb {
 
     @Override
     ExitCode run() {
-        try (HsmRuntime runtime = HsmRuntime.open(invocation.config())) {
-            Pruning pruning = runtime.pruning();
-            NewFile.writeBytes(file, true, pruning::archive);
+        try (Hsm hsm = invocation.open()) {
+            AuditOperations audit = hsm.admin().audit();
+            NewFile.writeBytes(file, true, out -> {
+                AuditOperations.EndedSegment ended = audit.endSegment();
+                new Pruning.Segment(ended.end(), ended.checkpoint(), ended.head())
+                        .write(new PagedLog(audit).open(0, false), out);
+            });
             Pruning.Archive archive = readBack();
-            pruning.prune(runtime.newApplication(Hsm.actor()).caller().actor(), archive);
+            audit.prune(archive.name(), archive.first(), archive.end(), archive.lastLeaf());
             invocation
                     .output()
                     .statement(
@@ -51,14 +54,7 @@ public final class AuditPrune extends Verb {
 
     /** The archive is about to be the only copy, so it must be on the disk and complete. */
     private Pruning.Archive readBack() {
-        try {
-            DurableFiles.sync(file);
-        } catch (IOException e) {
-            throw new CliException(
-                    ExitCode.USAGE,
-                    "cannot flush " + file + " to its disk (" + e.getMessage()
-                            + "), so nothing was deleted: name a file on another disk");
-        }
+        NewFile.sync(file);
         VerifyReport report = AuditService.verifyExport(List.of(file), AuditEvidence.NONE, seq -> {});
         for (VerifyReport.Finding finding : report.findings()) {
             String problem = "record " + finding.seq() + " in " + file + " is damaged (" + finding.detail() + ")";

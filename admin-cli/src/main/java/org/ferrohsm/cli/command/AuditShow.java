@@ -16,7 +16,6 @@ import java.util.stream.StreamSupport;
 import org.ferrohsm.cli.output.ExitCode;
 import org.ferrohsm.cli.output.TextOutput;
 import org.ferrohsm.core.audit.AuditRecord;
-import org.ferrohsm.core.boot.HsmAudit;
 import org.ferrohsm.core.ck.Ckm;
 import org.ferrohsm.core.service.AuditService;
 import picocli.CommandLine.Command;
@@ -56,7 +55,7 @@ public final class AuditShow extends Verb {
                     files, entries -> print(entries.filter(entry -> entry.record() == null || entry.seq() >= from)));
             return ExitCode.OK;
         }
-        try (HsmAudit audit = HsmAudit.open(invocation.config())) {
+        try (OpenLog audit = OpenLog.of(invocation)) {
             AuditService service = audit.service();
             long start = start(service);
             print(stream(service.from(start)));

@@ -14,7 +14,6 @@ import java.util.stream.Stream;
 import org.ferrohsm.cli.output.CliException;
 import org.ferrohsm.cli.output.ExitCode;
 import org.ferrohsm.core.audit.VerifyReport;
-import org.ferrohsm.core.boot.HsmAudit;
 import org.ferrohsm.core.service.AuditEvidence;
 import org.ferrohsm.core.service.AuditService;
 import org.jspecify.annotations.Nullable;
@@ -79,7 +78,7 @@ public final class AuditVerify implements Callable<Integer> {
                     progress -> AuditService.verifyExport(pieces, evidence, progress));
             return print(report, "the log in " + names, "an export does not contain the tokens.");
         }
-        try (HsmAudit audit = HsmAudit.open(invocation.config())) {
+        try (OpenLog audit = OpenLog.of(invocation)) {
             VerifyReport report = watched(
                     audit.service().last(),
                     progress -> evidence.use(archives, inputs -> audit.service().verifyStore(inputs, progress)));

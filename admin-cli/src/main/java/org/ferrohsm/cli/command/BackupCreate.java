@@ -69,6 +69,7 @@ public final class BackupCreate extends Verb {
                     bar.at(done, length);
                 }
             });
+            NewFile.sync(file);
             return new Backup(
                     Manifest.read(file, (done, total) -> {}), store.location().sealKey());
         }

@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import org.ferrohsm.cli.output.CliException;
 import org.ferrohsm.cli.output.ExitCode;
+import org.ferrohsm.core.audit.DurableFiles;
 
 /** Writes a file that was not there before: whole, or not at all. */
 final class NewFile {
@@ -82,6 +83,17 @@ final class NewFile {
             throw new CliException(
                     ExitCode.USAGE,
                     "cannot write " + file + " (" + e.getMessage() + "): name a file in another folder");
+        }
+    }
+
+    /** Waits until a file that may be the only copy of something is on the disk. */
+    static void sync(Path file) {
+        try {
+            DurableFiles.sync(file);
+        } catch (IOException e) {
+            throw new CliException(
+                    ExitCode.USAGE,
+                    "cannot flush " + file + " to its disk (" + e.getMessage() + "): name a file on another disk");
         }
     }
 

@@ -131,9 +131,9 @@ public final class AuditExport implements AuditSource {
     }
 
     /** Writes the log as it was at the end of a segment. */
-    static void write(AuditSource source, Checkpoints.SegmentEnd end, Writer out) throws IOException {
-        writeRecords(source, end.checkpoint().format(), end.head().count(), out);
-        writeHead(end.head().encode(), out);
+    static void write(AuditSource source, Pruning.Segment segment, Writer out) throws IOException {
+        writeRecords(source, segment.checkpoint(), segment.end(), out);
+        writeHead(segment.head(), out);
     }
 
     private static void writeRecords(AuditSource source, @Nullable String checkpoint, long before, Writer out)

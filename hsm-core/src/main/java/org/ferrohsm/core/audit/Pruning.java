@@ -43,6 +43,18 @@ public final class Pruning {
         }
     }
 
+    /** The records before {@code end}, with their checkpoint and the head that the log had there. */
+    public record Segment(long end, String checkpoint, byte[] head) {
+        /** Writes them as an export, and closes {@code log}. */
+        public void write(AuditSource log, OutputStream out) throws IOException {
+            try (log) {
+                Writer text = new BufferedWriter(new OutputStreamWriter(out, StandardCharsets.US_ASCII));
+                AuditExport.write(log, this, text);
+                text.flush();
+            }
+        }
+    }
+
     public Pruning(TokenStore store, AuditLog log, Checkpoints checkpoints, Anchoring anchoring) {
         this.store = store;
         this.log = log;
@@ -56,16 +68,17 @@ public final class Pruning {
      * @throws HsmException FUNCTION_FAILED if an anchor does not take their checkpoint
      */
     public void archive(OutputStream out) throws IOException {
+        Segment segment = endSegment();
+        segment.write(new StoreSource(store, null), out);
+    }
+
+    /** The first half of {@link #archive}, for a caller that reads the records itself. */
+    public Segment endSegment() {
         Checkpoints.SegmentEnd end = checkpoints.endSegment();
         anchoring.deliver();
         anchoring.requireAnchored(end.head().count());
-        try (AuditSource source = new StoreSource(store, null)) {
-            Writer text = new BufferedWriter(new OutputStreamWriter(out, StandardCharsets.US_ASCII));
-            AuditExport.write(source, end, text);
-            text.flush();
-        } catch (StoreException e) {
-            throw AuditFaults.of(e);
-        }
+        return new Segment(
+                end.head().count(), end.checkpoint().format(), end.head().encode());
     }
 
     /**

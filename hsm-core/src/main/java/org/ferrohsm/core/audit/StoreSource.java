@@ -13,6 +13,7 @@ import org.ferrohsm.core.audit.cbor.CborException;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.store.api.AuditRow;
 import org.ferrohsm.store.api.Scopes;
+import org.ferrohsm.store.api.StoreException;
 import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.TokenStore;
 import org.jspecify.annotations.Nullable;
@@ -43,14 +44,19 @@ public final class StoreSource implements AuditSource {
 
     /** The same from record {@code from} on. */
     public StoreSource(TokenStore store, @Nullable Function<StoreReader, Map<UUID, byte[]>> stateRoots, long from) {
-        this.nextSeq = Math.max(from, store.read(Segments::first));
         this.store = store;
+        this.nextSeq = Math.max(from, read(store, Segments::first));
         this.stateRoots = stateRoots;
-        this.claimedLog = store.read(tx ->
-                tx.entry(Scopes.STORE, AuditHead.ENTRY).map(StoreSource::log).orElse(null));
-        this.checkpoint = store.read(tx -> tx.entry(Scopes.STORE, Checkpoints.ENTRY)
-                .map(bytes -> new String(bytes, UTF_8))
-                .orElse(null));
+        this.claimedLog = read(
+                store,
+                tx -> tx.entry(Scopes.STORE, AuditHead.ENTRY)
+                        .map(StoreSource::log)
+                        .orElse(null));
+        this.checkpoint = read(
+                store,
+                tx -> tx.entry(Scopes.STORE, Checkpoints.ENTRY)
+                        .map(bytes -> new String(bytes, UTF_8))
+                        .orElse(null));
     }
 
     @Override
@@ -66,7 +72,7 @@ public final class StoreSource implements AuditSource {
     @Override
     public @Nullable AuditRow next() {
         if (page.isEmpty() && end == null) {
-            store.read(tx -> {
+            read(store, tx -> {
                 if (Segments.first(tx) > nextSeq) {
                     throw Fault.FUNCTION_FAILED.because("the audit log was pruned while it was being read: try again");
                 }
@@ -98,6 +104,14 @@ public final class StoreSource implements AuditSource {
     @Override
     public void close() {
         page.clear();
+    }
+
+    private static <T> T read(TokenStore store, Function<StoreReader, T> work) {
+        try {
+            return store.read(work);
+        } catch (StoreException e) {
+            throw AuditFaults.of(e);
+        }
     }
 
     private static @Nullable UUID log(byte[] head) {

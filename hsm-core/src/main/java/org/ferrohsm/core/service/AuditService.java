@@ -4,13 +4,9 @@ package org.ferrohsm.core.service;
 
 import java.io.IOException;
 import java.io.Writer;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
-import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.UUID;
@@ -22,19 +18,13 @@ import org.ferrohsm.core.audit.AuditExport;
 import org.ferrohsm.core.audit.AuditRecord;
 import org.ferrohsm.core.audit.AuditSource;
 import org.ferrohsm.core.audit.AuditVerifier;
-import org.ferrohsm.core.audit.Segments;
-import org.ferrohsm.core.audit.StoreSource;
 import org.ferrohsm.core.audit.VerificationKey;
 import org.ferrohsm.core.audit.VerifyReport;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.tlog.InclusionProof;
 import org.ferrohsm.core.token.StateRoot;
-import org.ferrohsm.core.token.Transactions;
 import org.ferrohsm.store.api.AuditRow;
-import org.ferrohsm.store.api.StoreException;
-import org.ferrohsm.store.api.StoreReader;
-import org.ferrohsm.store.api.TokenRow;
 import org.ferrohsm.store.api.TokenStore;
 import org.jspecify.annotations.Nullable;
 
@@ -52,11 +42,7 @@ public final class AuditService {
      */
     public record Entry(long seq, @Nullable AuditRecord record) {}
 
-    private static final int PAGE = 500;
-
-    private final TokenStore store;
-    private final @Nullable StateRoot stateRoot;
-    private final Path keyFolder;
+    private final LogAccess log;
 
     /**
      * Over {@code store}, which stays the caller's.
@@ -65,58 +51,33 @@ public final class AuditService {
      * @param keyFolder where a verification key is looked for
      */
     public AuditService(TokenStore store, @Nullable StateRoot stateRoot, Path keyFolder) {
-        this.store = store;
-        this.stateRoot = stateRoot;
-        this.keyFolder = keyFolder;
+        this(new StoredLog(store, stateRoot, keyFolder));
+    }
+
+    public AuditService(LogAccess log) {
+        this.log = log;
     }
 
     /** The number of the first record that has not been archived. */
     public long first() {
-        return read(Segments::first);
+        return log.first();
     }
 
     /** The number of the newest record, empty if there is none. */
     public OptionalLong last() {
-        return read(StoreReader::lastAudit);
+        return log.last();
     }
 
     /** The records from {@code seq} on, read page by page. */
     public Iterator<Entry> from(long seq) {
-        return new Iterator<>() {
-            private long next = Math.max(seq, first());
-            private Iterator<AuditRow> page = page(next);
-
-            @Override
-            public boolean hasNext() {
-                if (!page.hasNext()) {
-                    page = page(next);
-                }
-                return page.hasNext();
-            }
-
-            @Override
-            public Entry next() {
-                if (!hasNext()) {
-                    throw new NoSuchElementException();
-                }
-                AuditRow row = page.next();
-                next = row.seq() + 1;
-                return entry(row);
-            }
-        };
+        return entries(log.open(seq, false)).iterator();
     }
 
     /**
      * Where the log's verification key lies, null if it is not in its folder: the auditor may have taken it away.
      */
     public @Nullable Path keyFile() {
-        try (AuditSource source = new StoreSource(store, null)) {
-            UUID log = source.claimedLog();
-            Path file = log == null ? null : keyFolder.resolve(VerificationKey.fileName(log));
-            return file != null && Files.exists(file) ? file : null;
-        } catch (StoreException e) {
-            throw Transactions.fault(e);
-        }
+        return log.keyFile().orElse(null);
     }
 
     /**
@@ -135,11 +96,8 @@ public final class AuditService {
     }
 
     private VerifyReport verifyStore(AuditInputs inputs, @Nullable Path defaultKey, LongConsumer progress) {
-        StateRoot roots = stateRoot;
-        try (AuditSource source = new StoreSource(store, roots == null ? null : reader -> stateRoots(roots, reader))) {
+        try (AuditSource source = log.open(0, true)) {
             return verify(inputs.log(List.of(source)), inputs, defaultKey, progress);
-        } catch (StoreException e) {
-            throw Transactions.fault(e);
         }
     }
 
@@ -159,10 +117,8 @@ public final class AuditService {
 
     /** Proves a record of the store's log; see {@link ProofService#prove}. */
     public InclusionProof prove(long seq, @Nullable String checkpoint) {
-        try (AuditSource source = new StoreSource(store, null)) {
+        try (AuditSource source = log.open(0, false)) {
             return ProofService.prove(source, seq, checkpoint);
-        } catch (StoreException e) {
-            throw Transactions.fault(e);
         }
     }
 
@@ -174,9 +130,7 @@ public final class AuditService {
     /** Passes the records of exports or archives to {@code work}. */
     public static void readExport(List<Path> pieces, Consumer<Stream<Entry>> work) {
         withExport(pieces, source -> {
-            work.accept(Stream.generate(() -> Optional.ofNullable(source.next()))
-                    .takeWhile(Optional::isPresent)
-                    .map(row -> entry(row.orElseThrow())));
+            work.accept(entries(source));
             return true;
         });
     }
@@ -192,10 +146,8 @@ public final class AuditService {
 
     /** Writes the records from {@code from} up to before {@code before}, to be verified with the others. */
     public void export(long from, long before, Writer out) throws IOException {
-        try (AuditSource source = new StoreSource(store, null, from)) {
+        try (AuditSource source = log.open(from, false)) {
             AuditExport.write(source, before, out);
-        } catch (StoreException e) {
-            throw Transactions.fault(e);
         }
     }
 
@@ -214,29 +166,10 @@ public final class AuditService {
         return defaultKey == null ? null : VerificationKey.read(defaultKey);
     }
 
-    /** A token whose state cannot be told is in none that the log could tell of. */
-    private static Map<UUID, byte[]> stateRoots(StateRoot stateRoot, StoreReader reader) {
-        Map<UUID, byte[]> roots = new HashMap<>();
-        for (TokenRow token : reader.tokens()) {
-            byte[] root = new byte[0];
-            try {
-                root = stateRoot.current(reader, token.id());
-            } catch (HsmException e) {
-                if (e.fault() != Fault.DEVICE_ERROR) {
-                    throw e;
-                }
-            }
-            roots.put(token.id(), root);
-        }
-        return roots;
-    }
-
-    private Iterator<AuditRow> page(long seq) {
-        return read(reader -> reader.audit(seq, PAGE)).iterator();
-    }
-
-    private <T> T read(Function<? super StoreReader, T> work) {
-        return new Transactions(store).read(work);
+    private static Stream<Entry> entries(AuditSource source) {
+        return Stream.generate(() -> Optional.ofNullable(source.next()))
+                .takeWhile(Optional::isPresent)
+                .map(row -> entry(row.orElseThrow()));
     }
 
     private static Entry entry(AuditRow row) {

@@ -4,6 +4,7 @@ package org.ferrohsm.core.admin;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 
 /** The audit log, for the daemon's officers. */
 public interface AuditOperations {
@@ -19,9 +20,48 @@ public interface AuditOperations {
     record AnchorStatus(
             String name, long records, long pending, long dropped, long awaySince, Optional<String> problem) {}
 
+    /**
+     * What the store has of the log.
+     *
+     * @param first the number of the first record that has not been archived
+     * @param keyFile the path of the verification key, if it is still there; the key itself is never sent
+     */
+    record Summary(
+            Optional<UUID> log,
+            long first,
+            Optional<Long> last,
+            Optional<String> checkpoint,
+            Optional<String> keyFile) {}
+
+    /** A record as it is stored (docs/spec/audit.md). */
+    record Row(long seq, byte[] record, byte[] mac) {}
+
+    /** The digest of all objects of a token. */
+    record TokenState(UUID token, byte[] root) {}
+
+    /** The log's head and the tokens' states, from a snapshot in which no further record existed. */
+    record Tail(Optional<byte[]> head, List<TokenState> states) {}
+
+    /** Consecutive records; the last page has the tail. */
+    record Page(List<Row> rows, Optional<Tail> tail) {}
+
+    /** The records before {@code end}, with their checkpoint and the head that the log had there. */
+    record EndedSegment(long end, String checkpoint, byte[] head) {}
+
+    Summary summary();
+
+    /** Some records from {@code seq} on. The tail has states only if {@code withStates} asks for them. */
+    Page read(long seq, boolean withStates);
+
     /** Signs a checkpoint of the log as it is now. */
     SignedCheckpoint checkpoint();
 
     /** Signs a checkpoint and sends each anchor those that it lacks; empty if no anchor is configured. */
     List<AnchorStatus> anchor();
+
+    /** For the store's owner: starts a new segment and anchors the old one, which can then be archived. */
+    EndedSegment endSegment();
+
+    /** For the store's owner: deletes the records of an archive. {@code name} is recorded, never opened. */
+    void prune(String name, long first, long end, byte[] lastLeaf);
 }

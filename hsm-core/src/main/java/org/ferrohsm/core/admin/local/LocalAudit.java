@@ -2,15 +2,74 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.admin.local;
 
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.ferrohsm.core.admin.AuditOperations;
+import org.ferrohsm.core.audit.AuditSource;
 import org.ferrohsm.core.audit.Checkpoints;
+import org.ferrohsm.core.audit.Pruning;
 import org.ferrohsm.core.boot.HsmRuntime;
+import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.core.service.LogAccess;
+import org.ferrohsm.core.service.StoredLog;
 import org.ferrohsm.core.tlog.NoteKey;
+import org.ferrohsm.store.api.AuditRow;
 
 /** The audit log of the store that this process has open. */
 record LocalAudit(LocalAdministration hsm) implements AuditOperations {
+    private static final int PAGE_ROWS = 1000;
+    private static final int PAGE_BYTES = 1 << 20;
+
+    @Override
+    public Summary summary() {
+        LogAccess log = log();
+        try (AuditSource source = log.open(0, false)) {
+            return new Summary(
+                    Optional.ofNullable(source.claimedLog()),
+                    log.first(),
+                    log.last().stream().boxed().findFirst(),
+                    Optional.ofNullable(source.checkpoint()),
+                    log.keyFile().map(Path::toString));
+        }
+    }
+
+    @Override
+    public Page read(long seq, boolean withStates) {
+        LogAccess log = log();
+        try (AuditSource source = log.open(seq, withStates)) {
+            if (log.first() > seq) {
+                throw Fault.FUNCTION_FAILED.because("record " + seq + " has just been archived: try again");
+            }
+            List<Row> rows = new ArrayList<>();
+            long bytes = 0;
+            while (rows.size() < PAGE_ROWS && bytes < PAGE_BYTES) {
+                AuditRow row = source.next();
+                if (row == null) {
+                    return new Page(rows, Optional.of(tail(source.end())));
+                }
+                rows.add(new Row(row.seq(), row.record(), row.mac()));
+                bytes += row.record().length;
+            }
+            return new Page(rows, Optional.empty());
+        }
+    }
+
+    private static Tail tail(AuditSource.End end) {
+        List<TokenState> states = new ArrayList<>();
+        if (end.stateRoots() != null) {
+            end.stateRoots().forEach((token, root) -> states.add(new TokenState(token, root)));
+        }
+        return new Tail(Optional.ofNullable(end.head()), states);
+    }
+
+    private LogAccess log() {
+        HsmRuntime runtime = hsm.asOfficer("read the audit log");
+        return new StoredLog(
+                runtime.store(), runtime.stateRoot(), runtime.config().auditKeyFolder());
+    }
+
     @Override
     public SignedCheckpoint checkpoint() {
         Checkpoints checkpoints = hsm.asOfficer("sign a checkpoint").checkpoints();
@@ -35,5 +94,21 @@ record LocalAudit(LocalAdministration hsm) implements AuditOperations {
                         one.awaySince(),
                         Optional.ofNullable(one.problem())))
                 .toList();
+    }
+
+    @Override
+    public EndedSegment endSegment() {
+        Pruning.Segment segment = pruning().endSegment();
+        return new EndedSegment(segment.end(), segment.checkpoint(), segment.head());
+    }
+
+    @Override
+    public void prune(String name, long first, long end, byte[] lastLeaf) {
+        pruning().prune(hsm.application().caller().actor(), new Pruning.Archive(name, first, end, lastLeaf));
+    }
+
+    private Pruning pruning() {
+        hsm.application().caller().requireOwner("prune the audit log");
+        return hsm.runtime().pruning();
     }
 }

@@ -1,0 +1,30 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.cli.command;
+
+import org.ferrohsm.core.boot.HsmAudit;
+import org.ferrohsm.core.boot.PagedLog;
+import org.ferrohsm.core.service.AuditService;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The audit log, open for one run of the command.
+ *
+ * @param stateUnknown why the tokens cannot be compared with the log, null if they can
+ */
+record OpenLog(AuditService service, @Nullable String stateUnknown, Runnable closer) implements AutoCloseable {
+    /** Without a daemon only the log is opened, which also works for a store whose tokens are unusable. */
+    static OpenLog of(Invocation invocation) {
+        Hsm daemon = invocation.daemon().orElse(null);
+        if (daemon != null) {
+            return new OpenLog(new AuditService(new PagedLog(daemon.admin().audit())), null, daemon::close);
+        }
+        HsmAudit local = HsmAudit.open(invocation.config());
+        return new OpenLog(local.service(), local.stateUnknown(), local::close);
+    }
+
+    @Override
+    public void close() {
+        closer.run();
+    }
+}
