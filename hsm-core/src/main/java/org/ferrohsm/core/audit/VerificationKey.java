@@ -10,6 +10,7 @@ import java.io.OutputStream;
 import java.nio.channels.Channels;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.UUID;
@@ -109,13 +110,19 @@ public final class VerificationKey implements AutoCloseable {
                                 + HexFormat.of().formatHex(bytes) + "\n")
                         .getBytes(US_ASCII));
         try {
+            if (!Files.isDirectory(folder)) {
+                Files.createDirectories(
+                        folder, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+            }
             try (OutputStream out = Channels.newOutputStream(DurableFiles.create(file))) {
                 out.write(content);
             }
             DurableFiles.sync(file);
             return file;
         } catch (IOException e) {
-            throw Fault.DEVICE_ERROR.because("cannot write the audit verification key " + file, e);
+            throw Fault.DEVICE_ERROR.because(
+                    "cannot write the audit verification key " + file + ": set audit.key.folder to a writable folder",
+                    e);
         } finally {
             Arrays.fill(content, (byte) 0);
         }
