@@ -65,13 +65,13 @@ public class MessageFuzzTest {
             return fresh;
         }
 
-        byte[] answer(byte[] message, boolean inSession) {
+        byte[] answer(byte[] message, int sessionAt) {
             if (++requests > REQUESTS_OF_ONE_HOST) {
                 host.close();
                 host = open();
             }
-            if (inSession) {
-                ByteBuffer.wrap(message).putLong(8 + message[7], session);
+            if (sessionAt > 0 && sessionAt + Long.BYTES <= message.length) {
+                ByteBuffer.wrap(message).putLong(sessionAt, session);
             }
             return host.send(message);
         }
@@ -98,11 +98,20 @@ public class MessageFuzzTest {
         if (call != null && LEFT_OUT.contains(call)) {
             return;
         }
-        byte[] message = input.clone();
-        boolean inSession = call != null
-                && call.request().startsWith("u")
-                && input.length >= 16 + call.request().length()
-                && input[7] == call.request().length();
-        Reply.of(call == null ? Call.ERROR : call, STATE.answer(message, inSession));
+        Reply.of(
+                call == null ? Call.ERROR : call,
+                STATE.answer(input.clone(), call == null ? 0 : sessionAt(call, input)));
+    }
+
+    /** Where a request has its session: first, or after the name of an administrative operation; 0 if it has none. */
+    private static int sessionAt(Call call, byte[] input) {
+        int parts = 8 + call.request().length();
+        if (input.length < parts + Long.BYTES || input[7] != call.request().length()) {
+            return 0;
+        }
+        if (call == Call.C_Administer) {
+            return parts + Integer.BYTES + Byte.toUnsignedInt(input[parts + 3]);
+        }
+        return call.request().startsWith("u") ? parts : 0;
     }
 }
