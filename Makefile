@@ -130,6 +130,14 @@ nonces: | deps  ## has 8 processes protect TEXTS messages each (10,000) by one k
 	@$(MVN) -pl hsm-core -am test -Dtest=NonceStormTest -Dsurefire.failIfNoSpecifiedTests=false \
 		-Dferrohsm.nonces=$(or $(TEXTS),10000)
 
+.PHONY: growth anchors
+growth: | deps  ## compares costs with 1,000 and 1,000,000 audit records, and with 1 and 5,000 tokens; prunes the log
+	@$(MVN) -pl hsm-core -am test -Dtest=GrowthTest -Dsurefire.failIfNoSpecifiedTests=false \
+		-Dferrohsm.growth.records=1000000 -Dferrohsm.growth.tokens=5000 -Dferrohsm.growth.rounds=30
+
+anchors: dist  ## signs while the server of every anchor stalls, and checks the evidence afterwards
+	@scripts/stalled-anchors.py dist
+
 # A Go module of its own, of which the tests here need no more than the program.
 s3:  ## installs VersityGW by Go, a real S3 server with object lock, and tries the anchor against it
 	@command -v go >/dev/null || { echo "Go is needed to install VersityGW"; exit 2; }

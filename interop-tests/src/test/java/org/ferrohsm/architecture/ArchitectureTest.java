@@ -181,6 +181,7 @@ class ArchitectureTest {
         confine(
                 "org.bouncycastle..",
                 FAMILY + "..",
+                "org.ferrohsm.core.anchor..",
                 "org.ferrohsm.core.engine..",
                 "org.ferrohsm.core.seal..",
                 "org.ferrohsm.cli.pki..");

@@ -10,7 +10,9 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.ferrohsm.core.boot.HsmConfig;
 
 /** Looks at the files of a store and its seal key from outside: are they there, and who may read them? */
@@ -21,6 +23,9 @@ public final class StoreFiles {
             PosixFilePermission.GROUP_WRITE,
             PosixFilePermission.OTHERS_READ,
             PosixFilePermission.OTHERS_WRITE);
+
+    private static final Pattern NETWORK =
+            Pattern.compile("nfs4?|cifs|smb3|9p|afs|ceph|lustre|gfs2|ocfs2|fuse\\.(sshfs|glusterfs|s3fs|rclone)");
 
     private final HsmConfig config;
 
@@ -50,6 +55,7 @@ public final class StoreFiles {
                     "set store to sqlite:PATH if you want to keep keys"));
         } else if (Files.exists(database())) {
             findings.add(permissions("store file", database()));
+            volume(database()).ifPresent(findings::add);
         } else {
             findings.add(place("store file", database()));
         }
@@ -69,6 +75,25 @@ public final class StoreFiles {
 
     private Path database() {
         return Path.of(config.store().substring(SQLITE.length()));
+    }
+
+    private static Optional<Finding> volume(Path file) {
+        try {
+            return volume(file, Files.getFileStore(file).type());
+        } catch (IOException e) {
+            // Without a mount table, as in a chroot, there is no way to tell.
+            return Optional.empty();
+        }
+    }
+
+    /** SQLite's write-ahead log needs memory that all its users share, and SQLite does not check that. */
+    static Optional<Finding> volume(Path file, String type) {
+        return NETWORK.matcher(type).matches()
+                ? Optional.of(Finding.warning(
+                        "store volume",
+                        file + " is on a network file system (" + type + "): using it from two machines damages it",
+                        "move the store to a local disk, and set store to its new path"))
+                : Optional.empty();
     }
 
     private static Finding permissions(String check, Path file) {

@@ -9,10 +9,11 @@ import java.io.Reader;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HexFormat;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Properties;
 import org.ferrohsm.core.audit.Anchor;
 import org.ferrohsm.core.fault.Fault;
@@ -41,39 +42,42 @@ public final class Anchors {
      */
     public static List<Anchor> of(String places, AnchorSettings settings) {
         Anchors anchors = new Anchors(settings);
-        List<Anchor> all = new ArrayList<>();
+        Map<String, Anchor> all = new LinkedHashMap<>();
         for (String place : places.split("\\s+", -1)) {
             if (!place.isEmpty()) {
-                all.add(anchors.open(place));
+                Anchor anchor = anchors.open(place);
+                all.putIfAbsent(anchor.name(), anchor);
             }
         }
-        return all;
+        return List.copyOf(all.values());
     }
 
     private Anchor open(String place) {
         int colon = place.indexOf(':');
         String kind = colon < 0 ? "" : place.substring(0, colon).toLowerCase(Locale.ROOT);
-        String rest = place.substring(colon + 1);
-        String name = kind + "-"
-                + HexFormat.of()
-                        .formatHex(HostJce.sha256().digest(rest.getBytes(UTF_8)))
-                        .substring(0, NAME_DIGITS);
         try {
+            Endpoint endpoint = Endpoint.of(place.substring(colon + 1));
+            String rest = endpoint.url();
+            HttpCall client = new HttpCall(endpoint.authorization());
+            String name = kind + "-"
+                    + HexFormat.of()
+                            .formatHex(HostJce.sha256().digest(rest.getBytes(UTF_8)))
+                            .substring(0, NAME_DIGITS);
             return switch (kind) {
                 case "file" -> new FileAnchor(name, Path.of(rest));
                 case "git" ->
                     new GitAnchor(name, Path.of(rest), settings.gitRemote().isEmpty() ? null : settings.gitRemote());
-                case "tsa" -> new TimeStampAnchor(name, http(rest), receipts(name));
-                case "witness" -> witness(name, rest);
+                case "tsa" -> new TimeStampAnchor(name, http(rest), client, settings.engines(), receipts(name));
+                case "witness" -> witness(name, rest, client);
                 case "s3" -> objectStore(name, http(rest));
-                default -> throw wrong(place, "is neither file:, git:, tsa:, witness: nor s3:");
+                default -> throw wrong(place, "does not start with file:, git:, tsa:, witness: or s3:");
             };
         } catch (IllegalArgumentException e) {
-            throw wrong(place, "is no possible place: " + e.getMessage());
+            throw wrong(place, "is not valid: " + e.getMessage());
         }
     }
 
-    private Anchor witness(String name, String rest) {
+    private Anchor witness(String name, String rest, HttpCall client) {
         int hash = rest.indexOf('#');
         if (hash < 0) {
             throw wrong("witness:" + rest, "has no # and verifier key after its URL");
@@ -81,9 +85,14 @@ public final class Anchors {
         try {
             NoteKey key = NoteKey.parse(rest.substring(hash + 1));
             return new WitnessAnchor(
-                    name, http(rest.substring(0, hash)), key, new NoteVerifier(settings.engines()), receipts(name));
+                    name,
+                    http(rest.substring(0, hash)),
+                    client,
+                    key,
+                    new NoteVerifier(settings.engines()),
+                    receipts(name));
         } catch (NoteException e) {
-            throw wrong("witness:" + rest, "has " + e.getMessage());
+            throw wrong("witness:" + rest, "has an invalid key: " + e.getMessage());
         }
     }
 
@@ -98,10 +107,11 @@ public final class Anchors {
         String keyId = properties.getProperty("access-key-id");
         String secret = properties.getProperty("secret-access-key");
         if (keyId == null || secret == null) {
-            throw Fault.ARGUMENTS_BAD.because(file + " has no access-key-id or no secret-access-key");
+            throw Fault.ARGUMENTS_BAD.because(
+                    file + " must have the lines access-key-id = ID and secret-access-key = KEY");
         }
-        RequestSigner signer =
-                new RequestSigner(keyId, SecretBytes.adopt(("AWS4" + secret).getBytes(UTF_8)), settings.s3Region());
+        RequestSigner signer = new RequestSigner(
+                keyId.strip(), SecretBytes.adopt(("AWS4" + secret.strip()).getBytes(UTF_8)), settings.s3Region());
         return new ObjectStoreAnchor(name, bucket, settings.s3Days(), signer, settings.engines(), settings.clock());
     }
 
@@ -112,12 +122,13 @@ public final class Anchors {
     private static URI http(String text) {
         URI uri = URI.create(text);
         if (!List.of("http", "https").contains(String.valueOf(uri.getScheme())) || uri.getAuthority() == null) {
-            throw new IllegalArgumentException("not http: or https:");
+            throw new IllegalArgumentException("the URL must start with http:// or https://");
         }
         return uri;
     }
 
     private static HsmException wrong(String place, String what) {
-        return Fault.ARGUMENTS_BAD.because("the configuration's audit.anchors has " + place + ", which " + what);
+        return Fault.ARGUMENTS_BAD.because(
+                "the configuration's audit.anchors has " + Endpoint.redact(place + ", which " + what));
     }
 }

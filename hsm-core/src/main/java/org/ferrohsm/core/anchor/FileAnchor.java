@@ -5,15 +5,18 @@ package org.ferrohsm.core.anchor;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.READ;
-import static java.nio.file.StandardOpenOption.WRITE;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
-import java.nio.channels.FileLock;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.sql.Statement;
+import java.util.List;
 import org.ferrohsm.core.audit.Anchor;
 import org.ferrohsm.core.audit.AnchorException;
+import org.ferrohsm.core.audit.DurableFiles;
 import org.ferrohsm.core.tlog.SignedNote;
 
 /**
@@ -35,50 +38,32 @@ final class FileAnchor implements Anchor {
     }
 
     @Override
-    public void keep(Statement statement) throws AnchorException {
-        try (FileChannel channel = FileChannel.open(file, CREATE, READ, WRITE);
-                FileLock lock = channel.lock()) {
-            if (lock.isValid()
-                    && sizeOfLast(channel, statement.checkpoint().origin())
-                            < statement.checkpoint().size()) {
-                ByteBuffer note = UTF_8.encode(statement.note().format() + "\n");
-                channel.position(channel.size());
-                while (note.hasRemaining()) {
-                    channel.write(note);
-                }
-                channel.force(true);
+    public void keep(Statement statement) throws AnchorException, InterruptedException {
+        // An append-only file needs O_APPEND, which Java does not combine with reading. Closing either channel ends the
+        // lock.
+        try (FileChannel out = FileChannel.open(file, CREATE, StandardOpenOption.APPEND);
+                FileChannel in = FileChannel.open(file, READ)) {
+            AnchorFiles.lock(out);
+            if (!statement.isCoveredBy(
+                    AnchorFiles.recent(in, statement.checkpoint().origin()))) {
+                String separator = endsWithNewline(in) ? "" : "\n\n";
+                Channels.newOutputStream(out)
+                        .write((separator + statement.note().format() + "\n").getBytes(UTF_8));
             }
+            DurableFiles.sync(file);
         } catch (IOException e) {
-            throw new AnchorException("cannot append to " + file + ": " + e.getMessage(), e);
+            throw AnchorFiles.cannotWrite(file, e);
         }
+    }
+
+    /** False after a write that a full disk cut short. */
+    private static boolean endsWithNewline(FileChannel in) throws IOException {
+        ByteBuffer last = ByteBuffer.allocate(1);
+        return in.size() == 0 || (in.read(last, in.size() - 1) == 1 && last.get(0) == '\n');
     }
 
     @Override
-    public long seen(String origin) {
-        try (FileChannel channel = FileChannel.open(file, READ)) {
-            return sizeOfLast(channel, origin);
-        } catch (IOException e) {
-            return 0;
-        }
-    }
-
-    /** How many records the last checkpoint of this log in the file covers, 0 if it has none. */
-    private static long sizeOfLast(FileChannel channel, String origin) throws IOException {
-        ByteBuffer tail = ByteBuffer.allocate((int) Math.min(channel.size(), 2L * SignedNote.MAX_LENGTH));
-        long at = channel.size() - tail.capacity();
-        while (tail.hasRemaining() && channel.read(tail, at + tail.position()) >= 0) {
-            // Read until it is full.
-        }
-        String text = UTF_8.decode(tail.flip()).toString();
-        int last = ("\n" + text).lastIndexOf("\n" + origin + "\n");
-        return last < 0
-                ? 0
-                : text.substring(last)
-                        .lines()
-                        .skip(1)
-                        .findFirst()
-                        .filter(size -> size.matches("[0-9]{1,18}"))
-                        .map(Long::parseLong)
-                        .orElse(0L);
+    public List<SignedNote> recent(String origin) throws IOException {
+        return AnchorFiles.recent(file, origin);
     }
 }

@@ -5,13 +5,18 @@ package org.ferrohsm.core.anchor;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
-import java.nio.file.Files;
+import java.nio.channels.FileChannel;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.util.ArrayList;
+import java.nio.file.StandardOpenOption;
+import java.sql.Statement;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
+import java.util.Optional;
 import org.ferrohsm.core.audit.Anchor;
 import org.ferrohsm.core.audit.AnchorException;
+import org.ferrohsm.core.audit.DurableFiles;
+import org.ferrohsm.core.tlog.Checkpoint;
+import org.ferrohsm.core.tlog.SignedNote;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,16 +24,20 @@ import org.jspecify.annotations.Nullable;
  * named. It proves something where the history is on another machine that refuses to have it rewritten.
  */
 final class GitAnchor implements Anchor {
-    private static final int SECONDS = 60;
 
     private final String name;
     private final Path repository;
-    private final @Nullable String remote;
+    private final @Nullable Endpoint remote;
+    private final Git git;
 
     GitAnchor(String name, Path repository, @Nullable String remote) {
         this.name = name;
         this.repository = repository;
-        this.remote = remote;
+        // A user without a password stays in the URL, for git's credential helper.
+        this.remote = remote == null
+                ? null
+                : remote.matches(".*://[^/]*:[^/]*@.*") ? Endpoint.of(remote) : new Endpoint(remote, Optional.empty());
+        this.git = new Git(repository, this.remote);
     }
 
     @Override
@@ -37,39 +46,69 @@ final class GitAnchor implements Anchor {
     }
 
     @Override
-    public void keep(Statement statement) throws AnchorException {
-        String file = fileOf(statement.checkpoint().origin());
-        try {
-            Path path = repository.resolve(file);
-            boolean isNewer =
-                    !Files.exists(path) || sizeIn(path) < statement.checkpoint().size();
-            if (isNewer) {
-                Files.writeString(path, statement.note().format());
-            }
-            git("add", "--", file);
-            if (!git("status", "--porcelain", "--", file).isBlank()) {
-                git(
-                        "-c",
-                        "user.name=ferrohsm",
-                        "-c",
-                        "user.email=ferrohsm@localhost",
-                        "-c",
-                        "commit.gpgsign=false",
-                        "commit",
-                        "--quiet",
-                        "-m",
-                        "Checkpoint of " + statement.checkpoint().size() + " records",
-                        "--",
-                        file);
-            }
+    public void keep(Statement statement) throws AnchorException, InterruptedException {
+        // git does not wait for its own locks, so processes take turns by this one.
+        try (FileChannel turn = FileChannel.open(
+                lockFile(), StandardOpenOption.CREATE, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS)) {
+            AnchorFiles.lock(turn);
+            commit(statement);
             if (remote != null) {
-                git("push", "--quiet", remote, "HEAD");
+                push(remote.url());
             }
         } catch (IOException e) {
-            throw new AnchorException("cannot write in " + repository + ": " + e.getMessage(), e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new AnchorException("stopped while git ran", e);
+            throw AnchorFiles.cannotWrite(repository, e);
+        }
+    }
+
+    private Path lockFile() throws IOException, InterruptedException, AnchorException {
+        return repository.resolve(lastLine(git.run("rev-parse", "--git-path", "ferrohsm-anchor")));
+    }
+
+    /** Warnings come before the answer. */
+    private static String lastLine(String output) {
+        return output.substring(output.lastIndexOf('\n') + 1);
+    }
+
+    private void commit(Statement statement) throws IOException, InterruptedException, AnchorException {
+        Checkpoint checkpoint = statement.checkpoint();
+        String file = fileOf(checkpoint.origin());
+        if (!statement.isCoveredBy(recent(checkpoint.origin()))) {
+            DurableFiles.replace(
+                    repository.resolve(file), statement.note().format().getBytes(UTF_8));
+        }
+        git.run("add", "--force", "--", file);
+        if (git.run("status", "--porcelain", "--", file).contains(file)) {
+            git.run("commit", "--quiet", "-m", "Checkpoint of " + checkpoint.size() + " records", "--", file);
+        }
+    }
+
+    private void push(String url) throws IOException, InterruptedException, AnchorException {
+        try {
+            git.run("push", "--quiet", "--", url, "HEAD");
+        } catch (AnchorException e) {
+            if (!String.valueOf(e.getMessage()).contains("[rejected]")) {
+                throw e;
+            }
+            merge(url);
+            git.run("push", "--quiet", "--", url, "HEAD");
+        }
+    }
+
+    /** Another machine has pushed to the branch. Each log has its own file, so only two copies of one store can conflict. */
+    private void merge(String url) throws IOException, InterruptedException, AnchorException {
+        git.run("fetch", "--quiet", "--", url, lastLine(git.run("symbolic-ref", "HEAD")));
+        try {
+            git.run(
+                    "merge",
+                    "--quiet",
+                    "--ff",
+                    "--allow-unrelated-histories",
+                    "-m",
+                    "Merge checkpoints of other logs",
+                    "FETCH_HEAD");
+        } catch (AnchorException e) {
+            git.run("reset", "--merge");
+            throw e;
         }
     }
 
@@ -78,39 +117,7 @@ final class GitAnchor implements Anchor {
     }
 
     @Override
-    public long seen(String origin) {
-        try {
-            return sizeIn(repository.resolve(fileOf(origin)));
-        } catch (IOException e) {
-            return 0;
-        }
-    }
-
-    private static long sizeIn(Path file) throws IOException {
-        List<String> lines = Files.readAllLines(file);
-        return lines.size() > 1 && lines.get(1).matches("[0-9]{1,18}") ? Long.parseLong(lines.get(1)) : 0;
-    }
-
-    private String git(String... arguments) throws IOException, InterruptedException, AnchorException {
-        List<String> command = new ArrayList<>(List.of("git", "-C", repository.toString()));
-        command.addAll(List.of(arguments));
-        ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
-        builder.environment().put("GIT_TERMINAL_PROMPT", "0");
-        Path answer = Files.createTempFile("ferrohsm-git", null);
-        try {
-            Process process = builder.redirectOutput(answer.toFile()).start();
-            process.getOutputStream().close();
-            if (!process.waitFor(SECONDS, TimeUnit.SECONDS)) {
-                process.destroyForcibly();
-                throw new AnchorException("git " + arguments[0] + " took longer than " + SECONDS + " s", null);
-            }
-            String text = new String(Files.readAllBytes(answer), UTF_8).strip();
-            if (process.exitValue() != 0) {
-                throw new AnchorException("git " + arguments[0] + " in " + repository + " failed: " + text, null);
-            }
-            return text;
-        } finally {
-            Files.deleteIfExists(answer);
-        }
+    public List<SignedNote> recent(String origin) throws IOException {
+        return AnchorFiles.recent(repository.resolve(fileOf(origin)), origin);
     }
 }

@@ -5,17 +5,22 @@ package org.ferrohsm.core.anchor;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.net.URI;
+import java.sql.Statement;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.LinkedHashMap;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.ferrohsm.core.audit.Anchor;
 import org.ferrohsm.core.audit.AnchorException;
 import org.ferrohsm.core.engine.Engines;
@@ -30,13 +35,15 @@ final class ObjectStoreAnchor implements Anchor {
     private static final String MODE = "x-amz-object-lock-mode";
     private static final String UNTIL = "x-amz-object-lock-retain-until-date";
 
+    private static final Pattern ERROR_CODE = Pattern.compile("<Code>(\\w{1,64})</Code>");
+
     private final String name;
     private final URI bucket;
     private final long days;
     private final RequestSigner signer;
     private final Engines engines;
     private final Clock clock;
-    private final HttpCall http = new HttpCall();
+    private final HttpCall http = new HttpCall(Optional.empty());
 
     /**
      * An anchor.
@@ -61,11 +68,44 @@ final class ObjectStoreAnchor implements Anchor {
     @Override
     public void keep(Statement statement) throws AnchorException {
         byte[] note = statement.note().format().getBytes(UTF_8);
-        URI object = URI.create(String.format(
+        String path = String.format(
+                Locale.ROOT,
                 "%s/%s/%020d.checkpoint",
-                bucket.toString().replaceFirst("/+$", ""),
+                bucket.getPath().replaceFirst("/+$", ""),
                 statement.checkpoint().origin(),
-                statement.checkpoint().size()));
+                statement.checkpoint().size());
+        URI object = URI.create(bucket.getScheme() + "://" + bucket.getRawAuthority() + RequestSigner.encode(path));
+        // Look first: every PUT makes another version that nobody can delete.
+        HttpCall.Answer stored = read("HEAD", object);
+        if (stored.status() == 200) {
+            requireLocked(object, stored);
+            if (Arrays.equals(content(object), note)) {
+                return;
+            }
+        } else if (stored.status() >= 500) {
+            throw refused(object, stored);
+        }
+        put(object, note, stored.status() != 200);
+        stored = read("HEAD", object);
+        // A key that may only write cannot check. S3 itself refuses the PUT if the bucket has no object lock.
+        if (stored.status() != 403) {
+            requireLocked(object, stored);
+        }
+    }
+
+    private byte[] content(URI object) throws AnchorException {
+        HttpCall.Answer answer = read("GET", object);
+        if (answer.status() != 200) {
+            throw refused(object, answer);
+        }
+        return answer.body();
+    }
+
+    private HttpCall.Answer read(String method, URI object) throws AnchorException {
+        return send(method, object, new TreeMap<>(), new byte[0], clock.instant());
+    }
+
+    private void put(URI object, byte[] note, boolean onlyIfAbsent) throws AnchorException {
         Instant now = clock.instant();
         TreeMap<String, String> headers = new TreeMap<>();
         headers.put(
@@ -74,16 +114,41 @@ final class ObjectStoreAnchor implements Anchor {
         headers.put("content-type", "text/plain; charset=utf-8");
         headers.put(MODE, "COMPLIANCE");
         headers.put(UNTIL, TIME.format(now.plus(days, ChronoUnit.DAYS)));
+        if (onlyIfAbsent) {
+            headers.put("if-none-match", "*");
+        }
         HttpCall.Answer put = send("PUT", object, headers, note, now);
-        if (put.status() != 200) {
-            throw new AnchorException(object + " is refused with HTTP status " + put.status(), null);
+        if (onlyIfAbsent && put.status() == 501) {
+            // This server has no conditional writes.
+            put(object, note, false);
+        } else if (put.status() != 200 && put.status() != 412) {
+            throw refused(object, put);
         }
-        HttpCall.Answer head = send("HEAD", object, new TreeMap<>(), new byte[0], now);
-        if (head.status() != 200
-                || !head.header(MODE).equals(Optional.of("COMPLIANCE"))
-                || head.header(UNTIL).isEmpty()) {
-            throw new AnchorException(object + " is stored and not locked: the bucket needs object lock", null);
+    }
+
+    private static void requireLocked(URI object, HttpCall.Answer stored) throws AnchorException {
+        if (stored.status() != 200) {
+            throw refused(object, stored);
         }
+        if (!stored.header(MODE).equals(Optional.of("COMPLIANCE"))
+                || stored.header(UNTIL).isEmpty()) {
+            throw new AnchorException(
+                    "the object is not locked, or the key cannot see its lock: allow s3:GetObjectRetention, or turn on object lock and delete "
+                            + object,
+                    null);
+        }
+    }
+
+    /** The error code tells a wrong clock from a wrong key. It comes first because records cut long texts. */
+    private static AnchorException refused(URI object, HttpCall.Answer answer) {
+        Matcher code = ERROR_CODE.matcher(new String(answer.body(), UTF_8));
+        return new AnchorException(
+                "refused with " + answer.describe() + (code.find() ? ", " + code.group(1) : "")
+                        + answer.header("x-amz-bucket-region")
+                                .map(region -> " (the bucket is in " + region + ")")
+                                .orElse("")
+                        + ": " + object,
+                null);
     }
 
     private HttpCall.Answer send(String method, URI object, SortedMap<String, String> headers, byte[] body, Instant now)

@@ -3,12 +3,11 @@
 package org.ferrohsm.core.anchor;
 
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
+import java.util.Locale;
 import org.ferrohsm.core.audit.AnchorException;
+import org.ferrohsm.core.audit.DurableFiles;
 
 /** What an anchor gives in return for a checkpoint, in a folder of its own, a file for each. */
 final class Receipts {
@@ -20,17 +19,22 @@ final class Receipts {
 
     /** Keeps a receipt durably under the checkpoint's number of records. */
     void keep(long size, String kind, byte[] receipt) throws AnchorException {
-        Path file = folder.resolve(String.format("%020d.%s", size, kind));
-        Path partial = folder.resolve(file.getFileName() + ".partial");
+        Path file = folder.resolve(String.format(Locale.ROOT, "%020d.%s", size, kind));
+
         try {
-            Files.createDirectories(folder);
-            Files.write(partial, receipt);
-            try (FileChannel channel = FileChannel.open(partial, StandardOpenOption.WRITE)) {
-                channel.force(true);
-            }
-            Files.move(partial, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+            create(folder.toAbsolutePath());
+            DurableFiles.replace(file, receipt);
         } catch (IOException e) {
             throw new AnchorException("cannot write the receipt " + file + ": " + e.getMessage(), e);
+        }
+    }
+
+    private static void create(Path folder) throws IOException {
+        Path parent = folder.getParent();
+        if (parent != null && !Files.isDirectory(folder)) {
+            create(parent);
+            Files.createDirectories(folder);
+            DurableFiles.sync(folder);
         }
     }
 }

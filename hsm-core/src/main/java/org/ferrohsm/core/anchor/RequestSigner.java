@@ -5,6 +5,7 @@ package org.ferrohsm.core.anchor;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.net.URI;
+import java.net.URLEncoder;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -40,11 +41,11 @@ final class RequestSigner {
         String date = time.substring(0, 8);
         String bodyHash = hash(body);
         TreeMap<String, String> all = new TreeMap<>(headers);
-        all.put("host", uri.getAuthority());
+        all.put("host", host(uri));
         all.put("x-amz-content-sha256", bodyHash);
         all.put("x-amz-date", time);
         String names = String.join(";", all.keySet());
-        String canonical = method + "\n" + uri.getRawPath() + "\n\n"
+        String canonical = method + "\n" + encode(uri.getPath()) + "\n\n"
                 + all.entrySet().stream()
                         .map(header -> header.getKey() + ":" + header.getValue() + "\n")
                         .collect(Collectors.joining())
@@ -62,6 +63,20 @@ final class RequestSigner {
                 ALGORITHM + " Credential=" + keyId + "/" + scope + ", SignedHeaders=" + names + ", Signature="
                         + HexFormat.of().formatHex(key));
         return all;
+    }
+
+    /** As the HTTP client sends it: without the scheme's default port. */
+    private static String host(URI uri) {
+        return uri.getAuthority().replaceFirst(uri.getScheme().equals("https") ? ":443$" : ":80$", "");
+    }
+
+    /** AWS's UriEncode for a path: every byte except unreserved characters and slashes. */
+    static String encode(String path) {
+        return URLEncoder.encode(path, UTF_8)
+                .replace("+", "%20")
+                .replace("*", "%2A")
+                .replace("%7E", "~")
+                .replace("%2F", "/");
     }
 
     private static String hash(byte[] content) {

@@ -5,7 +5,9 @@ package org.ferrohsm.core.anchor;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.net.URI;
+import java.sql.Statement;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -23,19 +25,24 @@ import org.ferrohsm.core.tlog.SignedNote;
 final class WitnessAnchor implements Anchor {
     private static final int CONFLICT = 409;
 
+    /** Other processes of the same store can move the witness on between two requests. */
+    private static final int MAX_CONFLICTS = 3;
+
     private final String name;
     private final URI addCheckpoint;
     private final NoteKey key;
     private final NoteVerifier verifier;
     private final Receipts receipts;
-    private final HttpCall http = new HttpCall();
+    private final HttpCall http;
     private long known;
 
     /** {@code submissionPrefix} is the URL before {@code /add-checkpoint}. */
-    WitnessAnchor(String name, URI submissionPrefix, NoteKey key, NoteVerifier verifier, Receipts receipts) {
+    WitnessAnchor(
+            String name, URI submissionPrefix, HttpCall http, NoteKey key, NoteVerifier verifier, Receipts receipts) {
         this.name = name;
         this.addCheckpoint = URI.create(submissionPrefix.toString().replaceFirst("/+$", "") + "/add-checkpoint");
         this.key = key;
+        this.http = http;
         this.verifier = verifier;
         this.receipts = receipts;
     }
@@ -49,28 +56,42 @@ final class WitnessAnchor implements Anchor {
     public void keep(Statement statement) throws AnchorException {
         long size = statement.checkpoint().size();
         HttpCall.Answer answer = add(statement, known <= size ? known : 0);
-        if (answer.status() == CONFLICT) {
+        for (int i = 0; i < MAX_CONFLICTS && answer.status() == CONFLICT; i++) {
             known = sizeIn(answer);
-            if (known > size) {
+            if (known > statement.newestSize()) {
                 throw new AnchorException(
-                        "the witness has seen " + known + " records of this log, and the checkpoint covers " + size
-                                + " only: if that stays so, an old store has been put back",
+                        "the witness has seen " + known
+                                + " records, more than this store has signed: an older copy of the store was put back, or two copies are in use",
                         null);
+            }
+            if (known > size) {
+                // Another process was faster. The later checkpoint stays in the spool until it is cosigned.
+                return;
             }
             answer = add(statement, known);
         }
         if (answer.status() != 200) {
             throw new AnchorException(
-                    "the witness " + key.name() + " refuses the checkpoint with HTTP status " + answer.status(), null);
+                    "the witness " + key.name() + " refused the checkpoint with " + answer.describe()
+                            + meaning(answer.status()),
+                    null);
         }
         SignedNote cosigned = cosigned(statement, answer);
         receipts.keep(size, "checkpoint", cosigned.format().getBytes(UTF_8));
         known = size;
     }
 
+    private static String meaning(int status) {
+        return switch (status) {
+            case 403, 404 -> ": give its operator the output of `ferrohsm audit checkpoint --keys`";
+            case 422 -> ": it has seen a different history of this log";
+            default -> "";
+        };
+    }
+
     private HttpCall.Answer add(Statement statement, long old) throws AnchorException {
         StringBuilder body = new StringBuilder("old ").append(old).append('\n');
-        for (byte[] hash : statement.consistency().apply(old)) {
+        for (byte[] hash : statement.consistency(old)) {
             body.append(Base64.getEncoder().encodeToString(hash)).append('\n');
         }
         body.append('\n').append(statement.note().format());
@@ -92,12 +113,14 @@ final class WitnessAnchor implements Anchor {
             for (String line : new String(answer.body(), UTF_8).lines().toList()) {
                 lines.add(SignedNote.Line.parse(line));
             }
-            SignedNote cosigned = statement.note().with(lines);
+            // Lines under other keys are not checked here, so they must not get into the evidence.
+            lines.removeIf(line -> !line.name().equals(key.name()) || !Arrays.equals(line.keyId(), key.id()));
+            SignedNote cosigned = statement.note().with(lines.stream().limit(1).toList());
             cosigned.verify(verifier, List.of(key));
             return cosigned;
         } catch (NoteException e) {
             throw new AnchorException(
-                    "the answer of the witness " + key.name() + " is not right: " + e.getMessage(), e);
+                    "the answer of the witness " + key.name() + " is not valid: " + e.getMessage(), e);
         }
     }
 }

@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.audit;
 
+import java.io.IOException;
 import java.util.List;
-import java.util.function.LongFunction;
 import org.ferrohsm.core.tlog.Checkpoint;
 import org.ferrohsm.core.tlog.SignedNote;
 
@@ -13,28 +13,39 @@ public interface Anchor {
     String name();
 
     /**
-     * Gives it a checkpoint. The same one may be given more than once.
+     * Gives it a checkpoint. The same one may be given more than once. Calls come from one thread, which is interrupted
+     * when time is up.
      *
      * @throws AnchorException if it is not certain that it has been kept
      */
-    void keep(Statement statement) throws AnchorException;
+    void keep(Statement statement) throws AnchorException, InterruptedException;
 
     /**
-     * How many records of a log the newest checkpoint covers that it has, as far as that can be told without asking another
-     * machine; 0 if it cannot.
+     * Its latest notes that claim to be from a log, with their signatures unchecked. Empty if it would have to ask a server.
      *
      * @param origin the log's name in checkpoints
      */
-    default long seen(String origin) {
-        return 0;
+    default List<SignedNote> recent(String origin) throws IOException {
+        return List.of();
     }
 
-    /**
-     * A checkpoint to be kept.
-     *
-     * @param note as it was signed
-     * @param checkpoint what it says
-     * @param consistency gives the proof that it continues the tree of so many records (RFC 6962 section 2.1.2)
-     */
-    record Statement(SignedNote note, Checkpoint checkpoint, LongFunction<List<byte[]>> consistency) {}
+    /** A checkpoint to be kept, and what an anchor may need to know about its log. */
+    interface Statement {
+        SignedNote note();
+
+        Checkpoint checkpoint();
+
+        /** The proof that it continues the tree of {@code old} records (RFC 6962 section 2.1.2). */
+        List<byte[]> consistency(long old) throws AnchorException;
+
+        /** The size of the log's newest checkpoint, which another process may have delivered already. */
+        long newestSize();
+
+        /**
+         * Whether one of {@code kept} is this checkpoint or a later one, signed by the log's keys.
+         *
+         * @throws AnchorException if such a note does not match the log
+         */
+        boolean isCoveredBy(List<SignedNote> kept) throws AnchorException;
+    }
 }

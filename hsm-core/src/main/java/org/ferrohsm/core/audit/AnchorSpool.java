@@ -4,7 +4,7 @@ package org.ferrohsm.core.audit;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.util.List;
+import java.nio.ByteBuffer;
 import java.util.Optional;
 import org.ferrohsm.core.audit.cbor.CborException;
 import org.ferrohsm.core.audit.cbor.CborWriter;
@@ -74,53 +74,68 @@ final class AnchorSpool {
 
     /** Adds a checkpoint; the oldest makes room if need be. */
     void add(StoreWriter tx, SignedNote note) {
-        State state = state(tx);
-        long first = state.first();
-        long dropped = state.dropped();
-        if (state.pending() >= capacity) {
-            tx.removeEntry(Scopes.STORE, entry(first));
-            first++;
-            dropped++;
+        if (isFull(tx)) {
+            drop(tx, state(tx).first());
         }
+        State state = state(tx);
         tx.putEntry(Scopes.STORE, entry(state.next()), note.format().getBytes(UTF_8));
-        save(tx, new State(first, state.next() + 1, dropped, state.kept(), state.awaySince()));
+        save(tx, new State(state.first(), state.next() + 1, state.dropped(), state.kept(), state.awaySince()));
     }
 
-    /** The oldest checkpoint that the anchor does not have. */
-    Optional<SignedNote> oldest(StoreReader tx) {
+    /** Gives up checkpoint {@code number}; returns false if it is no longer the oldest. */
+    boolean drop(StoreWriter tx, long number) {
         State state = state(tx);
-        return state.pending() == 0
-                ? Optional.empty()
-                : tx.entry(Scopes.STORE, entry(state.first())).map(bytes -> parse(new String(bytes, UTF_8)));
-    }
-
-    /** The anchor has the checkpoint of the tree {@code kept}, and so needs none that is older. */
-    void kept(StoreWriter tx, Frontier kept) {
-        State state = state(tx);
-        long first = state.first();
-        while (first < state.next() && size(tx, first) <= kept.size()) {
-            tx.removeEntry(Scopes.STORE, entry(first));
-            first++;
+        if (state.first() != number) {
+            return false;
         }
+        tx.removeEntry(Scopes.STORE, entry(number));
+        save(tx, new State(number + 1, state.next(), state.dropped() + 1, state.kept(), state.awaySince()));
+        return true;
+    }
+
+    /** Checkpoint {@code number}; empty if it is gone or damaged. */
+    Optional<SignedNote> note(StoreReader tx, long number) {
+        try {
+            return Optional.of(SignedNote.parse(
+                    new String(tx.entry(Scopes.STORE, entry(number)).orElse(new byte[0]), UTF_8)));
+        } catch (NoteException e) {
+            return Optional.empty();
+        }
+    }
+
+    /** When a delivery last failed or was abandoned, in any process; empty if one has succeeded since. */
+    Optional<Long> lastTry(StoreReader tx) {
+        return tx.entry(Scopes.STORE, triedEntry())
+                .filter(value -> value.length == Long.BYTES)
+                .map(value -> ByteBuffer.wrap(value).getLong());
+    }
+
+    void tried(StoreWriter tx, long nowMillis) {
+        tx.putEntry(
+                Scopes.STORE,
+                triedEntry(),
+                ByteBuffer.allocate(Long.BYTES).putLong(nowMillis).array());
+    }
+
+    /** The anchor has checkpoint {@code number}, whose tree is {@code kept}. */
+    void kept(StoreWriter tx, long number, Frontier kept) {
+        State state = state(tx);
+        long first = Math.max(state.first(), number + 1);
+        tx.removeEntry(Scopes.STORE, entry(number));
+        tx.removeEntry(Scopes.STORE, triedEntry());
         Frontier newest = state.kept().size() > kept.size() ? state.kept() : kept;
         save(tx, new State(first, state.next(), state.dropped(), newest, 0));
     }
 
     /** The anchor could not be reached; true if it could before. */
     boolean failed(StoreWriter tx, long nowMillis) {
+        tried(tx, nowMillis);
         State state = state(tx);
         if (state.awaySince() != 0) {
             return false;
         }
         save(tx, new State(state.first(), state.next(), state.dropped(), state.kept(), nowMillis));
         return true;
-    }
-
-    private long size(StoreReader tx, long number) {
-        return tx.entry(Scopes.STORE, entry(number))
-                .map(bytes -> Long.parseLong(
-                        List.of(new String(bytes, UTF_8).split("\n", 3)).get(1)))
-                .orElse(0L);
     }
 
     private void save(StoreWriter tx, State state) {
@@ -134,12 +149,8 @@ final class AnchorSpool {
         tx.putEntry(Scopes.STORE, entry(), CborWriter.encode(fields.dictionary()));
     }
 
-    private SignedNote parse(String text) {
-        try {
-            return SignedNote.parse(text);
-        } catch (NoteException e) {
-            throw Fault.DEVICE_ERROR.because("a checkpoint that waits for anchor " + name + " is damaged", e);
-        }
+    private String triedEntry() {
+        return entry() + ".tried";
     }
 
     private String entry() {

@@ -3,19 +3,17 @@
 package org.ferrohsm.core.audit;
 
 import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.List;
-import java.util.NoSuchElementException;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
+import org.ferrohsm.core.engine.Engines;
 import org.ferrohsm.core.fault.Fault;
-import org.ferrohsm.core.tlog.Checkpoint;
-import org.ferrohsm.core.tlog.Frontier;
-import org.ferrohsm.core.tlog.NoteException;
+import org.ferrohsm.core.tlog.NoteKey;
 import org.ferrohsm.core.tlog.SignedNote;
-import org.ferrohsm.core.tlog.TreeHash;
-import org.ferrohsm.core.tlog.TreeProof;
-import org.ferrohsm.store.api.AuditRow;
 import org.ferrohsm.store.api.StoreException;
 import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.StoreWriter;
@@ -23,10 +21,10 @@ import org.ferrohsm.store.api.TokenStore;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes checkpoints to the anchors. Each has a spool of what it does not have yet; when it cannot be reached the log has a
- * record of that, and another when it is back. Several processes may do this at once: an anchor takes a checkpoint twice.
+ * Sends checkpoints to the anchors. Each has its own spool and threads, so none can delay another, or an operation. Several
+ * processes may do this at once, because an anchor accepts a checkpoint twice.
  */
-public final class Anchoring implements Checkpoints.Listener {
+public final class Anchoring implements Checkpoints.Listener, AutoCloseable {
     /** How an anchor that cannot be reached is treated. */
     public enum WhenAway {
         /** Work goes on; when the spool is full the oldest checkpoint in it makes room. */
@@ -36,7 +34,7 @@ public final class Anchoring implements Checkpoints.Listener {
     }
 
     /**
-     * How an anchor fares.
+     * An anchor's status.
      *
      * @param name the anchor
      * @param pending how many checkpoints it does not have yet
@@ -53,30 +51,27 @@ public final class Anchoring implements Checkpoints.Listener {
             long awaySince,
             @Nullable String problem) {}
 
-    private static final int PAGE = 512;
+    /** How long a program that ends waits for healthy anchors. Without it, short programs would never deliver anything. */
+    private static final long GRACE_MILLIS = 500;
 
-    /** So many are delivered in one go at most, so that the end of the program need not wait for more. */
-    private static final int MAX_DELIVERED = 64;
-
-    private final TokenStore store;
-    private final AuditLog log;
-    private final AuditSettings settings;
-    private final List<Anchor> anchors;
-    private final List<AnchorSpool> spools = new ArrayList<>();
+    private final AnchoredTree tree;
+    private final List<AnchorSender> senders;
+    private final List<AnchorSpool> spools;
 
     /** For {@code log} in {@code store}; all stay the caller's. */
     public Anchoring(
             TokenStore store,
             AuditLog log,
             AuditSettings settings,
+            Engines engines,
             List<Anchor> anchors,
             int capacity,
             WhenAway whenAway) {
-        this.store = store;
-        this.log = log;
-        this.settings = settings;
-        this.anchors = List.copyOf(anchors);
-        anchors.forEach(anchor -> spools.add(new AnchorSpool(anchor.name(), capacity)));
+        this.tree = new AnchoredTree(store, log, settings, engines);
+        this.senders = anchors.stream()
+                .map(anchor -> new AnchorSender(anchor, capacity, tree))
+                .toList();
+        this.spools = senders.stream().map(AnchorSender::spool).toList();
         if (whenAway == WhenAway.STOP) {
             log.admitBy(this::admit);
         }
@@ -103,16 +98,32 @@ public final class Anchoring implements Checkpoints.Listener {
      * @throws org.ferrohsm.core.fault.HsmException DEVICE_ERROR
      */
     public void requireNewest() {
-        for (Anchor anchor : anchors) {
-            long seen = anchor.seen(CheckpointKeys.origin(log.id()));
-            long present = seen == 0 ? 0 : read(tx -> log.head(tx).count());
+        for (AnchorSender sender : senders) {
+            List<SignedNote> notes = sender.recent(tree.origin());
+            long present = tree.size();
+            long seen = sizeBeyond(present, notes);
             if (seen > present) {
                 throw Fault.DEVICE_ERROR.because("the store's audit log has " + present + " records, and the anchor "
-                        + anchor.name() + " has a checkpoint of " + seen
+                        + sender.spool().name() + " has a checkpoint of " + seen
                         + ": an older copy of the store has been put back."
                         + " Put the newest one in its place, or restore a backup with `ferrohsm backup restore`");
             }
         }
+    }
+
+    /** The size of a genuine checkpoint of more than {@code present} records, 0 if there is none. */
+    private long sizeBeyond(long present, List<SignedNote> notes) {
+        String origin = tree.origin();
+        List<SignedNote> ahead = notes.stream()
+                .filter(note -> note.claimedSize(origin) > present)
+                .toList();
+        List<NoteKey> keys = ahead.isEmpty() ? List.of() : tree.keys();
+        // A store without keys has never published its origin, so it is a copy from before its first checkpoint.
+        return ahead.stream()
+                .filter(note -> keys.isEmpty() || tree.verified(note, keys).isPresent())
+                .mapToLong(note -> note.claimedSize(origin))
+                .max()
+                .orElse(0);
     }
 
     /** Fails with FUNCTION_FAILED unless every anchor has a checkpoint of at least {@code size} records. */
@@ -128,127 +139,60 @@ public final class Anchoring implements Checkpoints.Listener {
 
     /** Whether an anchor does not have every checkpoint. */
     public boolean isPending() {
-        return !anchors.isEmpty()
+        return !spools.isEmpty()
                 && read(tx -> spools.stream().anyMatch(spool -> spool.state(tx).pending() > 0));
     }
 
-    /** Gives every anchor what it does not have; tells how each fares. */
+    /** Starts sending pending checkpoints, without waiting for any anchor. */
+    public void deliverInBackground() {
+        senders.forEach(AnchorSender::startIfDue);
+    }
+
+    /** Sends pending checkpoints to all anchors at once, waits for them, and returns the status of each. */
     public List<Status> deliver() {
+        List<CompletableFuture<Optional<String>>> rounds =
+                senders.stream().map(AnchorSender::start).toList();
         List<Status> all = new ArrayList<>();
-        for (int i = 0; i < anchors.size(); i++) {
-            String problem = deliver(anchors.get(i), spools.get(i));
-            AnchorSpool spool = spools.get(i);
-            AnchorSpool.State state = read(spool::state);
+        for (int i = 0; i < spools.size(); i++) {
+            String problem = rounds.get(i)
+                    .exceptionally(failure -> Optional.of(String.valueOf(failure.getMessage())))
+                    .join()
+                    .orElse(null);
+            AnchorSpool.State state = read(spools.get(i)::state);
             all.add(new Status(
-                    spool.name(), state.pending(), state.dropped(), state.kept().size(), state.awaySince(), problem));
+                    spools.get(i).name(),
+                    state.pending(),
+                    state.dropped(),
+                    state.kept().size(),
+                    state.awaySince(),
+                    problem));
         }
         return all;
     }
 
-    private @Nullable String deliver(Anchor anchor, AnchorSpool spool) {
-        for (int i = 0; i < MAX_DELIVERED; i++) {
-            Optional<SignedNote> note = read(spool::oldest);
-            if (note.isEmpty()) {
-                return null;
-            }
-            try {
-                Checkpoint checkpoint = Checkpoint.parse(note.get().text());
-                Frontier known = read(spool::state).kept();
-                anchor.keep(new Anchor.Statement(
-                        note.get(), checkpoint, old -> consistency(known, old, checkpoint.size())));
-                Frontier kept = tree(known, checkpoint.size());
-                write(tx -> back(tx, spool, kept));
-            } catch (AnchorException | NoteException e) {
-                String problem = String.valueOf(e.getMessage());
-                write(tx -> away(tx, spool, problem));
-                return problem;
-            }
+    /** Gives healthy anchors a moment for the last checkpoint. Whatever is left stays in the spools. */
+    @Override
+    public void close() {
+        try {
+            CompletableFuture.allOf(senders.stream()
+                            .filter(sender -> sender.isPending() && sender.isHealthy())
+                            .map(AnchorSender::start)
+                            .toArray(CompletableFuture<?>[]::new))
+                    .get(GRACE_MILLIS, TimeUnit.MILLISECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } catch (ExecutionException | TimeoutException | RuntimeException e) {
+            // The next program sends them.
+        } finally {
+            senders.forEach(AnchorSender::close);
         }
-        return null;
-    }
-
-    private boolean back(StoreWriter tx, AnchorSpool spool, Frontier kept) {
-        boolean wasAway = spool.state(tx).awaySince() != 0;
-        spool.kept(tx, kept);
-        if (wasAway) {
-            log.append(
-                    tx,
-                    AuditEvent.of(AuditAction.ANCHOR_BACK)
-                            .detail("anchor", spool.name())
-                            .build());
-        }
-        return true;
-    }
-
-    private boolean away(StoreWriter tx, AnchorSpool spool, String problem) {
-        if (spool.failed(tx, settings.clock().millis())) {
-            log.append(
-                    tx,
-                    AuditEvent.of(AuditAction.ANCHOR_AWAY)
-                            .detail("anchor", spool.name())
-                            .detail("reason", problem)
-                            .failed(Fault.FUNCTION_FAILED)
-                            .build());
-        }
-        return true;
-    }
-
-    private List<byte[]> consistency(Frontier known, long old, long size) {
-        Frontier start = old == known.size() ? known : tree(known, old);
-        return TreeProof.consistency(start, size, new Leaves(old));
-    }
-
-    /** The tree of the first {@code size} records, from one that is known if that is not larger. */
-    private Frontier tree(Frontier known, long size) {
-        Frontier archived = read(Segments::archivedTree);
-        Frontier frontier = known.size() <= size && known.size() >= archived.size() ? known.copy() : archived;
-        Leaves leaves = new Leaves(frontier.size());
-        while (frontier.size() < size) {
-            frontier.add(leaves.next());
-        }
-        return frontier;
     }
 
     private <T> T read(Function<? super StoreReader, T> work) {
         try {
-            return store.read(work);
+            return tree.store().read(work);
         } catch (StoreException e) {
             throw AuditFaults.of(e);
-        }
-    }
-
-    private void write(Function<? super StoreWriter, Boolean> work) {
-        try {
-            store.write(work);
-        } catch (StoreException e) {
-            throw AuditFaults.of(e);
-        }
-    }
-
-    /** Leaf hashes read page by page. */
-    private final class Leaves implements Iterator<byte[]> {
-        private long next;
-        private Iterator<AuditRow> page = List.<AuditRow>of().iterator();
-
-        Leaves(long from) {
-            this.next = from;
-        }
-
-        @Override
-        public boolean hasNext() {
-            if (!page.hasNext()) {
-                page = read(tx -> tx.audit(next, PAGE)).iterator();
-            }
-            return page.hasNext();
-        }
-
-        @Override
-        public byte[] next() {
-            if (!hasNext()) {
-                throw new NoSuchElementException("record " + next);
-            }
-            next++;
-            return TreeHash.leaf(page.next().record());
         }
     }
 }

@@ -21,14 +21,18 @@ public final class DurableFiles {
     /** Flushes a file or folder to the disk, and the entry for it in its own folder. */
     public static void sync(Path path) throws IOException {
         force(path);
-        force(folderOf(path));
+        // A drop folder can be writable without being readable, and then cannot be flushed.
+        if (Files.isReadable(folderOf(path))) {
+            force(folderOf(path));
+        }
     }
 
-    /** Replaces a file atomically, for its owner alone. A link in its place is replaced, never followed. */
+    /** Replaces a file atomically. A link in its place is replaced, never followed. */
     public static void replace(Path file, byte[] content) throws IOException {
         Path part = file.resolveSibling("." + UUID.randomUUID() + ".part");
         try {
-            try (FileChannel channel = create(part)) {
+            try (FileChannel channel =
+                    FileChannel.open(part, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
                 Channels.newOutputStream(channel).write(content);
                 channel.force(true);
             }

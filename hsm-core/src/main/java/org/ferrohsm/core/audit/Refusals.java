@@ -4,7 +4,7 @@ package org.ferrohsm.core.audit;
 
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiPredicate;
@@ -68,9 +68,9 @@ public final class Refusals {
         close((refusal, count) -> now - count.since >= WINDOW_NANOS);
     }
 
-    /** Records the counts of a session. */
-    public void closeSession(long session) {
-        close((refusal, count) -> Objects.equals(refusal.session(), session));
+    /** Records the counts of some sessions. */
+    public void closeSessions(Set<Long> sessions) {
+        close((refusal, count) -> refusal.session() != null && sessions.contains(refusal.session()));
     }
 
     /** Records all counts. */

@@ -2,9 +2,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.boot;
 
+import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.function.LongSupplier;
 import org.ferrohsm.core.audit.Anchoring;
 import org.ferrohsm.core.audit.AuditAction;
 import org.ferrohsm.core.audit.AuditEvent;
@@ -14,30 +14,24 @@ import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 
 /**
- * Makes checkpoints when they are due and takes them to the anchors, beside the operations and when the program ends. What goes wrong with it is told in
- * the log, once until it goes right again.
+ * Makes checkpoints when they are due, in the background and when the program ends, and starts their delivery. A failure is
+ * recorded once, until the work succeeds again.
  */
 final class AuditWorker implements AutoCloseable {
     private static final long MILLIS_TO_END = 20_000;
-    private static final long REST_NANOS = 15_000_000_000L;
 
     private final Checkpoints checkpoints;
     private final Anchoring anchoring;
     private final AuditLog audit;
-    private final LongSupplier nanos;
+
     private final Thread thread;
     private final CountDownLatch ending = new CountDownLatch(1);
     private boolean failing;
 
-    /** No anchor is tried again before this time; it was away. */
-    private long restsUntilNanos;
-
-    private boolean rests;
-
-    AuditWorker(Checkpoints checkpoints, Anchoring anchoring, AuditLog audit, LongSupplier nanos) {
+    AuditWorker(Checkpoints checkpoints, Anchoring anchoring, AuditLog audit) {
         this.checkpoints = checkpoints;
         this.anchoring = anchoring;
-        this.nanos = nanos;
+
         this.audit = audit;
         this.thread = new Thread(this::run, "ferrohsm-audit");
         thread.setDaemon(true);
@@ -46,8 +40,12 @@ final class AuditWorker implements AutoCloseable {
 
     private void run() {
         try {
+            attempt(anchoring::deliverInBackground);
             while (!ending.await(1, TimeUnit.SECONDS)) {
-                work();
+                boolean signed = attempt(this::work);
+                if (attempt(anchoring::deliverInBackground) && signed) {
+                    failing = false;
+                }
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -55,31 +53,34 @@ final class AuditWorker implements AutoCloseable {
     }
 
     private void work() {
-        try {
-            audit.refusals().closeExpired();
-            if (checkpoints.isDue()) {
-                checkpoints.make();
-            }
-            if (anchoring.isPending() && !(rests && nanos.getAsLong() - restsUntilNanos < 0)) {
-                rests = anchoring.deliver().stream().anyMatch(status -> status.problem() != null);
-                restsUntilNanos = nanos.getAsLong() + REST_NANOS;
-            }
-            failing = false;
-        } catch (HsmException e) {
-            if (!failing && e.fault() != Fault.DEVICE_MEMORY) {
-                failing = true;
-                tell(e);
-            }
+        audit.refusals().closeExpired();
+        if (checkpoints.isDue()) {
+            checkpoints.make();
         }
     }
 
-    private void tell(HsmException failure) {
+    /** Nothing may end the thread, not even a lack of memory: the log would silently get no more checkpoints. */
+    private boolean attempt(Runnable task) {
+        try {
+            task.run();
+            return true;
+        } catch (RuntimeException | Error e) {
+            Fault fault = e instanceof HsmException known ? known.fault() : Fault.GENERAL_ERROR;
+            if (!failing && fault != Fault.DEVICE_MEMORY) {
+                failing = true;
+                record(fault, e);
+            }
+            return false;
+        }
+    }
+
+    private void record(Fault fault, Throwable failure) {
         try {
             audit.append(AuditEvent.of(AuditAction.CHECKPOINT)
-                    .failed(failure.fault())
-                    .detail("reason", String.valueOf(failure.getMessage()))
+                    .failed(fault)
+                    .detail("reason", Objects.requireNonNullElse(failure.getMessage(), failure.toString()))
                     .build());
-        } catch (HsmException e) {
+        } catch (RuntimeException | Error e) {
             // The log cannot be written: whoever uses a key learns that from the use itself; here nobody is asking.
             failing = false;
         }
@@ -98,7 +99,8 @@ final class AuditWorker implements AutoCloseable {
             Thread.currentThread().interrupt();
         }
         if (!thread.isAlive()) {
-            work();
+            attempt(this::work);
         }
+        anchoring.close();
     }
 }

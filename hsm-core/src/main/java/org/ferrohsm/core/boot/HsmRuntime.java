@@ -53,7 +53,6 @@ import org.ferrohsm.core.service.SlotService;
 import org.ferrohsm.core.service.StagedBackups;
 import org.ferrohsm.core.session.Application;
 import org.ferrohsm.core.session.Caller;
-import org.ferrohsm.core.session.Session;
 import org.ferrohsm.core.session.UsedIvs;
 import org.ferrohsm.core.token.Identities;
 import org.ferrohsm.core.token.KeyBindings;
@@ -78,6 +77,7 @@ public final class HsmRuntime implements AutoCloseable {
     private final Engines engines = new Engines();
     private final AuditLog audit;
     private final UsageLeases leases;
+    private final Gate gate;
     private final StateRoot stateRoot;
     private final SlotService slots;
     private final SessionService sessions;
@@ -117,6 +117,7 @@ public final class HsmRuntime implements AutoCloseable {
                 store,
                 audit,
                 settings,
+                engines,
                 Anchors.of(config.anchors(), config.anchorSettings(engines, clock)),
                 config.anchorSpool(),
                 config.anchorWhenAway());
@@ -141,7 +142,7 @@ public final class HsmRuntime implements AutoCloseable {
         governance = new GovernanceService(governed, mechanisms);
         awaited = new AwaitedCalls(governed, System::nanoTime, config.approvalWait());
         saved = new SavedCalls(governed, mechanisms, random);
-        Gate gate = new Gate(audit, leases, mechanisms, governed, clock);
+        gate = new Gate(audit, leases, mechanisms, governed, clock);
         ObjectKeeper keeper = new ObjectKeeper(gate, mechanisms, engines);
         slots = new SlotService(
                 directory, admin, gate, mechanisms, config.tokenProfile(), config.showsFreeSlot(), clock);
@@ -178,7 +179,7 @@ public final class HsmRuntime implements AutoCloseable {
                         .orElseGet(config::sealKeyFile)
                         .toAbsolutePath()
                         .resolveSibling(""));
-        worker = new AuditWorker(checkpoints, anchoring, audit, System::nanoTime);
+        worker = new AuditWorker(checkpoints, anchoring, audit);
     }
 
     /**
@@ -268,10 +269,7 @@ public final class HsmRuntime implements AutoCloseable {
     public void closeApplication(Application application) {
         if (applications.remove(application)) {
             stagedBackups.discard(application);
-            for (Session session : application.close()) {
-                leases.closeSession(session.handle());
-                audit.refusals().closeSession(session.handle());
-            }
+            gate.sessionsClosed(application.close());
         }
     }
 

@@ -3,6 +3,9 @@
 package org.ferrohsm.core.service;
 
 import java.time.Clock;
+import java.util.Collection;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.ferrohsm.core.attribute.AttributeValue;
 import org.ferrohsm.core.audit.AuditAction;
 import org.ferrohsm.core.audit.AuditEvent;
@@ -224,10 +227,11 @@ public final class Gate {
                 .token(session.access().token());
     }
 
-    /** Records the counts of uses and refusals of a session that is being closed. */
-    public void sessionClosed(Session session) {
-        leases.closeSession(session.handle());
-        audit.refusals().closeSession(session.handle());
+    /** Records the counts of uses and refusals of sessions that are being closed, in one transaction. */
+    public void sessionsClosed(Collection<Session> sessions) {
+        Set<Long> handles = sessions.stream().map(Session::handle).collect(Collectors.toSet());
+        leases.closeSessions(handles);
+        audit.refusals().closeSessions(handles);
     }
 
     private static boolean allows(HsmObject key, long mechanism) {

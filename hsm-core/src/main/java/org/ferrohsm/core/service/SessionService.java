@@ -3,6 +3,8 @@
 package org.ferrohsm.core.service;
 
 import java.nio.charset.StandardCharsets;
+import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.ferrohsm.core.audit.Actor;
@@ -74,14 +76,14 @@ public final class SessionService {
 
     public void close(Session session) {
         session.application().close(session);
-        gate.sessionClosed(session);
+        gate.sessionsClosed(List.of(session));
     }
 
     public void closeAll(Application application, long slot) {
         slots.token(slot);
-        for (Session session : application.sessions(slot)) {
-            close(session);
-        }
+        Collection<Session> sessions = application.sessions(slot);
+        sessions.forEach(application::close);
+        gate.sessionsClosed(sessions);
     }
 
     public SessionInfo info(Session session) {

@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
  */
 public record Checkpoint(String origin, long size, byte[] root) {
     private static final Pattern TEXT =
-            Pattern.compile("([^\\s+]{1,255})\n(0|[1-9][0-9]{0,17})\n([A-Za-z0-9+/]{43}=)\n");
+            Pattern.compile("([^\\p{IsWhite_Space}\\p{Cntrl}+]{1,255})\n(0|[1-9][0-9]{0,17})\n([A-Za-z0-9+/]{43}=)\n");
 
     /** The text that is signed. */
     public String text() {

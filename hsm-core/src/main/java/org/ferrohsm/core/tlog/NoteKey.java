@@ -23,7 +23,8 @@ import org.ferrohsm.core.seal.HostJce;
 public record NoteKey(String name, NoteAlgorithm algorithm, byte[] publicKey) {
     static final int ID_LENGTH = 4;
 
-    private static final Pattern TEXT = Pattern.compile("([^\\s+]{1,255})\\+([0-9a-f]{8})\\+([A-Za-z0-9+/]+={0,2})");
+    private static final Pattern TEXT =
+            Pattern.compile("([^\\p{IsWhite_Space}\\p{Cntrl}+]{1,255})\\+([0-9a-f]{8})\\+([A-Za-z0-9+/]+={0,2})");
 
     /** The four bytes by which a signature names its key. */
     public byte[] id() {

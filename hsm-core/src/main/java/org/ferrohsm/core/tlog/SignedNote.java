@@ -22,7 +22,8 @@ public record SignedNote(String text, List<Line> signatures) {
     public static final int MAX_LENGTH = 1 << 17;
 
     private static final int MAX_SIGNATURES = 32;
-    private static final Pattern LINE = Pattern.compile("\u2014 ([^\\s+]+) ([A-Za-z0-9+/]+={0,2})");
+    private static final Pattern LINE =
+            Pattern.compile("\u2014 ([^\\p{IsWhite_Space}\\p{Cntrl}+]+) ([A-Za-z0-9+/]+={0,2})");
 
     /**
      * One signature.
@@ -61,6 +62,16 @@ public record SignedNote(String text, List<Line> signatures) {
             } catch (IllegalArgumentException e) {
                 throw new NoteException("a signature that is not base64");
             }
+        }
+    }
+
+    /** The size that it claims as a checkpoint of {@code origin}; 0 if it is not one. */
+    public long claimedSize(String origin) {
+        try {
+            Checkpoint checkpoint = Checkpoint.parse(text);
+            return checkpoint.origin().equals(origin) ? checkpoint.size() : 0;
+        } catch (NoteException e) {
+            return 0;
         }
     }
 

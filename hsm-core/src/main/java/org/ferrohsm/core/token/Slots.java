@@ -13,6 +13,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.policy.Profile;
@@ -36,12 +37,15 @@ public final class Slots {
     /** Among a token's entries, what tells that it is governed. */
     private static final String GOVERNANCE = "governance/book";
 
-    private record Seen(
-            long revision,
-            NavigableMap<Long, Slot> slots,
-            Map<UUID, TokenDescription> byId,
-            Map<UUID, byte[]> governance,
-            long free) {}
+    /** Which token is in which slot. Only a new token changes that, and it also moves the free slot. */
+    private record Listing(long revision, long storedFree, NavigableMap<Long, Optional<UUID>> contents) {
+        long free() {
+            return contents.lastKey();
+        }
+    }
+
+    /** One token as of a revision. Tokens are read one by one, so the cost of a commit does not depend on their number. */
+    private record Seen(long revision, Slot slot, byte @Nullable [] governance) {}
 
     /** A slot's row with its token, or with why it cannot be opened. */
     private record Slot(
@@ -49,7 +53,7 @@ public final class Slots {
             @Nullable TokenDescription token,
             @Nullable HsmException damage) {
         boolean isOf(TokenRow other) {
-            return row.id().equals(other.id()) && Arrays.equals(row.sealed(), other.sealed());
+            return row.slot() == other.slot() && Arrays.equals(row.sealed(), other.sealed());
         }
 
         TokenDescription sound() {
@@ -64,7 +68,8 @@ public final class Slots {
     private final Transactions store;
     private final RootKey root;
     private final SecureRandom random;
-    private volatile @Nullable Seen seen;
+    private final Map<UUID, Seen> seen = new ConcurrentHashMap<>();
+    private volatile @Nullable Listing listing;
 
     public Slots(Transactions store, RootKey root, SecureRandom random) {
         this.store = store;
@@ -74,16 +79,10 @@ public final class Slots {
 
     /** All slot ids in ascending order; the last is the free one. */
     public long[] ids(boolean withTokenOnly) {
-        Seen now = look();
-        long[] ids = new long[now.slots.size() + (withTokenOnly ? 0 : 1)];
-        int at = 0;
-        for (long id : now.slots.keySet()) {
-            ids[at++] = id;
-        }
-        if (!withTokenOnly) {
-            ids[at] = now.free;
-        }
-        return ids;
+        Listing now = list();
+        return now.contents.headMap(now.free(), !withTokenOnly).keySet().stream()
+                .mapToLong(Long::longValue)
+                .toArray();
     }
 
     /**
@@ -92,15 +91,18 @@ public final class Slots {
      * @throws HsmException SLOT_ID_INVALID; DEVICE_ERROR if the token's row has been changed or damaged
      */
     public Optional<TokenDescription> token(long slot) {
-        Seen now = look();
-        if (slot == now.free) {
+        Listing now = list();
+        if (slot == now.free()) {
             return Optional.empty();
         }
-        Slot found = now.slots.get(slot);
+        Seen found = now.contents
+                .getOrDefault(slot, Optional.empty())
+                .map(this::look)
+                .orElse(null);
         if (found == null) {
             throw Fault.SLOT_ID_INVALID.because("there is no slot " + slot);
         }
-        return Optional.of(found.sound());
+        return Optional.of(found.slot.sound());
     }
 
     /** A new token for the free slot. */
@@ -140,13 +142,16 @@ public final class Slots {
 
     /** The same, as the newest revision of the store has it. */
     public Initialisation initialisation(UUID token) {
-        TokenDescription found = look().byId.get(token);
-        return found == null ? store.read(reader -> initialisation(reader, token)) : found.initialisation();
+        Seen found = look(token);
+        return found == null
+                ? store.read(reader -> initialisation(reader, token))
+                : found.slot.sound().initialisation();
     }
 
     /** The sealed book of a token's governance, not to be changed; null if nothing governs it. */
     public byte @Nullable [] governance(UUID token) {
-        return look().governance.get(token);
+        Seen found = look(token);
+        return found == null ? null : found.governance;
     }
 
     /**
@@ -157,40 +162,60 @@ public final class Slots {
     void requireSame(StoreReader reader, UUID token, Initialisation known) {
         if (!initialisation(reader, token).equals(known)) {
             throw Fault.USER_NOT_LOGGED_IN.because(
-                    "the token has been initialised anew, which ended every login to it");
+                    "the token has been initialised again, which ended every login to it");
         }
     }
 
-    private Seen look() {
-        Seen last = seen;
+    /** Null if the token is gone. */
+    private @Nullable Seen look(UUID token) {
         long revision = store.revision();
-        if (last == null || last.revision != revision) {
-            last = store.read(reader -> read(reader, revision));
-            seen = last;
+        Seen last = seen.get(token);
+        if (last != null && last.revision == revision) {
+            return last;
         }
-        return last;
+        Seen now = store.read(reader -> reader.token(token)
+                        .map(row -> new Seen(
+                                revision,
+                                open(row),
+                                reader.entry(token, GOVERNANCE).orElse(null))))
+                .orElse(null);
+        if (now != null) {
+            seen.put(token, now);
+        } else {
+            seen.remove(token);
+            listing = null;
+        }
+        return now;
     }
 
-    private Seen read(StoreReader reader, long revision) {
-        NavigableMap<Long, Slot> slots = new TreeMap<>();
+    private Listing list() {
+        long revision = store.revision();
+        Listing last = listing;
+        if (last != null && last.revision == revision) {
+            return last;
+        }
+        Listing now = store.read(reader -> last != null && last.storedFree == storedFree(reader)
+                ? new Listing(revision, last.storedFree, last.contents)
+                : list(reader, revision));
+        listing = now;
+        return now;
+    }
+
+    private Listing list(StoreReader reader, long revision) {
+        NavigableMap<Long, Optional<UUID>> contents = new TreeMap<>();
+
         List<TokenRow> rows = reader.tokens();
-        Map<UUID, TokenDescription> byId = new TreeMap<>();
-        Map<UUID, byte[]> governance = new TreeMap<>();
         for (TokenRow row : rows) {
-            Slot slot = open(row);
-            slots.put((long) row.slot(), slot);
-            if (slot.token != null) {
-                byId.put(row.id(), slot.token);
-                reader.entry(row.id(), GOVERNANCE).ifPresent(book -> governance.put(row.id(), book));
-            }
+            contents.put((long) row.slot(), Optional.of(row.id()));
         }
-        return new Seen(revision, slots, byId, governance, free(reader, rows));
+        contents.put(free(reader, rows), Optional.empty());
+        return new Listing(revision, storedFree(reader), Collections.unmodifiableNavigableMap(contents));
     }
 
-    /** Opens a row, unless it is what was opened before: every commit lets all rows be looked at again. */
+    /** Opens a row, unless it is the one that was opened last time. */
     private Slot open(TokenRow row) {
-        Seen last = seen;
-        Slot known = last == null ? null : last.slots.get((long) row.slot());
+        Seen last = seen.get(row.id());
+        Slot known = last == null ? null : last.slot;
         if (known != null && known.isOf(row)) {
             return known;
         }
@@ -201,11 +226,15 @@ public final class Slots {
         }
     }
 
-    private static long free(StoreReader reader, List<TokenRow> rows) {
-        long next = reader.entry(Scopes.STORE, FREE)
+    private static long storedFree(StoreReader reader) {
+        return reader.entry(Scopes.STORE, FREE)
                 .filter(value -> value.length == 4)
                 .map(value -> (long) ByteBuffer.wrap(value).getInt())
                 .orElse(0L);
+    }
+
+    private static long free(StoreReader reader, List<TokenRow> rows) {
+        long next = storedFree(reader);
         for (TokenRow row : rows) {
             next = Math.max(next, row.slot() + 1L);
         }
@@ -216,18 +245,8 @@ public final class Slots {
         return root.key(RootLabel.STATE);
     }
 
-    /** What is in each slot: the token's id, or nothing in the free slot and where the token cannot be opened. */
+    /** What is in each slot: the token's id, or nothing in the free slot. */
     public NavigableMap<Long, Optional<UUID>> contents() {
-        Seen now = look();
-        NavigableMap<Long, Optional<UUID>> contents = new TreeMap<>();
-        now.slots.forEach(
-                (id, slot) -> contents.put(id, Optional.ofNullable(slot.token).map(TokenDescription::id)));
-        contents.put(now.free, Optional.empty());
-        return contents;
-    }
-
-    /** Tokens by id, of those that can be opened. */
-    public Map<UUID, TokenDescription> tokens() {
-        return Collections.unmodifiableMap(look().byId);
+        return list().contents;
     }
 }

@@ -12,6 +12,8 @@ import java.time.Clock;
 import java.util.Collections;
 import java.util.List;
 import java.util.UUID;
+import java.util.stream.Stream;
+import org.ferrohsm.core.audit.Anchor;
 import org.ferrohsm.core.audit.Anchoring;
 import org.ferrohsm.core.audit.AuditAction;
 import org.ferrohsm.core.audit.AuditEvent;
@@ -37,13 +39,13 @@ final class AnchoredLog implements AutoCloseable {
     final AuditLog log;
     private final AuditSettings auditSettings;
     private final String places;
-    private final TokenStore store = Stores.open("memory:");
+    final TokenStore store = Stores.open("memory:");
 
     AnchoredLog(Path folder, String places) {
         this(folder, places, 100, Anchoring.WhenAway.CONTINUE);
     }
 
-    AnchoredLog(Path folder, String places, int spool, Anchoring.WhenAway whenAway) {
+    AnchoredLog(Path folder, String places, int spool, Anchoring.WhenAway whenAway, Anchor... others) {
         this.folder = folder;
         this.places = places;
         auditSettings = new AuditSettings(
@@ -54,14 +56,26 @@ final class AnchoredLog implements AutoCloseable {
                 new SecureRandom(),
                 folder);
         log = AuditLog.open(store, auditSettings);
-        anchoring = new Anchoring(store, log, auditSettings, Anchors.of(places, settings()), spool, whenAway);
+        anchoring = new Anchoring(
+                store,
+                log,
+                auditSettings,
+                engines,
+                Stream.concat(Stream.of(others), Anchors.of(places, settings()).stream())
+                        .toList(),
+                spool,
+                whenAway);
         checkpoints = new Checkpoints(store, log, auditSettings, engines, anchoring);
+    }
+
+    AnchoredLog(Path folder, Anchor... anchors) {
+        this(folder, "", 100, Anchoring.WhenAway.CONTINUE, anchors);
     }
 
     /** What another program on the same store has. */
     Anchoring again() {
         return new Anchoring(
-                store, log, auditSettings, Anchors.of(places, settings()), 100, Anchoring.WhenAway.CONTINUE);
+                store, log, auditSettings, engines, Anchors.of(places, settings()), 100, Anchoring.WhenAway.CONTINUE);
     }
 
     private AnchorSettings settings() {
@@ -118,6 +132,7 @@ final class AnchoredLog implements AutoCloseable {
 
     @Override
     public void close() {
+        anchoring.close();
         log.close();
         store.close();
     }

@@ -5,12 +5,17 @@ package org.ferrohsm.core.anchor;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.ferrohsm.core.anchor.AnchoredLog.size;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.ferrohsm.core.audit.Anchoring;
 import org.ferrohsm.core.audit.AuditAction;
 import org.ferrohsm.core.audit.AuditEvent;
@@ -132,5 +137,51 @@ class FileAndGitAnchorTest {
                 "s3:http://host/bucket")) {
             FaultAssertions.assertFault(Fault.ARGUMENTS_BAD, () -> new AnchoredLog(folder, places));
         }
+    }
+
+    @Test
+    void forged_and_torn_notes_neither_stop_programs_nor_count_as_kept() throws Exception {
+        Path file = folder.resolve("kept");
+        try (AnchoredLog log = new AnchoredLog(folder, "file:" + file)) {
+            String note = log.grow(3).format();
+            String junk = "ferrohsm/audit/" + log.log.id() + "\n999999\n"
+                    + note.replaceFirst("\n[0-9]+\n", "\n999999\n") + note.substring(0, 1001);
+            Files.writeString(file, junk);
+            log.anchoring.requireNewest();
+            log.deliver();
+            assertEquals(junk + "\n\n" + note + "\n", Files.readString(file));
+            Files.write(file, new byte[100_000], StandardOpenOption.APPEND);
+            assertEquals(
+                    3,
+                    AnchorFiles.recent(file, "ferrohsm/audit/" + log.log.id()).size());
+        }
+    }
+
+    @Test
+    void two_machines_with_two_processes_each_share_one_remote() throws Exception {
+        git(folder, "init", "--quiet", "--bare", "server");
+        for (String machine : List.of("one", "two")) {
+            git(folder, "init", "--quiet", machine);
+            String server = folder.resolve("server").toString();
+            try (AnchoredLog log = new AnchoredLog(
+                    folder,
+                    new GitAnchor("a", folder.resolve(machine), server),
+                    new GitAnchor("b", folder.resolve(machine), server))) {
+                log.grow(1);
+                log.anchoring.deliver().forEach(status -> assertNull(status.problem()));
+            }
+        }
+        assertEquals(2, git(folder.resolve("server"), "ls-tree", "HEAD").lines().count());
+    }
+
+    @Test
+    void git_gets_the_password_by_its_environment_and_nothing_about_the_callers_repository() {
+        Map<String, String> environment = new HashMap<>(
+                Map.of("GIT_DIR", "x", "GIT_INDEX_FILE", "x", "GIT_AUTHOR_DATE", "x", "GIT_SSH_COMMAND", "ssh -i key"));
+        new Git(folder, Endpoint.of("https://a:b@git.example/log")).prepare(environment);
+        assertFalse(environment.containsValue("x"));
+        assertEquals("ssh -i key", environment.get("GIT_SSH_COMMAND"));
+        assertEquals("http.https://git.example/log.extraHeader", environment.get("GIT_CONFIG_KEY_0"));
+        assertEquals("Authorization: Basic YTpi", environment.get("GIT_CONFIG_VALUE_0"));
     }
 }

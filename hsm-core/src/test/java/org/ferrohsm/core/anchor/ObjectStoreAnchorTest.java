@@ -16,6 +16,7 @@ import java.time.Instant;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.ferrohsm.core.secret.SecretBytes;
@@ -34,6 +35,8 @@ class ObjectStoreAnchorTest {
     private final Map<String, byte[]> objects = new HashMap<>();
     private final Map<String, String> locks = new HashMap<>();
     private boolean bucketHasObjectLock = true;
+    private boolean mayRead = true;
+    private int versions;
 
     @BeforeEach
     void writeKey() throws Exception {
@@ -42,10 +45,13 @@ class ObjectStoreAnchorTest {
 
     private Peer.Reply answer(HttpExchange exchange, byte[] body) throws Exception {
         if (!isSigned(exchange, body)) {
-            return new Peer.Reply(403, "SignatureDoesNotMatch".getBytes(UTF_8));
+            return new Peer.Reply(403, "<Error><Code>SignatureDoesNotMatch</Code></Error>".getBytes(UTF_8));
         }
         String path = exchange.getRequestURI().getPath();
-        if (exchange.getRequestMethod().equals("HEAD")) {
+        if (!exchange.getRequestMethod().equals("PUT")) {
+            if (!mayRead) {
+                return new Peer.Reply(403, new byte[0]);
+            }
             if (!objects.containsKey(path)) {
                 return new Peer.Reply(404, new byte[0]);
             }
@@ -53,7 +59,7 @@ class ObjectStoreAnchorTest {
                 exchange.getResponseHeaders().add("x-amz-object-lock-mode", "COMPLIANCE");
                 exchange.getResponseHeaders().add("x-amz-object-lock-retain-until-date", locks.get(path));
             }
-            return new Peer.Reply(200, new byte[0]);
+            return new Peer.Reply(200, objects.get(path));
         }
         String md5 = Base64.getEncoder()
                 .encodeToString(MessageDigest.getInstance("MD5").digest(body));
@@ -65,6 +71,7 @@ class ObjectStoreAnchorTest {
             return new Peer.Reply(400, "InvalidRequest".getBytes(UTF_8));
         }
         objects.put(path, body);
+        versions++;
         if (bucketHasObjectLock) {
             locks.put(path, until);
         }
@@ -122,6 +129,8 @@ class ObjectStoreAnchorTest {
                 AnchoredLog log = new AnchoredLog(folder, "s3:" + peer.url() + "/bucket")) {
             log.grow(1);
             assertTrue(String.valueOf(log.fail().problem()).contains("not locked"));
+            log.fail();
+            assertEquals(1, versions);
         }
     }
 
@@ -131,7 +140,34 @@ class ObjectStoreAnchorTest {
         try (Peer peer = new Peer(this::answer);
                 AnchoredLog log = new AnchoredLog(folder, "s3:" + peer.url() + "/bucket")) {
             log.grow(1);
-            assertTrue(String.valueOf(log.fail().problem()).contains("403"));
+            assertTrue(String.valueOf(log.fail().problem()).contains("403, SignatureDoesNotMatch"));
+        }
+    }
+
+    @Test
+    void a_key_that_may_only_write_is_enough() {
+        mayRead = false;
+        try (Peer peer = new Peer(this::answer);
+                AnchoredLog log = new AnchoredLog(folder, "s3:" + peer.url() + "/bucket")) {
+            log.grow(1);
+            log.deliver();
+            assertEquals(1, versions);
+        }
+    }
+
+    @Test
+    void an_existing_object_counts_only_if_it_is_the_checkpoint() {
+        try (Peer peer = new Peer(this::answer);
+                AnchoredLog log = new AnchoredLog(folder, "s3:" + peer.url() + "/bucket")) {
+            for (boolean genuine : List.of(true, false)) {
+                SignedNote note = log.grow(1);
+                String path = String.format(
+                        "/bucket/ferrohsm/audit/%s/%020d.checkpoint", log.log.id(), AnchoredLog.size(note));
+                objects.put(path, (genuine ? note.format() : "planted").getBytes(UTF_8));
+                locks.put(path, "2999-01-01T00:00:00Z");
+                log.deliver();
+                assertEquals(genuine ? 0 : 1, versions);
+            }
         }
     }
 }

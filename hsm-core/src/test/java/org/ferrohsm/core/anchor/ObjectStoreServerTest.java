@@ -38,7 +38,7 @@ class ObjectStoreServerTest {
     @TempDir
     Path folder;
 
-    private final HttpCall http = new HttpCall();
+    private final HttpCall http = new HttpCall(Optional.empty());
     private Process server;
     private String url;
 
@@ -100,13 +100,14 @@ class ObjectStoreServerTest {
     @Test
     void a_checkpoint_is_kept_and_locked_for_its_time() throws Exception {
         makeBucket(Map.of("x-amz-bucket-object-lock-enabled", "true"));
-        try (AnchoredLog log = new AnchoredLog(folder, "s3:" + url + "/bucket/audit/")) {
+        try (AnchoredLog log = new AnchoredLog(folder, "s3:" + url + "/bucket/host=a+b/")) {
             SignedNote first = log.grow(1);
             SignedNote second = log.grow(1);
             log.deliver();
             for (SignedNote note : new SignedNote[] {first, second}) {
                 String path = String.format(
-                        "/bucket/audit/ferrohsm/audit/%s/%020d.checkpoint", log.log.id(), AnchoredLog.size(note));
+                        "/bucket/host%%3Da%%2Bb/ferrohsm/audit/%s/%020d.checkpoint",
+                        log.log.id(), AnchoredLog.size(note));
                 assertArrayEquals(
                         note.format().getBytes(UTF_8),
                         send("GET", path, Map.of()).body());

@@ -36,4 +36,13 @@ class RequestSignerTest {
                 authorization.endsWith("Signature=98ad721746da40c64f1a55b78f14c238d841ea1380cd77a1b5971af0ece108bd"),
                 authorization);
     }
+
+    @Test
+    void paths_and_hosts_are_signed_as_the_server_sees_them() {
+        assertEquals("/a%3Db/%2B%20%2A~%3A%C3%A9%252F", RequestSigner.encode("/a=b/+ *~:\u00e9%2F"));
+        RequestSigner any = new RequestSigner("id", SecretBytes.adopt(new byte[8]), "us-east-1");
+        assertEquals(
+                any.sign("GET", URI.create("https://s3.example/a%3Db"), new TreeMap<>(), new byte[0], Instant.EPOCH),
+                any.sign("GET", URI.create("https://s3.example:443/a=b"), new TreeMap<>(), new byte[0], Instant.EPOCH));
+    }
 }

@@ -5,12 +5,16 @@ package org.ferrohsm.core.anchor;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
+import org.ferrohsm.core.audit.AnchorException;
+import org.ferrohsm.core.engine.Engines;
 import org.ferrohsm.core.tlog.SignedNote;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -123,5 +127,36 @@ class TimeStampAnchorTest {
             gone.grow(1);
             assertFalse(gone.fail().problem() == null);
         }
+    }
+
+    @Test
+    void a_changed_time_stamp_is_refused_for_rsa_and_ecdsa_and_a_refusal_says_why() throws Exception {
+        TimeStampCheck check = new TimeStampCheck(new Engines());
+        byte[] hash = new byte[32];
+        byte[] rsa = stamp(TimeStampAnchor.request(hash)).body();
+        openssl(
+                "req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-384 -nodes -config ts.cnf -keyout key.pem -out cert.pem"
+                        .split(" ", -1));
+        Path config = folder.resolve("ts.cnf");
+        Files.writeString(
+                config,
+                Files.readString(config)
+                        .replace("alg = sha256", "alg = sha1")
+                        .replace("digest = sha256", "digest = sha512"));
+        for (byte[] right : List.of(rsa, stamp(TimeStampAnchor.request(hash)).body())) {
+            check.require(right, hash);
+            // The signed content and the certificate, and then the signature.
+            for (int at : IntStream.concat(IntStream.range(70, 500), IntStream.range(right.length - 20, right.length))
+                    .toArray()) {
+                byte[] changed = right.clone();
+                changed[at] ^= 0x11;
+                assertThrows(AnchorException.class, () -> check.require(changed, hash), "byte " + at);
+            }
+        }
+        byte[] refusal = stamp(new byte[] {1}).body();
+        assertEquals(
+                "the authority refused the request with status 2, badDataFormat",
+                assertThrows(AnchorException.class, () -> check.require(refusal, hash))
+                        .getMessage());
     }
 }

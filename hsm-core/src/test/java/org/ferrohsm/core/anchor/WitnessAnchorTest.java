@@ -6,11 +6,14 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import org.ferrohsm.core.audit.Actor;
+import org.ferrohsm.core.audit.Pruning;
 import org.ferrohsm.core.engine.Engines;
 import org.ferrohsm.core.tlog.Checkpoint;
 import org.ferrohsm.core.tlog.ConsistencyCheck;
@@ -20,6 +23,7 @@ import org.ferrohsm.core.tlog.NoteKey;
 import org.ferrohsm.core.tlog.NoteSigner;
 import org.ferrohsm.core.tlog.NoteVerifier;
 import org.ferrohsm.core.tlog.SignedNote;
+import org.ferrohsm.core.tlog.TreeHash;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -146,6 +150,29 @@ class WitnessAnchorTest {
             log.grow(1);
             other.logKeys = log.checkpoints.publicKeys();
             assertTrue(String.valueOf(log.fail().problem()).contains("no known key"));
+        }
+    }
+
+    @Test
+    void a_witness_that_another_process_has_moved_on_is_not_away_and_follows_a_prune() throws Exception {
+        Witness witness = new Witness(NoteAlgorithm.ED25519_COSIGNATURE);
+        try (Peer peer = serve(witness);
+                AnchoredLog log = new AnchoredLog(folder, place(peer, witness))) {
+            log.grow(3);
+            SignedNote later = log.grow(4);
+            witness.logKeys = log.checkpoints.publicKeys();
+            assertEquals(200, witness.add("old 0\n\n" + later.format()).status());
+            log.deliver();
+            assertTrue(Files.exists(log.receipt(later, "checkpoint")));
+
+            byte[] last = TreeHash.leaf(
+                    log.store.read(tx -> tx.audit(witness.size - 1, 1)).get(0).record());
+            Pruning pruning = new Pruning(log.store, log.log, log.checkpoints, log.anchoring);
+            pruning.archive(OutputStream.nullOutputStream());
+            pruning.prune(new Actor("uid:0", 1, "", "test"), new Pruning.Archive("archive", 0, witness.size, last));
+            long size = AnchoredLog.size(log.grow(20));
+            log.deliver();
+            assertEquals(size, witness.size);
         }
     }
 }

@@ -3,7 +3,6 @@
 package org.ferrohsm.store.sqlite;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.UUID;
@@ -77,7 +76,7 @@ final class BellTower {
         long id = UUID.randomUUID().getMostSignificantBits();
         long revision = session.value(
                 "UPDATE state SET revision = revision + 1, bell = ? RETURNING revision", row -> row.getLong(1), id);
-        RevisionBell.create(file, id, revision, Files.getPosixFilePermissions(database.file()));
+        RevisionBell.create(file, id, revision, database.file());
         return id;
     }
 

@@ -15,9 +15,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermission;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * The store's revision in 24 bytes of memory that every process maps: magic, the bell's own id, and the bell word. The
@@ -75,7 +73,7 @@ final class RevisionBell {
      * Puts a new bell in place of whatever is there, in full or not at all. Written, not truncated to size, so that its block
      * exists and a full volume is noticed here and not by a fault on the mapped page.
      */
-    static void create(Path file, long id, long revision, Set<PosixFilePermission> mode) throws IOException {
+    static void create(Path file, long id, long revision, Path database) throws IOException {
         ByteBuffer bytes = ByteBuffer.allocate(SIZE).order(ByteOrder.nativeOrder());
         bytes.putLong(MAGIC).putLong(id).putLong(2 * revision).flip();
         Path fresh = StoreFiles.createAside(file);
@@ -86,7 +84,7 @@ final class RevisionBell {
                 }
                 channel.force(true);
             }
-            Files.setPosixFilePermissions(fresh, mode);
+            StoreFiles.copyAccess(database, fresh);
             Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE);
         } finally {
             Files.deleteIfExists(fresh);

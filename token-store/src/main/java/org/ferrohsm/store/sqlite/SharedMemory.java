@@ -48,7 +48,7 @@ final class SharedMemory {
                     channel.write(zeros.clear().limit((int) Math.min(BLOCK, size - written)));
                 }
             }
-            Files.setPosixFilePermissions(fresh, Files.getPosixFilePermissions(database));
+            StoreFiles.copyAccess(database, fresh);
             if (Files.exists(file)) {
                 Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE);
             } else {

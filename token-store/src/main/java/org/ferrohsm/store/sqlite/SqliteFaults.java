@@ -20,6 +20,24 @@ final class SqliteFaults {
     private SqliteFaults() {}
 
     static StoreException of(Path file, SQLException fault) {
+        if (lacksLibrary(fault)) {
+            return new StoreException(
+                    Kind.INACCESSIBLE,
+                    "SQLite's native library cannot be loaded from "
+                            + System.getProperty("org.sqlite.tmpdir", System.getProperty("java.io.tmpdir"))
+                            + "; if that folder is mounted noexec or is not writable, name another with -Dorg.sqlite.tmpdir",
+                    fault);
+        }
+        if (primary(fault.getErrorCode()) == SQLiteErrorCode.SQLITE_ERROR.code) {
+            // SQLite's generic code means damage only if a part of the schema is gone.
+            return detail(fault).matches("(?s).*no such (table|column|index).*")
+                    ? of(Kind.DAMAGED, file, detail(fault), fault)
+                    : new StoreException(
+                            Kind.INACCESSIBLE,
+                            "SQLite refused a statement on the store " + file + " (" + detail(fault)
+                                    + "); check the version of the SQLite driver, and run `ferrohsm doctor`",
+                            fault);
+        }
         return of(kind(fault.getErrorCode()), file, detail(fault), fault);
     }
 
@@ -72,6 +90,11 @@ final class SqliteFaults {
         }
     }
 
+    /** By the message, because older drivers have no exception class for it. */
+    private static boolean lacksLibrary(SQLException fault) {
+        return fault.getCause() instanceof UnsatisfiedLinkError || detail(fault).contains("No native library");
+    }
+
     /** True where a row broke one of the schema's rules. */
     static boolean isConstraint(SQLException fault) {
         return primary(fault.getErrorCode()) == SQLiteErrorCode.SQLITE_CONSTRAINT.code;
@@ -84,7 +107,7 @@ final class SqliteFaults {
         }
         SQLiteErrorCode primary = SQLiteErrorCode.getErrorCode(primary(code));
         return switch (primary) {
-            case SQLITE_CORRUPT, SQLITE_NOTADB, SQLITE_FORMAT, SQLITE_ERROR, SQLITE_MISMATCH -> Kind.DAMAGED;
+            case SQLITE_CORRUPT, SQLITE_NOTADB, SQLITE_FORMAT, SQLITE_MISMATCH -> Kind.DAMAGED;
             case SQLITE_FULL, SQLITE_TOOBIG -> Kind.FULL;
             case SQLITE_BUSY, SQLITE_LOCKED, SQLITE_PROTOCOL -> Kind.BUSY;
             default -> Kind.INACCESSIBLE;

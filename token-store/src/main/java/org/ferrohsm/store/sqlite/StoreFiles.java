@@ -5,10 +5,14 @@ package org.ferrohsm.store.sqlite;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileAttribute;
+import java.nio.file.attribute.PosixFileAttributeView;
+import java.nio.file.attribute.PosixFileAttributes;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
@@ -63,6 +67,20 @@ final class StoreFiles {
     static Path createAside(Path file) throws IOException {
         Path fresh = file.resolveSibling("." + file.getFileName() + "-" + UUID.randomUUID());
         return Files.createFile(fresh, OWNER_FILE);
+    }
+
+    /** Gives a file the database's permissions and, as SQLite does, its owner: else root would lock the store's user out. */
+    static void copyAccess(Path database, Path file) throws IOException {
+        PosixFileAttributes wanted = Files.readAttributes(database, PosixFileAttributes.class);
+        PosixFileAttributeView view =
+                Files.getFileAttributeView(file, PosixFileAttributeView.class, LinkOption.NOFOLLOW_LINKS);
+        view.setPermissions(wanted.permissions());
+        try {
+            view.setGroup(wanted.group());
+            view.setOwner(wanted.owner());
+        } catch (FileSystemException e) {
+            // Only root can give a file away. Users who share a store reach it through its group.
+        }
     }
 
     /** Gives {@code fresh} the name {@code file} unless that name is taken, and makes the name durable. */

@@ -1,0 +1,92 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.core.anchor;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.ferrohsm.core.audit.AnchorException;
+import org.jspecify.annotations.Nullable;
+
+/** Runs git in one repository, whatever repository the program itself was started for. */
+final class Git {
+    /** How to reach servers. Other GIT_ variables, which git sets for its hooks, would select another repository. */
+    private static final Pattern INHERITED = Pattern.compile(
+            "(?!GIT_).*|GIT_(SSH|SSL_|PROXY_|HTTP_|ASKPASS|EXEC_PATH|CONFIG_(GLOBAL|SYSTEM|NOSYSTEM|COUNT|KEY_|VALUE_)).*");
+
+    private static final List<String> SETTINGS = List.of(
+            "user.name=ferrohsm", "user.email=ferrohsm@localhost", "commit.gpgsign=false", "core.fsync=committed");
+    private static final int MAX_OUTPUT = 4096;
+    private static final int SECONDS_TO_END = 5;
+
+    private final Path repository;
+    private final @Nullable Endpoint remote;
+
+    Git(Path repository, @Nullable Endpoint remote) {
+        this.repository = repository;
+        this.remote = remote;
+    }
+
+    /** Returns what git printed. It runs until this thread is interrupted. */
+    String run(String... arguments) throws IOException, InterruptedException, AnchorException {
+        List<String> command = new ArrayList<>(List.of("git", "-C", repository.toString()));
+        SETTINGS.forEach(setting -> command.addAll(List.of("-c", setting)));
+        command.addAll(List.of(arguments));
+        ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
+        prepare(builder.environment());
+        Path output = Files.createTempFile("ferrohsm-git", null);
+        try (InputStream printed = Files.newInputStream(output)) {
+            Process process = builder.redirectOutput(output.toFile()).start();
+            Files.delete(output);
+            int code = waitFor(process);
+            String text = new String(printed.readNBytes(MAX_OUTPUT), StandardCharsets.UTF_8).strip();
+            if (code != 0) {
+                throw new AnchorException(
+                        "git " + arguments[0] + " in " + repository + " failed: " + Endpoint.redact(text), null);
+            }
+            return text;
+        } finally {
+            Files.deleteIfExists(output);
+        }
+    }
+
+    void prepare(Map<String, String> environment) {
+        environment.keySet().removeIf(name -> !INHERITED.matcher(name).matches());
+        environment.put("GIT_TERMINAL_PROMPT", "0");
+        environment.put("LC_ALL", "C");
+        if (remote != null && remote.authorization().isPresent()) {
+            // Other users can read a command line, but not an environment.
+            int count = Integer.parseInt(environment.getOrDefault("GIT_CONFIG_COUNT", "0"));
+            environment.put("GIT_CONFIG_KEY_" + count, "http." + remote.url() + ".extraHeader");
+            environment.put(
+                    "GIT_CONFIG_VALUE_" + count,
+                    "Authorization: " + remote.authorization().get());
+            environment.put("GIT_CONFIG_COUNT", Integer.toString(count + 1));
+        }
+    }
+
+    private static int waitFor(Process process) throws IOException, InterruptedException {
+        try {
+            process.getOutputStream().close();
+            return process.waitFor();
+        } finally {
+            if (process.isAlive()) {
+                // SIGTERM first: git removes its lock files then, but not after SIGKILL.
+                List<ProcessHandle> all = Stream.concat(Stream.of(process.toHandle()), process.descendants())
+                        .toList();
+                all.forEach(ProcessHandle::destroy);
+                if (!process.waitFor(SECONDS_TO_END, TimeUnit.SECONDS)) {
+                    all.forEach(ProcessHandle::destroyForcibly);
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,29 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.core.token;
+
+import java.security.SecureRandom;
+import org.ferrohsm.core.boot.HsmRuntime;
+import org.ferrohsm.core.policy.Profile;
+import org.ferrohsm.core.seal.RootKey;
+import org.ferrohsm.core.seal.SealKeyFile;
+
+/** Adds tokens without PINs, which would take minutes to hash. */
+public final class ManyTokens {
+    private ManyTokens() {}
+
+    public static void add(HsmRuntime hsm, int count) {
+        SecureRandom random = hsm.engines().random();
+        try (RootKey root =
+                RootKey.open(hsm.store(), new SealKeyFile(hsm.config().sealKeyFile()), random)) {
+            Slots slots = new Slots(new Transactions(hsm.store()), root, random);
+            long free = slots.contents().lastKey();
+            hsm.store().write(tx -> {
+                for (int i = 0; i < count; i++) {
+                    slots.take(tx, slots.prepare(free + i, "token " + i, Profile.DEFAULT));
+                }
+                return true;
+            });
+        }
+    }
+}
