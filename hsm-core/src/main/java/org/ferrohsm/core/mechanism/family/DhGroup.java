@@ -12,7 +12,6 @@ record DhGroup(BigInteger prime, BigInteger base) implements FiniteFieldGroup {
     static final int MIN_BITS = 2048;
     static final int MAX_BITS = 8192;
 
-    private static final int CERTAINTY = 100;
     private static final BigInteger TWO = BigInteger.TWO;
 
     @Override
@@ -27,8 +26,8 @@ record DhGroup(BigInteger prime, BigInteger base) implements FiniteFieldGroup {
             throw Fault.KEY_SIZE_RANGE.because("unsupported prime size: " + prime.bitLength() + " bits");
         }
         if (!contains(base)
-                || !prime.isProbablePrime(CERTAINTY)
-                || !prime.shiftRight(1).isProbablePrime(CERTAINTY)) {
+                || !GroupPrimes.isPrime(prime)
+                || !GroupPrimes.isPrime(prime.shiftRight(1))) {
             throw Fault.DOMAIN_PARAMS_INVALID.because("the prime is not a safe prime, or the base is out of range");
         }
     }

@@ -13,7 +13,6 @@ record DsaGroup(BigInteger prime, BigInteger subprime, BigInteger base) implemen
     static final int MIN_BITS = 2048;
     static final int MAX_BITS = 3072;
 
-    private static final int CERTAINTY = 100;
 
     @Override
     public List<BigInteger> domain() {
@@ -36,8 +35,8 @@ record DsaGroup(BigInteger prime, BigInteger subprime, BigInteger base) implemen
     static void checkOrder(BigInteger prime, BigInteger subprime, BigInteger base) {
         if (prime.mod(subprime).compareTo(BigInteger.ONE) != 0
                 || !hasOrder(prime, subprime, base)
-                || !subprime.isProbablePrime(CERTAINTY)
-                || !prime.isProbablePrime(CERTAINTY)) {
+                || !GroupPrimes.isPrime(subprime)
+                || !GroupPrimes.isPrime(prime)) {
             throw Fault.DOMAIN_PARAMS_INVALID.because(
                     "the domain parameters do not describe a subgroup of prime order");
         }
