@@ -5,9 +5,9 @@
 # Measures the PKCS#11 library against SoftHSM2 in one process, operation by operation in turn, and the core against its
 # engines with JMH. Ratios hold where the machine's speed drifts; absolute figures do not.
 #
-#   benchmarks/run.sh [p11|daemon|start|programs|jmh|sign|jca|audit|many]
+#   benchmarks/run.sh [p11|modes|daemon|start|programs|jmh|sign|jca|audit|many]
 #
-# SECONDS_EACH, THREADS, OBJECTS and P11BENCH_OPTIONS change what p11 and daemon do, MANY how many objects a large token has.
+# SECONDS_EACH, THREADS, OBJECTS and P11BENCH_OPTIONS change what p11, modes and daemon do, MANY how many objects a large token has.
 set -eu
 
 here=$(cd "$(dirname "$0")" && pwd)
@@ -140,51 +140,37 @@ start() {
     whole "--token-label bench --login --pin $pin --list-objects"
 }
 
-# A server of ssh on 127.0.0.1 that lets in the token's key, and a repository whose commits a program signs that loads the library.
-people() {
-    cd "$work"
-    pkcs11-tool --module "$ours" --token-label bench --login --pin "$pin" --keypairgen --key-type EC:prime256v1 --id 01
-    port=$(python3 -c 'import socket; s = socket.socket(); s.bind(("127.0.0.1", 0)); print(s.getsockname()[1])')
-    ssh-keygen -q -t ed25519 -N '' -f host
-    ssh-keygen -D "$ours" >authorized
-    printf '%s\n' "ListenAddress 127.0.0.1:$port" "HostKey $work/host" "AuthorizedKeysFile $work/authorized" \
-        "PidFile $work/sshd.pid" 'StrictModes no' >sshd.conf
-    /usr/sbin/sshd -f "$work/sshd.conf" -E "$work/sshd.log"
-    printf '#!/bin/sh\necho %s\n' "$pin" >askpass
-    cat >sign <<END
-#!/bin/sh
-cat >"$work/commit"
-pkcs11-tool --module "$ours" --token-label bench --login --pin "$pin" --sign -m ECDSA-SHA256 --id 01 -i "$work/commit" -o "$work/sig" || exit 1
-echo "[GNUPG:] SIG_CREATED " >&2
-base64 "$work/sig"
-END
-    chmod +x askpass sign
-    export SSH_ASKPASS="$work/askpass" SSH_ASKPASS_REQUIRE=force GIT_CONFIG_NOSYSTEM=1
-    git init -q repository
-    git -C repository config user.name bench
-    git -C repository config user.email bench@example.org
-    git -C repository config user.signingkey 01
-    git -C repository config gpg.format x509
-    git -C repository config gpg.x509.program "$work/sign"
+programs() {
+    "$here/programs.py" "$root/dist" "$softhsm"
 }
 
-# What a person waits for, each mode with the second program of its kind: by then a private daemon runs.
-programs() {
-    prepare
-    people
-    trap '"$root/dist/bin/ferrohsm" daemon --stop; kill "$(cat "$work/sshd.pid")"' EXIT
+# One Markdown table of ratios to SoftHSM2 in the process: embedded, and through a private daemon.
+modes() {
+    prepare >/dev/null
+    trap '"$root/dist/bin/ferrohsm" daemon --stop >/dev/null' EXIT
     for mode in embedded auto; do
         export FERROHSM_MODE=$mode
-        pkcs11-tool --module "$ours" -L >/dev/null 2>&1
-        echo "$mode, ms: pkcs11-tool -L $(median pkcs11-tool --module "$ours" -L)," \
-            "ssh $(median ssh -F none -p "$port" -o StrictHostKeyChecking=no -o UserKnownHostsFile=/dev/null \
-                -o IdentityAgent=none -o PKCS11Provider="$ours" 127.0.0.1 true)," \
-            "git commit -S $(median git -C repository commit -q -S --allow-empty -m x)"
+        compare "$ours" "$softhsm" >"$work/$mode"
     done
+    awk '
+        FNR == 1 { mode++ }
+        $3 != "A:" { next }
+        !seen[$1]++ { names[++count] = $1 }
+        {
+            ratio = $(NF - 1) == "ratio" ? $NF : "failed"
+            cell[$1, mode] = cell[$1, mode] == "" ? ratio : cell[$1, mode] " (" ratio ")"
+        }
+        END {
+            print "| operation | embedded | private daemon |\n|---|---|---|"
+            for (i = 1; i <= count; i++) {
+                printf "| %s | %s | %s |\n", names[i], cell[names[i], 1], cell[names[i], 2]
+            }
+        }' "$work/embedded" "$work/auto"
 }
 
 case $what in
     p11) (p11) ;;
+    modes) (modes) ;;
     daemon) (daemon) ;;
     start) (start) ;;
     programs) (programs) ;;
@@ -193,6 +179,6 @@ case $what in
     jca) (jca) ;;
     audit) audit ;;
     many) many ;;
-    all) (p11) && (daemon) && (start) && (programs) && jmh && sign && (jca) && audit && many ;;
-    *) echo "benchmarks/run.sh: unknown part \"$what\": use p11, daemon, start, programs, jmh, sign, jca, audit or many" >&2; exit 2 ;;
+    all) (modes) && (daemon) && (start) && (programs) && jmh && sign && (jca) && audit && many ;;
+    *) echo "benchmarks/run.sh: unknown part \"$what\": use p11, modes, daemon, start, programs, jmh, sign, jca, audit or many" >&2; exit 2 ;;
 esac
