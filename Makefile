@@ -12,8 +12,6 @@ JDK = $(shell scripts/build-java.sh)
 JDK25 = $(shell scripts/build-java.sh 25 2>/dev/null)
 # In the C locale Java 17 can name no file beyond ASCII.
 MVN = LC_ALL=C.UTF-8 JAVA_HOME=$(JDK) mvn -q -B -ntp
-# The same with a line now and then.
-MVN_TESTS = LC_ALL=C.UTF-8 JAVA_HOME=$(JDK) scripts/test-progress.sh target/test.log mvn -B -ntp
 
 PRODUCT := hsm-values pkcs11-wire hsm-client token-store hsm-core hsm-embedded ferrohsm-embedded jca-provider pkcs11-native pkcs11-bridge admin-cli
 # Folders too, so that a deleted file is noticed.
@@ -77,10 +75,8 @@ publish: dist  ## puts the jars and the BOM into the Maven repository REPOSITORY
 
 # On the second JDK runs what depends on one: see the profile second-jdk in the poms.
 test: | deps  ## every check and test, on JDK 17 and, where there is one, on 25
-	@rm -rf */target/*-reports
 	@echo "Testing on $(JDK)$(if $(JDK25), and $(JDK25),; no JDK 25 found (JAVA25_HOME, /usr/lib/jvm))"
-	@$(MVN_TESTS) verify $(if $(JDK25),"-Dsecond.java.home=$(JDK25)")
-	@scripts/test-summary.sh
+	@LC_ALL=C.UTF-8 JAVA_HOME=$(JDK) scripts/test.sh $(if $(JDK25),"-Dsecond.java.home=$(JDK25)")
 
 containers: | deps  ## exchanges keys and signatures with a SoftHSM2 in a container, in an engine of its own where none runs
 	@scripts/containers.sh env $(MVN) -Dspotless.check.skip -Ddaemon.skip -pl interop-tests -am verify -Dtest=None -Dit.test=OtherMachineIT \

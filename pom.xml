@@ -42,7 +42,9 @@
     <test.java.home>${java.home}</test.java.home>
     <test.jvm.args/>
     <!-- Most test classes end before the optimising compiler pays; it took half of their time. -->
-    <test.jvm.quick>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</test.jvm.quick>
+    <test.jvm.quick>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=160m ${test.jvm.memory}</test.jvm.quick>
+    <test.jvm.memory>-XX:+UseSerialGC -XX:-UsePerfData -XX:+UseTransparentHugePages -Xlog:pagesize=off</test.jvm.memory>
+    <test.jvm.second>${test.jvm.quick}</test.jvm.second>
     <test.jvm.access>-XX:+EnableDynamicAgentLoading --enable-native-access=ALL-UNNAMED</test.jvm.access>
     <!-- How many test classes run at once, each in a JVM of its own: most wait for a disk or another program half of the time. -->
     <test.forks>2</test.forks>
@@ -411,7 +413,8 @@
               </goals>
               <configuration>
                 <includeScope>runtime</includeScope>
-                <outputDirectory>${maven.multiModuleProjectDirectory}/target/java</outputDirectory>
+                <!-- A folder each, because modules are built in parallel. -->
+                <outputDirectory>${maven.multiModuleProjectDirectory}/target/java/${project.artifactId}</outputDirectory>
                 <overWriteSnapshots>true</overWriteSnapshots>
               </configuration>
             </execution>
@@ -587,6 +590,7 @@
                 </goals>
                 <configuration>
                   <jvm>${second.java.home}/bin/java</jvm>
+                  <argLine>${test.jvm.second} ${test.jvm.access} ${test.jvm.args}</argLine>
                   <excludedGroups>one-jdk</excludedGroups>
                   <includes>
                     <include>org/ferrohsm/core/engine/**/*Test.java</include>

@@ -13,6 +13,11 @@
   <artifactId>hsm-core</artifactId>
   <description>The token model: the only module that sees key material</description>
 
+  <properties>
+    <!-- The second JDK mostly runs vectors here, and big numbers need the optimising compiler. -->
+    <test.jvm.second>${test.jvm.memory}</test.jvm.second>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>org.ferrohsm</groupId>
@@ -90,7 +95,7 @@
             </goals>
             <configuration>
               <groups>cpu-bound</groups>
-              <argLine>${test.jvm.access} ${test.jvm.args}</argLine>
+              <argLine>${test.jvm.memory} ${test.jvm.access} ${test.jvm.args}</argLine>
             </configuration>
           </execution>
         </executions>

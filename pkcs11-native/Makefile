@@ -21,8 +21,8 @@ LDFLAGS_ALL := -pthread -Wl,-z,relro,-z,now,-z,noexecstack $(LDFLAGS)
 LDFLAGS_LIBRARY := -shared -Wl,-soname,libferrohsm-pkcs11.so -Wl,--no-undefined -Wl,-z,nodelete \
 	-Wl,--version-script=$(OUT)/generated/exports.map
 ASAN_RUNTIME := $(shell $(CC) -print-file-name=libasan.so)
-THREADS := -fsanitize=thread -fno-omit-frame-pointer
-SANITIZE := -fsanitize=address,undefined -fno-sanitize-recover=all -fno-omit-frame-pointer
+THREADS := -O1 -fsanitize=thread -fno-omit-frame-pointer
+SANITIZE := -O1 -fsanitize=address,undefined -fno-sanitize-recover=all -fno-omit-frame-pointer
 
 TRANSPORTS := configfile daemon daemonlog embedded entryclass fingerprint folder homefolder identity jvm_find jvm_guard jvm_options jvm_start places privatedaemon \
 	protocol settings signals socketfolder spawn stack systemdaemon transport unixsocket vacant
@@ -60,8 +60,8 @@ clean:  ## removes what was built
 
 $(STAMP): $(wildcard $(GENERATOR)/org/ferrohsm/generator/*.java) $(TABLES)
 	@mkdir -p $(OUT)/generator $(OUT)/generated
-	$(JAVA_HOME)/bin/javac -d $(OUT)/generator -sourcepath $(GENERATOR) $(GENERATOR)/org/ferrohsm/generator/Main.java
-	$(JAVA_HOME)/bin/java -cp $(OUT)/generator org.ferrohsm.generator.Main native . $(OUT)/generated
+	$(JAVA_HOME)/bin/javac -J-XX:TieredStopAtLevel=1 -d $(OUT)/generator -sourcepath $(GENERATOR) $(GENERATOR)/org/ferrohsm/generator/Main.java
+	$(JAVA_HOME)/bin/java -XX:TieredStopAtLevel=1 -cp $(OUT)/generator org.ferrohsm.generator.Main native . $(OUT)/generated
 	@touch $@
 
 # $(1) folder of objects, $(2) extra flags

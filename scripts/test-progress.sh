@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: Apache-2.0
 #
 # test-progress.sh LOG MAVEN...: runs a build with tests, keeps all that it prints in LOG, and shows errors and how far it is:
-# a line for each module's tests that are done, and one a minute in between. Ends as Maven does.
+# a line when a module starts, and one a minute in between. Exits with Maven's status.
 set -u
 log=$1
 shift
@@ -20,30 +20,26 @@ show() {
 
 # A test may print without an end of line, so that Maven's words begin anywhere in a line.
 follow() {
-    code=1 module='' failing=''
+    code=1 tests=0 failing=''
     while IFS= read -r line; do
         case $line in
             *'maven ended with '*) code=${line##* } ;;
-            '[INFO] --- '*' @ '*)
-                failing=''
-                module=${line##* @ } module=${module%% *}
-                goal=${line#*(} goal=${goal%%)*}
-                case $goal in default*) ;; *) module="$module, $goal" ;; esac
-                ;;
             *'[ERROR] '*) failing=yes; echo "$line" ;;
+            *'] Building '*'/'*']')
+                failing=''
+                show "$(echo "${line#*] }" | tr -s ' ')"
+                ;;
             *'] Tests run: '*' -- in '*)
                 failing=''
-                [ $((($(date +%s) - started) / 60)) = "$minute" ] || show "$module: ${line##*.}"
-                ;;
-            *'] Tests run: '*)
-                failing=''
-                tests=${line##*Tests run: }
-                show "$module: ${tests%%,*} tests"
+                count=${line##*Tests run: }
+                tests=$((tests + ${count%%,*}))
+                [ $((($(date +%s) - started) / 60)) = "$minute" ] || show "$tests tests so far, last ${line##*.}"
                 ;;
             *'[INFO]'* | *'[WARNING]'*) failing='' ;;
             *) [ -z "$failing" ] || echo "$line" ;;
         esac
     done
+    show "$tests tests"
     return "$code"
 }
 

@@ -10,7 +10,7 @@ rm -rf "$folder/java" "$folder/classes"
 mkdir -p "$folder/java" "$folder/classes"
 folder=$(cd "$folder" && pwd)
 cp "$library" "$folder/libferrohsm-pkcs11.so"
-"$JAVA_HOME/bin/javac" --release 17 -d "$folder/classes" tests/embedded/org/ferrohsm/bridge/EntryPoint.java
+"$JAVA_HOME/bin/javac" -J-XX:TieredStopAtLevel=1 --release 17 -d "$folder/classes" tests/embedded/org/ferrohsm/bridge/EntryPoint.java
 "$JAVA_HOME/bin/jar" cf "$folder/java/ferrohsm-pkcs11-bridge.jar" -C "$folder/classes" .
 
 export FERROHSM_JAVA_HOME="$TEST_JAVA_HOME" FERROHSM_MODE=embedded HOME="$folder"
@@ -42,7 +42,7 @@ grep -q '^ferrohsm: FERROHSM_JAVA_HOME is /nonexistent' "$folder/err" || { cat "
 [ "$(wc -l < "$folder/err")" = 1 ] || { cat "$folder/err" >&2; exit 1; }
 
 # A process that has a JVM already is not given another.
-run "$TEST_JAVA_HOME/bin/java" tests/embedded/JavaHost.java "$folder/libferrohsm-pkcs11.so" > "$folder/out" 2>&1 || true
+run "$TEST_JAVA_HOME/bin/java" -XX:TieredStopAtLevel=1 tests/embedded/JavaHost.java "$folder/libferrohsm-pkcs11.so" > "$folder/out" 2>&1 || true
 grep -q 'slotListIndex is 0' "$folder/out" || { cat "$folder/out" >&2; exit 1; }
 
 if command -v pkcs11-tool > /dev/null; then

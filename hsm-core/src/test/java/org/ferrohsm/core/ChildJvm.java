@@ -3,15 +3,51 @@
 package org.ferrohsm.core;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Another process on the classes of the tests, with their JDK; its stderr is that of the tests. */
 public final class ChildJvm {
     private static final String NATIVE = "ferrohsm.native.dir";
+    private static final String CLASS_PATH = Stream.of(
+                    System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"))
+                            .split(":"))
+            .map(entry -> entry.matches(".*/(bcprov|AmazonCorretto)[^/]*")
+                            && !System.getProperty("java.vendor", "").startsWith("Oracle")
+                    ? unsigned(entry)
+                    : entry)
+            .collect(Collectors.joining(":"));
 
     private ChildJvm() {}
+
+    /** A copy of an engine's jar that loads as fast as the product's: see scripts/unsign.sh. */
+    private static String unsigned(String jar) {
+        try {
+            Path copy = Files.createTempFile("engine", ".jar");
+            copy.toFile().deleteOnExit();
+            Files.copy(Path.of(jar), copy, StandardCopyOption.REPLACE_EXISTING);
+            try (FileSystem zip = FileSystems.newFileSystem(copy);
+                    DirectoryStream<Path> signatures =
+                            Files.newDirectoryStream(zip.getPath("META-INF"), "*.{SF,RSA,DSA,EC}")) {
+                for (Path signature : signatures) {
+                    Files.delete(signature);
+                }
+                Files.writeString(zip.getPath("META-INF/MANIFEST.MF"), "Multi-Release: true\n");
+            }
+            return copy.toString();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
 
     /** Starts {@code main} with these arguments. */
     public static Process start(Class<?> main, String... arguments) throws IOException {
@@ -19,8 +55,10 @@ public final class ChildJvm {
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:TieredStopAtLevel=1",
                 "-XX:+UseSerialGC",
+                "-XX:-UsePerfData",
+                "-Djava.locale.providers=SPI",
                 "-cp",
-                System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"))));
+                CLASS_PATH));
         if (System.getProperty(NATIVE) != null) {
             command.add("-D" + NATIVE + "=" + System.getProperty(NATIVE));
         }

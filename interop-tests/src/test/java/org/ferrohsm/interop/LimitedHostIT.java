@@ -29,7 +29,7 @@ class LimitedHostIT {
 
     @BeforeEach
     void an_embedded_token() {
-        home = new Home(folder).with("FERROHSM_MODE", "embedded");
+        home = new Home(folder).with("FERROHSM_MODE", "embedded").with("FERROHSM_JAVA_OPTIONS", "");
         home.newToken("limited");
     }
 

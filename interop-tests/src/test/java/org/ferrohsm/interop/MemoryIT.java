@@ -51,7 +51,7 @@ class MemoryIT {
 
     @BeforeEach
     void import_known_keys() throws Exception {
-        home = new Home(folder);
+        home = new Home(folder).with("FERROHSM_JAVA_OPTIONS", "");
         home.newToken("memory");
         KeyPairGenerator rsaPairs = KeyPairGenerator.getInstance("RSA");
         rsaPairs.initialize(2048);

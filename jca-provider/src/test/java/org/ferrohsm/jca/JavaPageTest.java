@@ -47,6 +47,7 @@ class JavaPageTest {
                 "PIN=" + TestToken.PIN,
                 "FERROHSM_CONF=" + token.configFile(),
                 TestProcess.jdk("java"),
+                "-XX:TieredStopAtLevel=1",
                 "-cp",
                 TestProcess.classPath(),
                 PagePrograms.class.getName()));

@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
+import java.util.Random;
+import java.util.stream.LongStream;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
@@ -14,6 +16,7 @@ import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import net.jqwik.api.RandomGenerator;
 import net.jqwik.api.Tag;
 import net.jqwik.api.Tuple;
 import net.jqwik.api.lifecycle.AfterProperty;
@@ -69,28 +72,30 @@ class CallSequencesTest {
 
     @Example
     void a_key_comes_out_where_unwrapping_may_make_it_readable() {
-        assertLeakWithout(Rule.STAYS_SENSITIVE);
+        assertLeakWithout(5486, Rule.STAYS_SENSITIVE);
     }
 
     @Example
     void a_key_comes_out_where_any_key_wraps_it() {
-        assertLeakWithout(Rule.WRAPPING_KEY_UNKNOWN);
+        assertLeakWithout(7, Rule.WRAPPING_KEY_UNKNOWN);
     }
 
     @Example
     void a_key_comes_out_where_what_wraps_may_decrypt() {
-        assertLeakWithout(Rule.ONE_PURPOSE, Rule.TRANSPORT_APART);
+        assertLeakWithout(77_483, Rule.ONE_PURPOSE, Rule.TRANSPORT_APART);
     }
 
     @Example
     void a_key_comes_out_where_uses_may_be_gained() {
-        assertLeakWithout(Rule.ONE_PURPOSE, Rule.USES_NOT_GAINED);
+        assertLeakWithout(287, Rule.ONE_PURPOSE, Rule.USES_NOT_GAINED);
     }
 
-    private void assertLeakWithout(Rule... rules) {
+    /** The search starts at a seed that is known to leak, and only goes on if the generator or the rules have changed. */
+    private void assertLeakWithout(long firstSeed, Rule... rules) {
+        RandomGenerator<List<Step>> generator = calls().generator(1000);
         assertTrue(
-                calls().sampleStream()
-                        .limit(ENOUGH)
+                LongStream.range(firstSeed, firstSeed + ENOUGH)
+                        .mapToObj(seed -> generator.next(new Random(seed)).value())
                         .anyMatch(calls ->
                                 target.leaks(Profile.DEFAULT, profile -> Weakened.without(profile, rules), calls)),
                 () -> "no sequence needed " + List.of(rules));

@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import org.ferrohsm.core.ChildJvm;
 import org.ferrohsm.core.boot.HsmAudit;
 import org.ferrohsm.core.boot.HsmConfig;
 import org.ferrohsm.core.ck.Cko;
@@ -68,15 +69,7 @@ class FirstGovernanceTest {
     @ValueSource(ints = {0, 3})
     void and_so_it_is_after_kill_9(int results) throws IOException, InterruptedException {
         FirstGovernance.unpack(folder);
-        Process child = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-XX:TieredStopAtLevel=1",
-                        "-cp",
-                        System.getProperty("surefire.test.class.path", System.getProperty("java.class.path")),
-                        TakingOverChild.class.getName(),
-                        folder.toString())
-                .redirectError(ProcessBuilder.Redirect.INHERIT)
-                .start();
+        Process child = ChildJvm.start(TakingOverChild.class, folder.toString());
         try (BufferedReader lines =
                 new BufferedReader(new InputStreamReader(child.getInputStream(), StandardCharsets.US_ASCII))) {
             for (int i = 0; i <= results; i++) {

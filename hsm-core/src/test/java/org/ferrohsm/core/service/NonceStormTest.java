@@ -27,6 +27,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.Stream;
+import org.ferrohsm.core.ChildJvm;
 import org.ferrohsm.core.boot.HsmConfig;
 import org.ferrohsm.core.boot.HsmRestore;
 import org.ferrohsm.core.policy.Profile;
@@ -180,12 +181,6 @@ class NonceStormTest {
 
     private static Process start(Worker worker, Path store, int wanted, @Nullable Path old) throws IOException {
         List<String> line = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:TieredStopAtLevel=1",
-                "-XX:+UseSerialGC",
-                "-cp",
-                System.getProperty("surefire.test.class.path", System.getProperty("java.class.path")),
-                NonceChild.class.getName(),
                 store.toString(),
                 worker.records().toString(),
                 Integer.toString(wanted),
@@ -193,9 +188,7 @@ class NonceStormTest {
         if (old != null) {
             line.add(old.toString());
         }
-        return new ProcessBuilder(line)
-                .redirectError(ProcessBuilder.Redirect.INHERIT)
-                .start();
+        return ChildJvm.start(NonceChild.class, line.toArray(String[]::new));
     }
 
     private static int listen(Process child, int killedAt) throws IOException {

@@ -75,6 +75,7 @@ class ServerTest {
         Path everythingOn = Files.writeString(folder.resolve("security"), "jdk.tls.disabledAlgorithms=\n");
         Process server = new ProcessBuilder(
                         TestProcess.jdk("java"),
+                        "-XX:TieredStopAtLevel=1",
                         "-Djava.security.properties=" + everythingOn,
                         "-cp",
                         TestProcess.classPath(),
