@@ -13,6 +13,8 @@ build javac17          openjdk-17-jdk-headless
 build mvn              maven
 build gcc              gcc
 build make             make
+build zip              zip
+build unzip            unzip
 build /usr/include/stdio.h libc6-dev
 build /usr/include/argon2.h libargon2-dev
 build pkcs11-tool      opensc
@@ -39,6 +41,7 @@ test  /usr/lib/*/engines-3/pkcs11.so libengine-pkcs11-openssl
 test  /usr/sbin/nginx  nginx
 test  /usr/sbin/apache2 apache2-bin
 test  /usr/sbin/sshd   openssh-server
+test  /usr/sbin/setcap libcap2-bin
 test  zsh              zsh
 test  fish             fish
 test  groff            groff

@@ -25,7 +25,7 @@ note() {
         cat "$work/log" >&2
         exit 1
     fi
-    # Classes of signed jars cannot be archived, and their lambdas crash the dump of Java 17.
+    # Where the engines come from their signed jars, their lambdas crash the dump of Java 17.
     grep -v -E '^@lambda-proxy (com/amazon|org/bouncycastle)' "$work/list" >>"$work/$name"
     rm "$work/list"
 }

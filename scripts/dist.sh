@@ -41,6 +41,9 @@ unpack() {
     fi
 }
 
+for folder in target/java/*/; do
+    cp -pu "$folder"*.jar target/java/
+done
 for file in "$dist"/lib/java/*.jar; do
     [ -e "target/java/${file##*/}" ] || case ${file##*/} in ferrohsm-*) ;; *) rm -f "$file" ;; esac
 done
@@ -56,6 +59,12 @@ done
 unpack "$(ls "$PWD"/target/java/sqlite-jdbc-*.jar)" "org/sqlite/native/Linux/$sqlite" libsqlitejdbc.so
 unpack "$(ls "$PWD"/target/java/AmazonCorrettoCryptoProvider-*-"$accp".jar)" com/amazon/corretto/crypto/provider \
     libamazonCorrettoCryptoProvider.so
+
+if [ -n "$changed" ] || [ ! -d "$dist/lib/java/unsigned" ]; then
+    scripts/unsign.sh target/java/bcprov-*.jar "$dist/lib/java/unsigned/bcprov.jar"
+    scripts/unsign.sh target/java/AmazonCorrettoCryptoProvider-*-"$accp".jar "$dist/lib/java/unsigned/accp.jar"
+    changed=yes
+fi
 
 put 755 pkcs11-native/target/libferrohsm-pkcs11.so "$dist/lib/libferrohsm-pkcs11.so"
 for library in argon2 platform; do

@@ -8,6 +8,27 @@
 #include <jni.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/mman.h>
+
+/* Huge pages spare the hash thousands of page faults and most of its TLB misses. An attacker would use them too. */
+static int allocate(uint8_t **memory, size_t size)
+{
+    void *pages = mmap(NULL, size, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
+    if (pages == MAP_FAILED) {
+        *memory = NULL;
+        return ARGON2_MEMORY_ALLOCATION_ERROR;
+    }
+    madvise(pages, size, MADV_HUGEPAGE);
+    madvise(pages, size, MADV_DONTDUMP);
+    *memory = pages;
+    return ARGON2_OK;
+}
+
+/* libargon2 has wiped the memory by now. */
+static void release(uint8_t *memory, size_t size)
+{
+    munmap(memory, size);
+}
 
 JNIEXPORT jint JNICALL Java_org_ferrohsm_core_seal_Argon2id_compute(
     JNIEnv *env, jclass type, jint memory, jint passes, jint lanes, jbyteArray pin, jbyteArray salt, jbyteArray hash);
@@ -41,6 +62,8 @@ JNIEXPORT jint JNICALL Java_org_ferrohsm_core_seal_Argon2id_compute(
         .lanes = (uint32_t) lanes,
         .threads = 1,
         .version = ARGON2_VERSION_13,
+        .allocate_cbk = allocate,
+        .free_cbk = release,
         .flags = ARGON2_FLAG_CLEAR_PASSWORD,
     };
     int result = argon2id_ctx(&context);

@@ -25,28 +25,25 @@ static const char *const well_known[] = {
     "/usr/local/*",
 };
 
-/* The number after JAVA_VERSION=" in the runtime's release file: 17 of 17.0.15, 8 of 1.8.0_402, 0 if there is none. */
-static int version_of(const char *home)
+/* Reads the runtime's release file. The version is 17 for 17.0.15, 8 for 1.8.0_402, and 0 if there is none. */
+static void read_release(struct java *java)
 {
     char path[PATH_MAX];
     char line[256];
-    int version = 0;
-    if (snprintf(path, sizeof path, "%s/release", home) >= (int) sizeof path) {
-        return 0;
-    }
-    FILE *release = fopen(path, "re");
+    java->version = 0;
+    java->needs_signed_jars = false;
+    FILE *release = snprintf(path, sizeof path, "%s/release", java->home) < (int) sizeof path ? fopen(path, "re") : NULL;
     if (release == NULL) {
-        return 0;
+        return;
     }
-    while (version == 0 && fgets(line, sizeof line, release) != NULL) {
+    while (fgets(line, sizeof line, release) != NULL) {
         int minor = 0;
-        int numbers = sscanf(line, "JAVA_VERSION=\"%d.%d", &version, &minor);
-        if (numbers == 2 && version == 1) {
-            version = minor;
+        if (sscanf(line, "JAVA_VERSION=\"%d.%d", &java->version, &minor) == 2 && java->version == 1) {
+            java->version = minor;
         }
+        java->needs_signed_jars |= strstr(line, "IMPLEMENTOR=\"Oracle") == line;
     }
     fclose(release);
-    return version;
 }
 
 static bool examine(const char *home, struct java *java)
@@ -55,7 +52,7 @@ static bool examine(const char *home, struct java *java)
         || snprintf(java->libjvm, sizeof java->libjvm, "%s/lib/server/libjvm.so", home) >= (int) sizeof java->libjvm) {
         return false;
     }
-    java->version = version_of(home);
+    read_release(java);
     return access(java->libjvm, R_OK) == 0 && (java->version == 0 || java->version >= JAVA_OLDEST);
 }
 
@@ -104,7 +101,7 @@ bool jvm_find(struct java *found)
     const char *own = environment_code("FERROHSM_JAVA_HOME");
     if (own != NULL) {
         if (!examine(own, found)) {
-            debug("FERROHSM_JAVA_HOME is %s, but that is no Java of version %d or newer (lib/server/libjvm.so, release)",
+            debug("FERROHSM_JAVA_HOME is %s, which is not Java %d or newer: correct or unset it",
                 own, JAVA_OLDEST);
             return false;
         }
@@ -130,7 +127,7 @@ bool jvm_find(struct java *found)
             return true;
         }
     }
-    debug("no Java of version %d or newer found: set FERROHSM_JAVA_HOME; looked at JAVA_HOME (%s), the java on PATH, "
+    debug("cannot find Java %d or newer: install it or set FERROHSM_JAVA_HOME; looked at JAVA_HOME (%s), the java on PATH, "
           "/usr/lib/jvm, /usr/lib64/jvm, /usr/java, /opt/java, /opt and /usr/local",
         JAVA_OLDEST, home == NULL ? "not set" : home);
     return false;

@@ -13,6 +13,8 @@ struct java {
     char home[PATH_MAX];
     char libjvm[PATH_MAX];
     int version;
+    /* Oracle's JDK only takes ciphers from signed jars. */
+    bool needs_signed_jars;
 };
 
 /*

@@ -193,7 +193,7 @@ bool guard_run(void (*body)(void *), void *argument, bool hurry, char said[GUARD
         }
     }
     pthread_mutex_lock(&guarded.lock);
-    snprintf(said, GUARD_SAID_MAX, "%s", guarded.said[0] == '\0' ? "there is too little memory, or room for too few threads" : guarded.said);
+    snprintf(said, GUARD_SAID_MAX, "%s", guarded.said[0] == '\0' ? "out of memory or threads" : guarded.said);
     pthread_mutex_unlock(&guarded.lock);
     return false;
 }

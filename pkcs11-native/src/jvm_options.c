@@ -120,10 +120,15 @@ static void add_surroundings(struct jvm_options *options)
     add(options, "-Duser.home=%s", home_folder(home) ? home : "");
 }
 
-bool jvm_options(struct jvm_options *options, int version, const char *folder, const char *jar)
+bool jvm_options(struct jvm_options *options, const struct java *java, const char *folder, const char *jar)
 {
     memset(options, 0, sizeof *options);
-    add(options, "-Djava.class.path=%s", jar);
+    /* As in lib/find-java.sh: the class-data archive only fits the class path that it was made with. */
+    if (java->needs_signed_jars) {
+        add(options, "-Djava.class.path=%s", jar);
+    } else {
+        add(options, "-Djava.class.path=%s/java/unsigned/accp.jar:%s/java/unsigned/bcprov.jar:%s", folder, folder, jar);
+    }
     add(options, "-Dferrohsm.native.dir=%s/native", folder);
     add(options, "-Djava.library.path=%s/native", folder);
     add(options, "-Dorg.sqlite.lib.path=%s/native", folder);
@@ -155,7 +160,7 @@ bool jvm_options(struct jvm_options *options, int version, const char *folder, c
         && access(archive, R_OK) == 0) {
         add(options, "-XX:SharedArchiveFile=%s", archive);
     }
-    if (version >= WARNS_OF_NATIVE_ACCESS) {
+    if (java->version >= WARNS_OF_NATIVE_ACCESS) {
         add(options, "--enable-native-access=ALL-UNNAMED");
     }
     add_from_environment(options);

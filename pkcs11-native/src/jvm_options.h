@@ -7,6 +7,8 @@
 #include <limits.h>
 #include <stdbool.h>
 
+#include "jvm_find.h"
+
 #define OPTIONS_MAX 64
 
 /* The options of a new JVM and the memory that their strings lie in. */
@@ -18,7 +20,7 @@ struct jvm_options {
     char text[4 * PATH_MAX];
 };
 
-/* For Java `version`, 0 if unknown; `folder` is where the library lies, `jar` the class path. False if there are too many. */
-bool jvm_options(struct jvm_options *options, int version, const char *folder, const char *jar);
+/* `folder` contains the library, and `jar` is its Java part. False if there are too many options. */
+bool jvm_options(struct jvm_options *options, const struct java *java, const char *folder, const char *jar);
 
 #endif

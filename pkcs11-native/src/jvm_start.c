@@ -15,7 +15,7 @@
 #include "jvm_guard.h"
 #include "signals.h"
 
-#define ADVICE "Let a daemon serve this program: run `ferrohsm daemon` and set FERROHSM_MODE=daemon (docs/daemon.md)"
+#define ADVICE "Use a daemon instead: run `ferrohsm daemon` and set FERROHSM_MODE=daemon (docs/daemon.md)"
 
 #define PAGE ((size_t) 4096)
 #define LEAST_SPACE ((size_t) 512 << 20)
@@ -65,7 +65,7 @@ static bool may_start(void)
     if (!executable) {
         debug("Java cannot start in this program, which may not make memory executable (SELinux, MemoryDenyWriteExecute). " ADVICE);
     } else if (space == MAP_FAILED) {
-        debug("Java cannot start in this program: its address space is limited to too little (ulimit -v, LimitAS). " ADVICE);
+        debug("Java cannot start in this program: its address space limit is too low (ulimit -v, LimitAS). " ADVICE);
     }
     return executable && space != MAP_FAILED;
 }
@@ -140,7 +140,7 @@ static JavaVM *create_leaving_no_trace(struct creation *creation)
         free(locale);
     }
     if (vm == NULL) {
-        debug("Java cannot start in this program: %s. " ADVICE, ran ? "it refuses its options" : said);
+        debug("Java cannot start in this program: %s. " ADVICE, ran ? "it rejected an option (check FERROHSM_JAVA_OPTIONS)" : said);
     }
     return vm;
 }
@@ -166,7 +166,7 @@ static JavaVM *launch(const char *folder, const char *jar)
     JavaVM *vm = NULL;
     if (symbol(library, "JNI_CreateJavaVM", &creation->create, sizeof creation->create) == NULL) {
         debug("%s is not a Java runtime", java.libjvm);
-    } else if (!jvm_options(&creation->options, java.version, folder, jar)) {
+    } else if (!jvm_options(&creation->options, &java, folder, jar)) {
         debug("FERROHSM_JAVA_OPTIONS is too long");
     } else {
         guard_add_hooks(&creation->options);

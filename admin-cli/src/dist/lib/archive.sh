@@ -14,10 +14,11 @@ find_java || exit 70
 archive() {
     target=$lib/java/$1.jsa
     scratch=$(mktemp -d) || exit 1
+    set_class_path "$2"
     # G1 alone can put objects into an archive; Javas later than 17 take them out with any collector.
     if (cd "$scratch" && "$java_home/bin/java" -Xshare:dump -Xlog:disable -Xlog:all=off -XX:+UseG1GC \
         "-XX:SharedClassListFile=$lib/java/$1.classlist" "-XX:SharedArchiveFile=$scratch/archive" \
-        -cp "$lib/java/$2" >/dev/null 2>&1) && cp "$scratch/archive" "$target.new" && mv -f "$target.new" "$target"; then
+        -cp "$class_path" >/dev/null 2>&1) && cp "$scratch/archive" "$target.new" && mv -f "$target.new" "$target"; then
         chmod 644 "$target"
     else
         rm -f "$target" "$target.new"

@@ -7,15 +7,25 @@
 # Whether $1 is a Java of version 17 or newer.
 examine_java() {
     [ -x "$1/bin/java" ] && [ -r "$1/lib/server/libjvm.so" ] || return 1
-    java_version=0
+    java_version=0 java_vendor=''
     [ ! -r "$1/release" ] || while IFS='="' read -r name _ value _; do
-        if [ "$name" = JAVA_VERSION ]; then
-            java_version=${value%%[!0-9]*}
-            break
-        fi
+        case $name in
+            JAVA_VERSION) java_version=${value%%[!0-9]*} ;;
+            IMPLEMENTOR) java_vendor=$value ;;
+        esac
     done <"$1/release"
     java_home=$1
     [ "$java_version" = 0 ] || [ "$java_version" -ge 17 ]
+}
+
+# After find_java: sets class_path for the jar named $1, as the library does (jvm_options.c). The unsigned copies of the engines
+# load faster, but Oracle's JDK only takes ciphers from signed jars.
+set_class_path() {
+    class_path=$root/lib/java/$1
+    case $java_vendor in
+        Oracle*) ;;
+        *) class_path=$root/lib/java/unsigned/accp.jar:$root/lib/java/unsigned/bcprov.jar:$class_path ;;
+    esac
 }
 
 newest_java() {
@@ -32,7 +42,7 @@ newest_java() {
 find_java() {
     if [ -n "${FERROHSM_JAVA_HOME:-}" ]; then
         examine_java "$FERROHSM_JAVA_HOME" && return
-        echo "ferrohsm: FERROHSM_JAVA_HOME is $FERROHSM_JAVA_HOME, but that is no Java of version 17 or newer: correct or unset it" >&2
+        echo "ferrohsm: FERROHSM_JAVA_HOME is $FERROHSM_JAVA_HOME, which is not Java 17 or newer: correct or unset it" >&2
         return 1
     fi
     [ -n "${root:-}" ] && examine_java "$root/runtime" && return
@@ -45,6 +55,6 @@ find_java() {
     newest_java /opt/java/* && return
     newest_java /opt/* && return
     newest_java /usr/local/* && return
-    echo "ferrohsm: no Java of version 17 or newer found: install one (Debian, Ubuntu: openjdk-17-jre-headless) or set FERROHSM_JAVA_HOME" >&2
+    echo "ferrohsm: cannot find Java 17 or newer: install it (Debian, Ubuntu: openjdk-17-jre-headless) or set FERROHSM_JAVA_HOME" >&2
     return 1
 }

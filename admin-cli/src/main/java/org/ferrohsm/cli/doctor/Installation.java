@@ -71,6 +71,9 @@ public final class Installation {
         if (!Files.isReadable(archive)) {
             return Finding.warning(check, archive + " is missing: programs start slower", advice);
         }
+        // The launcher puts the same engines in front of either jar.
+        String classPath = System.getProperty("java.class.path", "");
+        String engines = classPath.substring(0, classPath.lastIndexOf(':') + 1);
         List<String> command = List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:SharedArchiveFile=" + archive,
@@ -79,7 +82,7 @@ public final class Installation {
                 "-Xlog:all=off",
                 "-XX:+UseSerialGC",
                 "-cp",
-                folder.resolve(jar).toString(),
+                engines + folder.resolve(jar),
                 "-version");
         try {
             Process java = new ProcessBuilder(command)

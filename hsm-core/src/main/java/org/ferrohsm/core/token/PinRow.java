@@ -60,7 +60,11 @@ final class PinRow {
 
     /** The row of a token that has no PIN yet. */
     static PinRow empty() {
-        return new PinRow(new TreeMap<>(Map.of(Holder.SO, Pin.NONE, Holder.USER, Pin.NONE)));
+        // Not Map.of: the first hash code of a record takes a tenth of a program's start.
+        TreeMap<Holder, Pin> pins = new TreeMap<>();
+        pins.put(Holder.SO, Pin.NONE);
+        pins.put(Holder.USER, Pin.NONE);
+        return new PinRow(pins);
     }
 
     /** @throws HsmException DEVICE_ERROR if the row is gone, changed or damaged */
