@@ -331,7 +331,7 @@ CK_RV daemon_call(struct message *message, size_t request, size_t *response)
     *response = 0;
     CK_RV rv = take(&link);
     if (rv != CKR_OK) {
-        debug("the daemon has gone");
+        debug("lost the connection to the daemon: check that it is running");
         return rv;
     }
     /* What was not sent was not done: another connection may have better luck. What was sent may have been done. */
@@ -339,7 +339,7 @@ CK_RV daemon_call(struct message *message, size_t request, size_t *response)
         give_back(link, false);
         rv = take(&link);
         if (rv != CKR_OK) {
-            debug("the daemon has gone");
+            debug("lost the connection to the daemon: check that it is running");
             return rv;
         }
         if (!protocol_send(link->fd, message->data, request)) {

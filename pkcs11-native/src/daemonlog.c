@@ -59,7 +59,7 @@ static void take_last_line(int fd, off_t size, char reason[REASON_MAX])
         text[length - 1] = '\0';
     }
     const char *line = strrchr(text, '\n');
-    snprintf(reason, REASON_MAX, "%s", line == NULL ? "it ended at once" : line + 1);
+    snprintf(reason, REASON_MAX, "%s", line == NULL ? "it exited without a message" : line + 1);
 }
 
 bool daemon_log_failure(const char *path, bool waited, char reason[REASON_MAX], bool *refused)
@@ -118,6 +118,7 @@ void daemon_log_sweep(const char *folder)
         if (is_log && snprintf(log, sizeof log, "%s/%s", folder, file->d_name) < (int) sizeof log - 8 && is_left(log)) {
             unlink(with_suffix(log, ".log"));
             unlink(with_suffix(log, ".starting"));
+            unlink(with_suffix(log, ".state"));
             unlink(with_suffix(log, ".sock"));
         }
     }

@@ -93,7 +93,7 @@ CK_RV embedded_open(void)
     }
     snprintf(jar, sizeof jar, "%s/java/ferrohsm-pkcs11-bridge.jar", folder);
     if (access(jar, R_OK) != 0) {
-        debug("cannot read %s: the library must lie beside its folder java", jar);
+        debug("cannot read %s: load the library from its installation, or through a symbolic link instead of a copy", jar);
         return CKR_GENERAL_ERROR;
     }
     identity_prepare();

@@ -89,11 +89,11 @@ bool entry_class_find(struct entry_class *entry, JNIEnv *env, const char *jar)
 {
     /* The caller's thread may never return to Java, so its local references are freed here. */
     if ((*env)->PushLocalFrame(env, 32) != JNI_OK) {
-        explain(env, "no memory in the JVM");
+        explain(env, "the JVM is out of memory");
         return false;
     }
     bool found = find(entry, env, jar);
-    explain(env, "cannot load the Java part");
+    explain(env, "cannot load the library's Java classes");
     (*env)->PopLocalFrame(env, NULL);
     return found;
 }

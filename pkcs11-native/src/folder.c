@@ -18,7 +18,7 @@ bool library_path(char path[PATH_MAX])
 bool library_folder(char folder[PATH_MAX])
 {
     if (!library_path(folder)) {
-        debug("cannot tell where this library lies");
+        debug("cannot find the path of this library: load it by its absolute path");
         return false;
     }
     *strrchr(folder, '/') = '\0';

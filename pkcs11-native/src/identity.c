@@ -20,6 +20,9 @@
 #define PR_GET_MDWE 66
 #endif
 
+/* Of files and processes. A shell and cron often have different limits above this, and should share a daemon. */
+#define PLENTY 4096
+
 /* Told to children by being in their memory. */
 static unsigned char family[16];
 static bool has_family;
@@ -100,21 +103,47 @@ static size_t read_some(const char *path, char *text, size_t size)
     return length < 0 ? 0 : (size_t) length;
 }
 
-/* When a service of systemd ends, all that it has started ends: no other service may depend on that. */
+/* Cuts a control group's path after its innermost systemd unit, and tells whether that is a service. */
+static bool cut_at_service(char *group)
+{
+    for (char *name = strrchr(group, '/'); name != NULL; name = strrchr(group, '/')) {
+        const char *type = strrchr(name, '.');
+        if (type != NULL && (strcmp(type, ".service") == 0 || strcmp(type, ".scope") == 0)) {
+            return strcmp(type, ".service") == 0;
+        }
+        *name = '\0';
+    }
+    return false;
+}
+
+/* When systemd stops a service it kills everything the service has started, so no other service may depend on that. */
 static void add_service(struct fingerprint *identity)
 {
-    static const char suffix[] = ".service";
     char groups[4096];
     read_some("/proc/self/cgroup", groups, sizeof groups);
     char *rest;
     for (char *line = strtok_r(groups, "\n", &rest); line != NULL; line = strtok_r(NULL, "\n", &rest)) {
-        const char *name = strrchr(line, '/');
         bool systemds = strncmp(line, "0::", 3) == 0 || strstr(line, ":name=systemd:") != NULL;
-        size_t length = name == NULL ? 0 : strlen(name);
-        if (systemds && length > sizeof suffix && strcmp(name + length - (sizeof suffix - 1), suffix) == 0) {
+        if (systemds && cut_at_service(line)) {
             fingerprint_add_text(identity, line);
         }
     }
+}
+
+static void add_status_line(struct fingerprint *identity, const char *status, const char *name)
+{
+    const char *line = strstr(status, name);
+    if (line != NULL) {
+        fingerprint_add(identity, line, 1 + strcspn(line + 1, "\n"));
+    }
+}
+
+/* Hard limits of `plenty` and above count as equal. */
+static void add_limit(struct fingerprint *identity, int resource, rlim_t plenty)
+{
+    struct rlimit limit = {.rlim_max = RLIM_INFINITY};
+    getrlimit((__rlimit_resource_t) resource, &limit);
+    fingerprint_add_number(identity, limit.rlim_max < plenty ? limit.rlim_max : plenty);
 }
 
 /* What a process cannot shed: filters of system calls, hard limits, a lower priority, an enforced label of AppArmor or SELinux. */
@@ -126,16 +155,16 @@ static void add_restrictions(struct fingerprint *identity)
     size_t length = read_some("/proc/self/attr/current", label, sizeof label);
     fingerprint_add(identity, label, strstr(label, "unconfined") == NULL ? length : 0);
     read_some("/proc/self/status", status, sizeof status);
-    const char *seccomp = strstr(status, "\nSeccomp:");
-    fingerprint_add(identity, seccomp == NULL ? "" : seccomp, seccomp == NULL ? 0 : strcspn(seccomp + 1, "\n"));
+    add_status_line(identity, status, "\nSeccomp:");
+    add_status_line(identity, status, "\nSeccomp_filters:");
     fingerprint_add_number(identity, (uint64_t) prctl(PR_GET_MDWE, 0, 0, 0, 0));
     fingerprint_add_number(identity, (uint64_t) getpriority(PRIO_PROCESS, 0));
     fingerprint_add_number(identity, (uint64_t) sched_getscheduler(0));
     for (size_t i = 0; i < sizeof limits / sizeof limits[0]; i++) {
-        struct rlimit limit = {.rlim_max = RLIM_INFINITY};
-        getrlimit((__rlimit_resource_t) limits[i], &limit);
-        fingerprint_add_number(identity, limit.rlim_max);
+        add_limit(identity, limits[i], RLIM_INFINITY);
     }
+    add_limit(identity, RLIMIT_NOFILE, PLENTY);
+    add_limit(identity, RLIMIT_NPROC, PLENTY);
 }
 
 void identity_of(char name[IDENTITY_SIZE], const struct settings *settings)

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The FerroHSM authors
 // SPDX-License-Identifier: Apache-2.0
 /*
- * A private daemon has two files in one of the socket folders, named by its identity: the socket, and its log. Whoever holds the folder's
+ * A private daemon keeps its socket, log and state in one of the socket folders, named by its identity. Whoever holds the folder's
  * lock starts a daemon; the others find its socket and wait in the queue.
  */
 #include "privatedaemon.h"
@@ -102,7 +102,7 @@ static enum found greet(int fd, const char *folder, const char *name)
     if (process > 0) {
         kill(process, SIGKILL);
     }
-    debug("the daemon in %s does not answer", folder);
+    debug("the daemon in %s does not respond: stop it with `ferrohsm daemon --stop`", folder);
     return HANGS;
 }
 
@@ -174,7 +174,7 @@ static enum begun start(int opened, const char *folder, const struct java *java,
         close(listener);
     }
     if (!begun) {
-        debug("no daemon can be started in %s", folder);
+        debug("cannot start a private daemon in %s", folder);
         unlink(socket);
         unlink(log);
     }
@@ -197,7 +197,7 @@ static enum begun begin_locked(int opened, const char *folder, bool waited)
         return BEGUN;
     }
     if (daemon_log_failure(log, waited, reason, &refused)) {
-        debug(refused ? "%s" : "no daemon can be started: %s", reason);
+        debug(refused ? "%s" : "cannot start a private daemon: %s", reason);
         return refused ? REFUSED : FAILED;
     }
     if (!jvm_find(&java)) {
@@ -220,7 +220,7 @@ static enum begun begin(bool waited)
             return begun;
         }
     }
-    debug("no folder for a daemon's socket: this user can write neither to /tmp nor beside the store");
+    debug("cannot create the daemon's socket: this user needs write access to /run/user/UID, /dev/shm, /tmp or the store's folder");
     return FAILED;
 }
 
@@ -240,7 +240,7 @@ static CK_RV connect_or_start(int *fd)
             nanosleep(&pause, NULL);
         }
     }
-    debug("a daemon for this program ends again and again");
+    debug("the private daemon keeps exiting: run `ferrohsm doctor` to see why");
     return CKR_DEVICE_REMOVED;
 }
 

@@ -87,7 +87,7 @@ enum greeting protocol_greeted(int fd, int seconds)
     }
     ssize_t got = read(fd, &version, 1);
     if (got == 1 && version != VERSION) {
-        debug("the daemon speaks version %d of the protocol, this library %d", version, VERSION);
+        debug("the daemon uses protocol version %d and this library uses %d: install the same release for both", version, VERSION);
     }
     return got == 0 ? GREETING_REFUSED : got == 1 && version == VERSION ? GREETING_OK : GREETING_NONE;
 }

@@ -48,7 +48,7 @@ static bool read_file(struct settings *settings, struct config_file *values)
     FILE *file = fopen(path, "re");
     char *text = malloc(FILE_MAX + 1);
     if (file == NULL || text == NULL) {
-        debug("the configuration file %s cannot be read: %s", path, strerror(errno));
+        debug("cannot read the configuration file %s: %s", path, strerror(errno));
         if (file != NULL) {
             fclose(file);
         }
@@ -75,7 +75,7 @@ static bool mode_of(const char *name, enum mode *mode)
             return true;
         }
     }
-    debug("the mode is %s, but there are only auto, embedded and daemon", name);
+    debug("unknown mode \"%s\": use auto, embedded or daemon", name);
     return false;
 }
 

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "socketfolder.h"
 
+#include <errno.h>
 #include <fcntl.h>
 #include <stdio.h>
 #include <string.h>
@@ -32,7 +33,7 @@ int socket_folder_open(const char *path, uid_t user)
 int socket_folder_make(const char *path, uid_t user)
 {
     int fd = socket_folder_open(path, user);
-    if (fd < 0 && mkdir(path, 0700) == 0) {
+    if (fd < 0 && (mkdir(path, 0700) == 0 || errno == EEXIST)) {
         fd = socket_folder_open(path, user);
     }
     return fd;

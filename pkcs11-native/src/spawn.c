@@ -78,7 +78,7 @@ static bool make_plan(struct plan *plan, const struct settings *settings, const 
     }
     snprintf(plan->program, sizeof plan->program, "%s/../bin/ferrohsm", folder);
     if (access(plan->program, X_OK) != 0) {
-        debug("cannot run %s, which serves the tokens", plan->program);
+        debug("cannot start a private daemon: %s is missing or not executable", plan->program);
         return false;
     }
     snprintf(plan->socket, sizeof plan->socket, "%s", socket);

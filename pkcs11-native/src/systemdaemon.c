@@ -85,7 +85,7 @@ enum system_daemon system_daemon_open(const struct settings *settings)
             return daemon_open(connect_once) == CKR_OK ? SYSTEM_DAEMON_SERVES : SYSTEM_DAEMON_SILENT;
         }
         if (found == SYSTEM_DAEMON_SILENT) {
-            debug("nobody answers at %s: start the daemon again, or remove the socket if there is to be none", socket_path);
+            debug("the daemon at %s does not respond: restart it, or remove the socket if you no longer use it", socket_path);
             return SYSTEM_DAEMON_SILENT;
         }
         last = found;

@@ -68,7 +68,7 @@ static CK_RV open_system_daemon(const struct settings *settings)
         next = TO_DAEMON;
     }
     if (found != SYSTEM_DAEMON_SERVES && found != SYSTEM_DAEMON_SILENT && settings->mode == MODE_DAEMON) {
-        debug("no daemon answers at %s%s%s: is it running, and does its daemon.allow name you?",
+        debug("cannot connect to the daemon at %s%s%s: check that it is running and that daemon.allow includes this user",
             settings->socket_count == 0 ? "the configured socket" : settings->sockets[0],
             settings->socket_count > 1 ? " or " : "", settings->socket_count > 1 ? settings->sockets[1] : "");
         return CKR_GENERAL_ERROR;
@@ -76,8 +76,8 @@ static CK_RV open_system_daemon(const struct settings *settings)
     /* Who names a daemon has tokens there, and not in a new store. */
     bool elsewhere = found == SYSTEM_DAEMON_ABSENT || found == SYSTEM_DAEMON_FOREIGN;
     if (elsewhere && settings->socket_named && !settings->store_named && has_no_store(settings)) {
-        debug(found == SYSTEM_DAEMON_ABSENT ? "no daemon is at %s, which the configuration names, and there is no store of this user"
-                                            : "the daemon at %s does not serve this user (daemon.allow), who has no store either",
+        debug(found == SYSTEM_DAEMON_ABSENT ? "the configured socket %s does not exist: start the daemon, or correct the path"
+                                            : "the daemon at %s refused this user: add the user to daemon.allow",
             settings->sockets[0]);
         return CKR_GENERAL_ERROR;
     }
@@ -109,7 +109,7 @@ static CK_RV open_embedded(const struct settings *settings)
 {
     CK_RV rv = embedded_lost() ? CKR_FUNCTION_NOT_SUPPORTED : embedded_open();
     if (rv == CKR_FUNCTION_NOT_SUPPORTED && environment_is_foreign()) {
-        debug("Java cannot run in this process, and a program with more rights than its caller starts no daemon: let the machine's serve it");
+        debug("Java cannot run in this process, and a set-user-ID or set-group-ID program may not start a daemon: use the machine's daemon");
         return CKR_GENERAL_ERROR;
     }
     rv = rv == CKR_FUNCTION_NOT_SUPPORTED ? open_private_daemon(settings) : rv;
@@ -128,8 +128,8 @@ static CK_RV open_store(const struct settings *settings)
     CK_RV rv = open_private_daemon(settings);
     if (rv == CKR_DEVICE_REMOVED) {
         rv = open_embedded(settings);
-        debug(rv == CKR_OK ? "the tokens are in this program itself"
-                           : "let the machine's daemon serve this program (docs/daemon.md), or set mode = embedded where Java can run in it");
+        debug(rv == CKR_OK ? "falling back to embedded mode: the keys are in this program's memory"
+                           : "use the machine's daemon (docs/daemon.md), or lift this program's restrictions and set mode = embedded");
     }
     return rv;
 }
@@ -189,7 +189,7 @@ static CK_RV introduce(void)
     memcpy(message.data, introduction, introduction_length);
     CK_RV rv = pass_on(next, &message, introduction_length, &response);
     if (rv == CKR_OK && protocol_call(message.data) != CALL_C_Initialize) {
-        debug("the store cannot be opened or made");
+        debug("cannot open or create the store: run `ferrohsm doctor` to see why");
         rv = CKR_GENERAL_ERROR;
     }
     transport_forget(&message);
@@ -245,7 +245,7 @@ CK_RV transport_call(struct message *message, size_t request, size_t *response)
         if (has_no_store(&later) && vacant_call(message, request, response)) {
             return CKR_OK;
         }
-        debug("%s needs a store, and there is none yet", name_of_call(protocol_call(message->data)));
+        debug("%s needs a store: opening or creating it", name_of_call(protocol_call(message->data)));
         CK_RV rv = leave_nobody();
         if (rv != CKR_OK) {
             return rv;

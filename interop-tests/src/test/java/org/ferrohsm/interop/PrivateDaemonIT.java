@@ -245,7 +245,7 @@ class PrivateDaemonIT {
                     .says(process)
                     .says(starter)
                     .says("1 connection;");
-            home.ferrohsm("doctor").says(process);
+            home.ferrohsm("doctor").says(process).says("clients: host[" + host.pid() + "]; in use");
         }
     }
 

@@ -81,6 +81,16 @@ class PrivateDaemonStartIT {
     }
 
     @Test
+    void a_program_that_may_not_start_others_runs_java_itself_and_does_not_hinder_the_next() throws IOException {
+        home.with("FERROHSM_DEBUG", "1");
+        limited("no-exec", "0").says(WORKS).says("falling back to embedded mode");
+        try (Host host = home.host()) {
+            host.call("initialize").ok();
+            assertFalse(hasJava(host));
+        }
+    }
+
+    @Test
     void a_program_with_little_address_space_has_a_daemon_too() {
         assertEquals(WORKS, limited("address-space", "2000000000").text().strip());
         assertEquals(WORKS, limited("files", "64").text().strip());

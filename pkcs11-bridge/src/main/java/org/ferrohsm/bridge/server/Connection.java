@@ -32,6 +32,7 @@ final class Connection implements Runnable {
     private final int idleSeconds;
     private final Surroundings around;
     private volatile boolean calling;
+    private volatile boolean called;
     private volatile @Nullable Peer served;
 
     Connection(UnixStream stream, AllowList allowed, DaemonSettings settings, Surroundings around) {
@@ -67,6 +68,21 @@ final class Connection implements Runnable {
         return calling;
     }
 
+    /** Whether a call has come since this was last asked. */
+    boolean pollCalled() {
+        boolean result = called;
+        if (result) {
+            called = false;
+        }
+        return result;
+    }
+
+    /** The client's process, 0 if it is not known. */
+    long process() {
+        Peer peer = served;
+        return peer == null ? 0 : peer.pid();
+    }
+
     /** Whether somebody else than {@code user} is served. */
     boolean isOfAnother(long user) {
         Peer peer = served;
@@ -92,6 +108,7 @@ final class Connection implements Runnable {
 
     private void answer(Frames frames, Bridge bridge) throws IOException {
         calling = true;
+        called = true;
         int answer = bridge.call(frames.message(), frames.length());
         if (answer < 0) {
             frames.reserve(-answer);

@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class PrivateDaemon {
     static final String LOG = ".log";
+    static final String STATE = ".state";
     static final String STARTING = ".starting";
     /** What it says first, before its starter. */
     static final String SERVING = "serving, started by ";
@@ -38,7 +39,7 @@ final class PrivateDaemon {
     private static final double MEMORY_SECONDS = 5;
 
     private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
-    private static final long RARE_LOOK_NANOS = TimeUnit.SECONDS.toNanos(3);
+    private static final long RARE_LOOK_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final Path socket;
     private final double linger;
@@ -48,6 +49,8 @@ final class PrivateDaemon {
 
     private final Object ownLog;
 
+    private final String configuration;
+    private String published = "";
     private volatile boolean current = true;
 
     /** The daemon of this socket, which {@code starter} has started, when it has opened its store. */
@@ -55,7 +58,9 @@ final class PrivateDaemon {
         this.socket = socket;
         this.linger = config.storeFile().isPresent() ? config.daemon().lingerSeconds() : MEMORY_SECONDS;
         this.log = log;
-        Path classes = Path.of(System.getProperty("java.class.path", ""));
+        this.configuration = Objects.toString(config.file(), "");
+        String classPath = System.getProperty("java.class.path", "");
+        Path classes = Path.of(classPath.substring(classPath.lastIndexOf(':') + 1));
         for (Path file : List.of(socket, config.storeFile().orElse(socket), classes)) {
             files.put(file, known(file));
         }
@@ -99,10 +104,17 @@ final class PrivateDaemon {
                     boolean served = false;
                     while (uptime() - since < patience(server, served)) {
                         LockSupport.parkNanos(linger < LEAST_SECONDS ? LOOK_NANOS : RARE_LOOK_NANOS);
-                        served |= !server.isEmpty();
-                        if (runtime.hasSessions() || server.isCalling() || server.hasGuests()) {
+                        // Most programs come and go between two looks.
+                        boolean called = server.pollCalled();
+                        boolean needed = runtime.hasSessions() || server.hasGuests();
+                        served |= called;
+                        if (called || needed) {
                             since = uptime();
                         }
+                        publish(new PrivateDaemonState(
+                                configuration,
+                                server.clients(),
+                                needed ? 0 : (long) Math.ceil(since + patience(server, served))));
                     }
                     removeSocket();
                     listener.stop();
@@ -112,15 +124,29 @@ final class PrivateDaemon {
         thread.start();
     }
 
+    private synchronized void publish(PrivateDaemonState state) {
+        String text = state.text();
+        if (text.equals(published) || !ownLog.equals(identity(beside(socket, LOG)))) {
+            return;
+        }
+        published = text;
+        try {
+            Files.writeString(beside(socket, STATE), text);
+        } catch (IOException e) {
+            log.detail("cannot write the daemon's state: " + e.getMessage());
+        }
+    }
+
     private double patience(Server server, boolean served) {
         double wanted = current ? linger : 0;
         return served && server.isEmpty() ? wanted : Math.max(wanted, LEAST_SECONDS);
     }
 
     /** Takes its files away, when its store is closed: as long as there is a log, it has not ended. */
-    void leave() {
+    synchronized void leave() {
         removeSocket();
         if (ownLog.equals(identity(beside(socket, LOG)))) {
+            delete(beside(socket, STATE));
             delete(beside(socket, LOG));
         }
         delete(Objects.requireNonNull(socket.getParent()));
@@ -157,7 +183,7 @@ final class PrivateDaemon {
     }
 
     /** Seconds since the machine has started, also those that it slept. */
-    private static double uptime() {
+    static double uptime() {
         try {
             return Double.parseDouble(Files.readString(Path.of("/proc/uptime")).split(" ", 2)[0]);
         } catch (IOException e) {

@@ -3,11 +3,13 @@
 package org.ferrohsm.bridge.server;
 
 import java.io.IOException;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.ferrohsm.bridge.platform.Accounts;
@@ -36,6 +38,7 @@ final class Server {
     });
 
     private final BooleanSupplier open;
+    private final AtomicBoolean callerLeft = new AtomicBoolean();
     private volatile Terms terms;
 
     Server(UnixListener listener, Accounts accounts, DaemonSettings settings, Connection.Surroundings around) {
@@ -61,9 +64,23 @@ final class Server {
         terms = new Terms(settings, new AllowList(settings.allow(), settings.officers(), accounts));
     }
 
-    /** Whether a call is being answered. */
-    boolean isCalling() {
-        return connections.stream().anyMatch(Connection::isCalling);
+    /** Whether a call is running, or one has come since this was last asked. */
+    boolean pollCalled() {
+        boolean called = callerLeft.getAndSet(false);
+        for (Connection connection : connections) {
+            called |= connection.pollCalled() || connection.isCalling();
+        }
+        return called;
+    }
+
+    /** The processes that are connected. */
+    List<Long> clients() {
+        return connections.stream()
+                .map(Connection::process)
+                .filter(pid -> pid != 0)
+                .distinct()
+                .sorted()
+                .toList();
     }
 
     /** Whether root is connected to another user's daemon, and could not start it again. */
@@ -120,6 +137,9 @@ final class Server {
     }
 
     private synchronized void leave(Connection connection) {
+        if (connection.pollCalled()) {
+            callerLeft.set(true);
+        }
         connections.remove(connection);
         notifyAll();
     }

@@ -36,6 +36,8 @@ final class StatusReport {
             lines.add("Process " + daemon.process() + " serves " + daemon.store() + starter(daemon) + "; "
                     + connections(daemon) + "; ends " + config.daemon().lingerSeconds()
                     + " s after the last session (daemon.linger-seconds)");
+            PrivateDaemonState.read(Path.of(beside(daemon, PrivateDaemon.STATE)))
+                    .ifPresent(state -> lines.add(state.describe(PrivateDaemon.uptime())));
         }
         for (PrivateDaemons.Log failure : daemons.failures(config)) {
             int last = failure.words().size() - 1;
@@ -50,7 +52,7 @@ final class StatusReport {
         Optional<Path> socket =
                 config.daemonSockets().stream().filter(Files::exists).findFirst();
         if (mode.equals("embedded")) {
-            return "in themselves: mode = embedded";
+            return "in their own process: mode = embedded";
         }
         if (mode.equals("daemon")) {
             return socket.map(path -> "in the daemon at " + path + ": mode = daemon")
@@ -61,7 +63,7 @@ final class StatusReport {
             return "in the daemon at " + socket.get() + " if it serves this user, else in a private daemon";
         }
         return config.storeFile().isEmpty()
-                ? "in themselves: " + config.store() + " is in no file"
+                ? "in their own process: " + config.store() + " is not a file"
                 : "in a private daemon, which the first of them starts";
     }
 
@@ -71,12 +73,16 @@ final class StatusReport {
                 .findFirst()
                 .map(line -> ", started by "
                         + line.substring(line.indexOf(PrivateDaemon.SERVING) + PrivateDaemon.SERVING.length()))
-                .orElse(", or will do so soon");
+                .orElse(" (starting)");
+    }
+
+    private static String beside(PrivateDaemons.Log daemon, String suffix) {
+        return daemon.log().toString().replaceFirst("\\.[a-z]+$", suffix);
     }
 
     /** The kernel lists accepted connections under the name of the socket, in state 3. */
     private static String connections(PrivateDaemons.Log daemon) {
-        String socket = daemon.log().toString().replaceFirst("\\.[a-z]+$", ".sock");
+        String socket = beside(daemon, ".sock");
         try {
             long count = Files.readAllLines(CONNECTED).stream()
                     .filter(line -> line.matches(".* 03 +[0-9]+ " + Pattern.quote(socket)))
