@@ -25,9 +25,7 @@ record DhGroup(BigInteger prime, BigInteger base) implements FiniteFieldGroup {
         if (prime.bitLength() < MIN_BITS || prime.bitLength() > MAX_BITS) {
             throw Fault.KEY_SIZE_RANGE.because("unsupported prime size: " + prime.bitLength() + " bits");
         }
-        if (!contains(base)
-                || !GroupPrimes.isPrime(prime)
-                || !GroupPrimes.isPrime(prime.shiftRight(1))) {
+        if (!contains(base) || !GroupPrimes.isPrime(prime) || !GroupPrimes.isPrime(prime.shiftRight(1))) {
             throw Fault.DOMAIN_PARAMS_INVALID.because("the prime is not a safe prime, or the base is out of range");
         }
     }

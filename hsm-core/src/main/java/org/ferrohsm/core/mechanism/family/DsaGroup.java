@@ -13,7 +13,6 @@ record DsaGroup(BigInteger prime, BigInteger subprime, BigInteger base) implemen
     static final int MIN_BITS = 2048;
     static final int MAX_BITS = 3072;
 
-
     @Override
     public List<BigInteger> domain() {
         return List.of(prime, subprime, base);
