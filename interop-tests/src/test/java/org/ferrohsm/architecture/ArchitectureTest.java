@@ -190,6 +190,7 @@ class ArchitectureTest {
                 FAMILY + "..",
                 "org.ferrohsm.core.engine..",
                 "org.ferrohsm.core.seal..",
+                "org.ferrohsm.cli.softhsm..",
                 "org.ferrohsm.cli.pki..",
                 "org.ferrohsm.jca..");
     }
@@ -249,6 +250,7 @@ class ArchitectureTest {
                         FAMILY + "..",
                         "org.ferrohsm.core.seal..",
                         "org.ferrohsm.core.secret..",
+                        "org.ferrohsm.cli.softhsm..",
                         "org.ferrohsm.cli.pki..",
                         "org.ferrohsm.core.audit.."))))
                 // Objects are encoded for sealing, and what is extractable is shown and digested on request.

@@ -145,6 +145,7 @@ public final class FerroHsm {
         nouns.put(
                 BackupCommand.class,
                 run -> List.of(new BackupCreate(run), new BackupVerify(run), new BackupRestore(run)));
+        nouns.put(ImportCommand.class, run -> List.of(new ImportSoftHsm(run)));
         return nouns;
     }
 

@@ -7,15 +7,19 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.ferrohsm.cli.input.Token;
+import org.ferrohsm.cli.output.CliException;
+import org.ferrohsm.cli.output.ExitCode;
 import org.ferrohsm.client.Cryptoki;
 import org.ferrohsm.client.Session;
 import org.ferrohsm.core.admin.Administration;
 import org.ferrohsm.core.boot.HsmConfig;
+import org.ferrohsm.core.ck.Cku;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.governance.policy.PolicyDocument;
 import org.ferrohsm.core.governance.policy.PolicyReader;
 import org.ferrohsm.core.secret.SecretBytes;
+import org.ferrohsm.core.token.TokenAdmin;
 import org.ferrohsm.embedded.LocalCryptoki;
 
 /** The tokens, in a daemon or in this process, open for one run of the command. */
@@ -73,6 +77,24 @@ public final class Hsm implements AutoCloseable {
     /** The token, or the free place for one, in a slot. */
     public Token token(long slot) {
         return new Token(slot, cryptoki.tokenInfo(slot));
+    }
+
+    long freeSlot() {
+        return admin.tokens().slots().stream()
+                .filter(slot -> !token(slot).info().initialized())
+                .findFirst()
+                .orElseThrow(() -> new CliException(ExitCode.STORE_FULL, "the store has no free slot left"));
+    }
+
+    /** Creates a token with both PINs; what was in the slot is destroyed. */
+    Token createToken(long slot, String label, Optional<String> profile, SecretBytes soPin, SecretBytes userPin) {
+        // Checked first, so that no token is left without a user PIN.
+        TokenAdmin.requireRolePin(userPin);
+        admin.tokens().initialize(slot, soPin, label, profile);
+        Session session = login(token(slot), Cku.CKU_SO, soPin);
+        session.initPin(userPin);
+        session.logout();
+        return token(slot);
     }
 
     long[] mechanisms(Token token) {

@@ -168,7 +168,7 @@ record StoredKey(long handle, Template attributes) {
         return "the " + what + " with label " + PlainText.quoted(label()) + ", id " + id();
     }
 
-    private String className() {
+    String className() {
         return Cko.name(keyClass()).replace("CKO_", "").replace("_KEY", "").toLowerCase(Locale.ROOT);
     }
 

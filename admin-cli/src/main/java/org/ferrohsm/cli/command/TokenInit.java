@@ -10,12 +10,9 @@ import org.ferrohsm.cli.input.TokenChoice;
 import org.ferrohsm.cli.input.Unreadable;
 import org.ferrohsm.cli.output.CliException;
 import org.ferrohsm.cli.output.ExitCode;
-import org.ferrohsm.client.Session;
-import org.ferrohsm.core.ck.Cku;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.policy.Profile;
 import org.ferrohsm.core.secret.SecretBytes;
-import org.ferrohsm.core.token.TokenAdmin;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -90,9 +87,9 @@ public final class TokenInit extends Verb {
             try (SecretBytes officer =
                             anew ? pins.current(soPin, "SO PIN", "--so-pin") : pins.fresh(soPin, "SO PIN", "--so-pin");
                     SecretBytes user = pins.fresh(pin, "user PIN", "--pin")) {
-                // Else a token without a user PIN would be left.
-                TokenAdmin.requireRolePin(user);
-                Token made = make(hsm, old == null ? freeSlot(hsm) : old.slot(), officer, user);
+
+                Token made = hsm.createToken(
+                        old == null ? hsm.freeSlot() : old.slot(), label, wantedProfile(), officer, user);
                 invocation.output().statement("Created the token with " + made.described() + ".", made.fields());
                 if (hsm.tokens().stream()
                                 .filter(each -> each.info().label().equals(label))
@@ -115,25 +112,9 @@ public final class TokenInit extends Verb {
         }
     }
 
-    private Token make(Hsm hsm, long slot, SecretBytes officer, SecretBytes user) {
-        hsm.admin().tokens().initialize(slot, officer, label, wantedProfile());
-        Token made = hsm.token(slot);
-        Session session = hsm.login(made, Cku.CKU_SO, officer);
-        session.initPin(user);
-        session.logout();
-        return hsm.token(slot);
-    }
-
     /** A slot may be named that has no token yet. */
     private static Token chosen(Hsm hsm, String wanted) {
         Long slot = TokenChoice.slot(wanted);
         return slot == null ? TokenChoice.of(wanted, hsm.tokens()) : hsm.token(slot);
-    }
-
-    private static long freeSlot(Hsm hsm) {
-        return hsm.admin().tokens().slots().stream()
-                .filter(slot -> !hsm.token(slot).info().initialized())
-                .findFirst()
-                .orElseThrow(() -> new CliException(ExitCode.STORE_FULL, "the store has no free slot left"));
     }
 }

@@ -1,0 +1,9 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.cli.command;
+
+import picocli.CommandLine.Command;
+
+/** The noun. */
+@Command(name = "import", description = "copies a token from another product", synopsisSubcommandLabel = "SOURCE")
+public final class ImportCommand {}

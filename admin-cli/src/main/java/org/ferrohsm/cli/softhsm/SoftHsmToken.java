@@ -1,0 +1,86 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.cli.softhsm;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.ferrohsm.cli.output.CliException;
+import org.ferrohsm.cli.output.ExitCode;
+import org.ferrohsm.cli.output.PlainText;
+import org.ferrohsm.core.secret.SecretBytes;
+
+/** A token's folder: {@code token.object}, and one more file for each object. */
+public final class SoftHsmToken {
+    private static final String TOKEN_FILE = "token.object";
+    private static final long LABEL = 0x80005349L;
+    private static final long KEY_UNDER_USER_PIN = 0x8000534DL;
+
+    private final Path folder;
+    private final ObjectFile header;
+
+    private SoftHsmToken(Path folder) {
+        this.folder = folder;
+        this.header = ObjectFile.read(folder.resolve(TOKEN_FILE));
+    }
+
+    /** The token in {@code folder}, or the only one in its subfolders. */
+    public static SoftHsmToken in(Path folder) {
+        List<Path> folders =
+                Stream.concat(Stream.of(folder), list(folder).stream()).toList();
+        List<SoftHsmToken> tokens = folders.stream()
+                .filter(each -> Files.exists(each.resolve(TOKEN_FILE)))
+                .map(SoftHsmToken::new)
+                .toList();
+        if (tokens.size() == 1) {
+            return tokens.get(0);
+        }
+        if (tokens.size() > 1) {
+            throw new CliException(
+                    ExitCode.AMBIGUOUS,
+                    "there are several tokens; give the folder of one: "
+                            + tokens.stream()
+                                    .map(token -> token.folder + " for " + PlainText.quoted(token.label()))
+                                    .collect(Collectors.joining(", ")));
+        }
+        if (folders.stream().anyMatch(each -> Files.exists(each.resolve("sqlite3.db")))) {
+            throw new CliException(
+                    ExitCode.UNSUPPORTED,
+                    "this token uses objectstore.backend = db, and only SoftHSM2's file backend can be imported");
+        }
+        throw new CliException(
+                ExitCode.NOT_FOUND,
+                folder + " has no SoftHSM2 token that you can read: look for directories.tokendir in softhsm2.conf");
+    }
+
+    public String label() {
+        return new String(header.byteString(LABEL), StandardCharsets.UTF_8).split("\0", 2)[0].stripTrailing();
+    }
+
+    /** The token's key, for the caller to close. */
+    public TokenKey unlock(SecretBytes userPin) {
+        return TokenKey.open(header.byteString(KEY_UNDER_USER_PIN), userPin)
+                .orElseThrow(() -> new CliException(
+                        ExitCode.PIN_INCORRECT,
+                        "this is not the user PIN of the SoftHSM2 token " + PlainText.quoted(label())));
+    }
+
+    public List<Path> objectFiles() {
+        return list(folder).stream()
+                .filter(file -> file.toString().endsWith(".object") && !file.endsWith(TOKEN_FILE))
+                .toList();
+    }
+
+    private static List<Path> list(Path folder) {
+        try (Stream<Path> files = Files.list(folder)) {
+            return files.sorted().toList();
+        } catch (IOException | UncheckedIOException e) {
+            throw new CliException(ExitCode.NOT_FOUND, folder + " is not a folder that you can read");
+        }
+    }
+}

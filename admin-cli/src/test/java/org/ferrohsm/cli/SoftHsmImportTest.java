@@ -1,0 +1,140 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Random;
+import org.ferrohsm.cli.output.ExitCode;
+import org.ferrohsm.cli.softhsm.SoftHsmObject;
+import org.ferrohsm.cli.softhsm.SoftHsmToken;
+import org.ferrohsm.cli.softhsm.TokenKey;
+import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.core.secret.SecretBytes;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A token that the real SoftHSM2 wrote. */
+class SoftHsmImportTest extends CliTest {
+    private static final String SCRIPT = """
+            set -e
+            mkdir tokens
+            echo "directories.tokendir = $PWD/tokens" > conf
+            export SOFTHSM2_CONF="$PWD/conf"
+            softhsm2-util --init-token --free --label old --so-pin 123456 --pin $1
+            p11="pkcs11-tool --module /usr/lib/softhsm/libsofthsm2.so --login --pin $1"
+            $p11 --keypairgen --key-type rsa:1024 --label rsa --id 01
+            $p11 --keypairgen --key-type EC:edwards25519 --label ed --id 02
+            $p11 --keypairgen --key-type EC:prime256v1 --label ec --id 03
+            $p11 --sign -m SHA256-RSA-PKCS --id 01 -i conf -o rsa.sig
+            $p11 --sign -m EDDSA --id 02 -i conf -o ed.sig
+            $p11 --keygen --key-type AES:32 --label twin --private --allowed-mechanisms AES-CBC
+            $p11 --keygen --key-type AES:32 --label twin
+            $p11 --write-object conf --type data --label note --private
+            """;
+    private static final int OBJECTS = 9;
+
+    @TempDir
+    static Path source;
+
+    @BeforeAll
+    static void fillSoftHsm() throws IOException, InterruptedException {
+        Process script = new ProcessBuilder("sh", "-c", SCRIPT, "sh", Operator.PIN)
+                .directory(source.toFile())
+                .redirectErrorStream(true)
+                .start();
+        String output = new String(script.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertEquals(0, script.waitFor(), output);
+    }
+
+    @Test
+    void keys_that_were_not_extractable_sign_as_before_and_are_imported_once() throws IOException {
+        Operator.Outcome first = imports("--profile", "compat");
+        assertEquals(OBJECTS, count(first, "imported"));
+        assertEquals(
+                1,
+                Collections.frequency(first.json().findValuesAsText("note"), "SoftHSM2 stored this key unencrypted"));
+        for (String key : List.of("rsa", "ed")) {
+            Path signature = folder.resolve(key);
+            operator.succeeds(
+                    "key",
+                    "sign",
+                    key,
+                    "--token",
+                    "old",
+                    "--pin",
+                    "env:PIN",
+                    "--in",
+                    source + "/conf",
+                    "--out",
+                    signature.toString());
+            assertEquals(-1, Files.mismatch(source.resolve(key + ".sig"), signature), key);
+        }
+        JsonNode key = operator.succeeds("key", "show", "ec", "--pin", "env:PIN", "--json")
+                .json();
+        assertTrue(key.get("sensitive").asBoolean());
+        assertFalse(key.get("extractable").asBoolean());
+        assertFalse(key.get("neverExtractable").asBoolean());
+        assertEquals(OBJECTS, count(imports(), "present"));
+    }
+
+    @Test
+    void a_dry_run_a_wrong_pin_and_a_refused_key_create_no_token() {
+        assertEquals(OBJECTS, count(imports("--dry-run", "--profile", "compat"), "ready"));
+        assertEquals(
+                ExitCode.PIN_INCORRECT.code(),
+                imports("--softhsm-pin", "env:WRONG").code());
+        Operator.Outcome refused = imports();
+        assertEquals(ExitCode.REFUSED.code(), refused.code());
+        assertEquals(2, count(refused, "refused"));
+        assertEquals(0, operator.succeeds("token", "list", "--json").json().size());
+    }
+
+    @Test
+    void another_key_with_the_same_name_is_not_mistaken_for_the_imported_one() {
+        operator.makesToken("new");
+        operator.makesKey("ec:P-256", "ec", "--id", "03");
+        assertEquals(OBJECTS - 2, count(imports("--token", "new", "--partial"), "imported"));
+    }
+
+    @Test
+    void a_damaged_file_is_read_or_refused_but_never_causes_an_internal_error() throws IOException {
+        SoftHsmToken token = SoftHsmToken.in(source.resolve("tokens"));
+        Random random = new Random(19);
+        int refused = 0;
+        try (TokenKey key = token.unlock(SecretBytes.adopt(Operator.PIN.getBytes(StandardCharsets.US_ASCII)))) {
+            for (int round = 0; round < 2000; round++) {
+                byte[] content = Files.readAllBytes(token.objectFiles().get(round % OBJECTS));
+                content[random.nextInt(content.length)] = (byte) random.nextInt(-2, 7);
+                try {
+                    SoftHsmObject.read(Files.write(folder.resolve("damaged"), content), key);
+                } catch (HsmException e) {
+                    refused++;
+                }
+            }
+        }
+        assertTrue(refused > 0);
+    }
+
+    private Operator.Outcome imports(String... options) {
+        List<String> words = new ArrayList<>(List.of(
+                "import", "softhsm", source + "/tokens", "--pin", "env:PIN", "--so-pin", "env:SO_PIN", "--json"));
+        words.addAll(List.of(options));
+        return operator.runs(words.toArray(String[]::new));
+    }
+
+    private static int count(Operator.Outcome outcome, String result) {
+        return Collections.frequency(outcome.json().findValuesAsText("result"), result);
+    }
+}
