@@ -21,7 +21,7 @@ BUILT := target/built
 
 .DEFAULT_GOAL := help
 .DELETE_ON_ERROR:
-.PHONY: help deps build dist install uninstall publish test containers conformance sequences rules fuzz demo story race crowd nonces s3 crash crash-daemon wycheproof soak bench format clean
+.PHONY: help deps build dist install uninstall publish test containers conformance sequences rules fuzz demo story race crowd nonces s3 crash crash-daemon wycheproof soak bench format clean fairness
 
 help:  ## lists the targets
 	@sed -n 's/^\([a-z0-9-]*\):.*  ## /  make \1\t/p' $(firstword $(MAKEFILE_LIST)) | expand -t 22
@@ -146,6 +146,9 @@ crowd: | deps  ## looks who has room on a token with 100,000 limited keys and a 
 
 crash: | deps  ## kills a process under load 2,000 times and looks whether anything was lost (about an hour)
 	@$(MVN) -pl hsm-core -am test -Dtest=CrashTest -Dsurefire.failIfNoSpecifiedTests=false -Dferrohsm.crash.rounds=2000
+
+fairness: dist  ## as root: two users sign while a third overuses their daemon for SECONDS (600)
+	@python3 -B interop-tests/fairness/run.py "$(CURDIR)/dist" $(or $(SECONDS),600) $(LOADS)
 
 crash-daemon: dist  ## kills the daemon ROUNDS times (default 200) while programs make keys
 	@$(MVN) -pl interop-tests -am -Dspotless.check.skip -Ddaemon.skip -Dtest=None -Dit.test=KilledDaemonIT -Dsurefire.failIfNoSpecifiedTests=false \

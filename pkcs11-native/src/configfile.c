@@ -13,7 +13,8 @@ static const char *const others[] = {
     "audit.mode", "audit.lease.uses", "audit.lease.seconds", "audit.anchor.spool", "audit.anchor.when-away",
     "audit.anchor.git.remote", "audit.anchor.s3.region", "audit.anchor.s3.days", "approval.wait", "approval.purpose",
     "gcm.iv", "slots.free", "pin.tries", "pin.argon2.memory-kib", "pin.argon2.passes", "pin.argon2.lanes", "node", "daemon.allow",
-    "daemon.officers",
+    "daemon.officers", "daemon.require-login", "daemon.user.connections", "daemon.user.memory-mib", "daemon.user.storage-mib",
+    "daemon.user.records-per-day",
     "daemon.connections", "daemon.idle-seconds", "daemon.linger-seconds"};
 
 static const char *const paths[] = {

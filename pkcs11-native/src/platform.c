@@ -8,6 +8,7 @@
 #include <grp.h>
 #include <jni.h>
 #include <poll.h>
+#include <pthread.h>
 #include <pwd.h>
 #include <stdbool.h>
 #include <stddef.h>
@@ -21,6 +22,7 @@
 #include <sys/stat.h>
 #include <sys/time.h>
 #include <sys/un.h>
+#include <time.h>
 #include <unistd.h>
 
 /* They are declared in Java. */
@@ -314,4 +316,22 @@ NATIVE(jint, hideFromDumps)(JNIEnv *env, jobject self)
     }
     fclose(maps);
     return 0;
+}
+
+/* The clock of the calling thread's processor time, which other threads can read too. */
+NATIVE(jint, threadClock)(JNIEnv *env, jobject self)
+{
+    clockid_t id = CLOCK_THREAD_CPUTIME_ID;
+    (void) env;
+    (void) self;
+    pthread_getcpuclockid(pthread_self(), &id);
+    return id;
+}
+
+NATIVE(jlong, clockNanos)(JNIEnv *env, jobject self, jint id)
+{
+    struct timespec now;
+    (void) env;
+    (void) self;
+    return clock_gettime(id, &now) < 0 ? -errno : (jlong) now.tv_sec * 1000000000 + now.tv_nsec;
 }

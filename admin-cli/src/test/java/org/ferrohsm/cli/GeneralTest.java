@@ -109,6 +109,7 @@ class GeneralTest extends CliTest {
                 "token show",
                 "token set-pin",
                 "token unlock",
+                "token reset-tries",
                 "key",
                 "key generate",
                 "key list",

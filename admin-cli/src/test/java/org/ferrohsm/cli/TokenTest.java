@@ -180,6 +180,19 @@ class TokenTest extends CliTest {
     }
 
     @Test
+    void the_owner_unlocks_a_locked_so_pin_on_record() {
+        operator.makesToken("demo");
+        for (int i = 0; i < 3; i++) {
+            operator.runs("token", "unlock", "--so-pin", "env:WRONG", "--new-pin", "env:NEXT");
+        }
+        String[] asOfficer = {"token", "unlock", "--so-pin", "env:SO_PIN", "--new-pin", "env:NEXT"};
+        assertEquals(ExitCode.PIN_LOCKED.code(), operator.runs(asOfficer).code());
+        operator.succeeds("token", "reset-tries");
+        operator.succeeds(asOfficer);
+        assertEquals(1, operator.records("--operation", "PIN_UNLOCK").size());
+    }
+
+    @Test
     void a_locked_pin_is_shown_and_the_officer_unlocks_it() {
         operator.makesToken("demo");
         for (int i = 0; i < 3; i++) {

@@ -6,6 +6,7 @@ import java.io.PrintStream;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.ferrohsm.bridge.handler.EmbeddedApplications;
 import org.ferrohsm.bridge.handler.Handlers;
 import org.ferrohsm.bridge.handler.Library;
@@ -53,11 +54,20 @@ public final class Bridge {
      * @return the answer's length; negative if it does not fit and waits for {@link #fetch}
      */
     public int call(ByteBuffer buffer, int requestLength) {
+        return call(buffer, requestLength, call -> {});
+    }
+
+    /** The same, once {@code admission} has returned; it refuses by throwing. It sees an unknown call as {@link Call#ERROR}. */
+    public int call(ByteBuffer buffer, int requestLength, Consumer<Call> admission) {
         buffer.clear();
         Call call = null;
         try {
             WireReader in = new WireReader(buffer, requestLength, protocol);
-            call = Call.of(in.u32());
+            try {
+                call = Call.of(in.u32());
+            } finally {
+                admission.accept(call == null ? Call.ERROR : call);
+            }
             if (call == null) {
                 throw Fault.FUNCTION_NOT_SUPPORTED.because("no call has this id");
             }

@@ -4,19 +4,22 @@ package org.ferrohsm.bridge;
 
 import java.io.PrintStream;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicReference;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.text.Printable;
 
 /** Where the reason of a failed call goes if FERROHSM_DEBUG is set and not empty: one line each. Else nowhere. */
 public final class DebugLog {
+    private static final int REMEMBERED = 256;
+
     private final PrintStream stream;
     private final boolean wanted;
     private final boolean attended;
 
-    /** What was said last of the store, which fails every call in the same way until somebody mends it. */
-    private final AtomicReference<String> said = new AtomicReference<>("");
+    /** Each is said once: a damaged store fails every call in the same way, and a client can run into its limits at will. */
+    private final Set<String> said = ConcurrentHashMap.newKeySet();
 
     private DebugLog(Map<String, String> environment, PrintStream stream, boolean attended) {
         this.stream = stream;
@@ -39,7 +42,10 @@ public final class DebugLog {
             stream.println("ferrohsm: " + call + ": " + returnValue + ": " + oneLine(reason));
         } else if (attended && isOfStore(reason)) {
             String line = oneLine(reason);
-            if (!line.equals(said.getAndSet(line))) {
+            if (said.size() > REMEMBERED) {
+                said.clear();
+            }
+            if (said.add(line)) {
                 stream.println("ferrohsm: " + line);
             }
         }

@@ -77,7 +77,8 @@ public final class FerroHsm {
                         new TokenList(run),
                         new TokenShow(run),
                         new TokenSetPin(run),
-                        new TokenUnlock(run)));
+                        new TokenUnlock(run),
+                        new TokenResetTries(run)));
         nouns.put(UserCommand.class, run -> List.of(new UserAdd(run), new UserList(run), new UserRemove(run)));
         nouns.put(
                 KeyCommand.class,

@@ -9,13 +9,17 @@ import java.io.OutputStream;
 import java.io.OutputStreamWriter;
 import java.io.UncheckedIOException;
 import java.io.Writer;
+import java.nio.channels.Channels;
+import java.nio.channels.SeekableByteChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Set;
 import org.ferrohsm.cli.output.CliException;
 import org.ferrohsm.cli.output.ExitCode;
 import org.ferrohsm.core.audit.DurableFiles;
@@ -55,12 +59,14 @@ final class NewFile {
                 throw new FileAlreadyExistsException(file.toString());
             }
             Files.deleteIfExists(part);
-            Files.createFile(
+            // Created and opened in one step: in between, somebody could put a link in its place.
+            SeekableByteChannel channel = Files.newByteChannel(
                     part,
+                    Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
                     PosixFilePermissions.asFileAttribute(
                             PosixFilePermissions.fromString(secret ? "rw-------" : "rw-r--r--")));
             try {
-                try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(part))) {
+                try (OutputStream out = new BufferedOutputStream(Channels.newOutputStream(channel))) {
                     content.write(out);
                 }
                 Files.move(part, file);

@@ -73,7 +73,10 @@ public final class Contents {
         }
         if (token.soPin().equals("locked")) {
             return Finding.warning(
-                    check, detail, "nobody can unlock the user PIN any more: move to a new token before it locks");
+                    check,
+                    detail,
+                    "as the store's owner: ferrohsm token reset-tries --token slot:" + token.slot()
+                            + "; a second officer (ferrohsm user add NAME --so) also helps if the PIN is forgotten");
         }
         if (token.userPin().equals("not set")) {
             return Finding.warning(check, detail, "ferrohsm token unlock --token slot:" + token.slot() + " sets it");

@@ -12,11 +12,26 @@ import java.nio.file.Path;
  * @param connections at most, at once
  * @param idleSeconds without a call that end a connection, 0 for never
  * @param lingerSeconds without a session that end a private daemon
+ * @param requireLogin as {@link ConfigKey#DAEMON_REQUIRE_LOGIN} says
  */
 public record DaemonSettings(
-        Path socket, String allow, String officers, int connections, int idleSeconds, int lingerSeconds) {
+        Path socket,
+        String allow,
+        String officers,
+        int connections,
+        int idleSeconds,
+        int lingerSeconds,
+        boolean requireLogin,
+        UserLimits user) {
+    /**
+     * What each user but the owner may occupy.
+     *
+     * @param memoryMib 0 for a quarter of the Java heap
+     */
+    public record UserLimits(int connections, int memoryMib, int storageMib, int recordsPerDay) {}
+
     /** For a daemon that has one user alone, whose programs may keep a connection all day. */
     public DaemonSettings forOneUser() {
-        return new DaemonSettings(socket, "", "", connections, 0, lingerSeconds);
+        return new DaemonSettings(socket, "", "", connections, 0, lingerSeconds, false, user);
     }
 }

@@ -88,10 +88,14 @@ public final class HsmConfig {
 
     /** Whether programs see the free slot beside tokens. */
     public boolean showsFreeSlot() {
-        return switch (value(ConfigKey.SLOTS_FREE)) {
+        return flag(ConfigKey.SLOTS_FREE);
+    }
+
+    private boolean flag(ConfigKey key) {
+        return switch (value(key)) {
             case "true" -> true;
             case "false" -> false;
-            default -> throw wrong(ConfigKey.SLOTS_FREE, "must be true or false");
+            default -> throw wrong(key, "must be true or false");
         };
     }
 
@@ -170,7 +174,13 @@ public final class HsmConfig {
                 value(ConfigKey.DAEMON_OFFICERS),
                 number(ConfigKey.DAEMON_CONNECTIONS, 1, 65536),
                 number(ConfigKey.DAEMON_IDLE, 0, Integer.MAX_VALUE),
-                number(ConfigKey.DAEMON_LINGER, 0, 86_400));
+                number(ConfigKey.DAEMON_LINGER, 0, 86_400),
+                flag(ConfigKey.DAEMON_REQUIRE_LOGIN),
+                new DaemonSettings.UserLimits(
+                        number(ConfigKey.DAEMON_USER_CONNECTIONS, 1, 65536),
+                        number(ConfigKey.DAEMON_USER_MEMORY, 0, Integer.MAX_VALUE),
+                        number(ConfigKey.DAEMON_USER_STORAGE, 0, Integer.MAX_VALUE),
+                        number(ConfigKey.DAEMON_USER_RECORDS, 1, Integer.MAX_VALUE)));
     }
 
     /** For how long a C program's call waits for its approval. */

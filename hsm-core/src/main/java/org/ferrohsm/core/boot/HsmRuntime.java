@@ -28,6 +28,7 @@ import org.ferrohsm.core.mechanism.family.Families;
 import org.ferrohsm.core.object.ObjectResolver;
 import org.ferrohsm.core.policy.Policy;
 import org.ferrohsm.core.policy.Profile;
+import org.ferrohsm.core.quota.Quota;
 import org.ferrohsm.core.seal.PinKdf;
 import org.ferrohsm.core.seal.RootKey;
 import org.ferrohsm.core.seal.RootLabel;
@@ -128,10 +129,10 @@ public final class HsmRuntime implements AutoCloseable {
         Transactions transactions = new Transactions(store);
         ObjectSealer sealer = new ObjectSealer(random);
         Slots directory = new Slots(transactions, root, random);
-        ObjectWriter writer =
-                new ObjectWriter(transactions, directory, sealer, stateRoot, new KeyBindings(root, random), audit);
+        ObjectWriter writer = new ObjectWriter(
+                transactions, directory, sealer, stateRoot, new KeyBindings(root, random), audit, Quota.NONE);
         LastRows rows = new LastRows(transactions, directory, stateRoot, audit);
-        PinGuard pins = new PinGuard(store, root, new PinKdf(root, config.pinCost(), random), config.pinTries());
+        PinGuard pins = new PinGuard(store, root, new PinKdf(root, config.pinCost(), random), config.pinTries(), clock);
         TokenAdmin admin = new TokenAdmin(transactions, directory, pins, stateRoot, audit, random);
         MechanismTable mechanisms = Families.table(engines);
         ObjectResolver resolver = new ObjectResolver();
@@ -159,7 +160,7 @@ public final class HsmRuntime implements AutoCloseable {
                         directory,
                         profile -> policies.apply(profile).with(config.gcmIv()),
                         sealer,
-                        writer,
+                        writer.within(application.quota()),
                         mechanisms,
                         application.handles()));
         objects = new ObjectService(resolver, mechanisms, keeper, random);
@@ -253,9 +254,14 @@ public final class HsmRuntime implements AutoCloseable {
                 new Caller(account, ProcessHandle.current().pid(), name, Caller.Privilege.OWNER), purpose);
     }
 
-    /** A new application for a client of the daemon. */
+    /** The same, for another process. */
     public Application newApplication(Caller caller, String purpose) {
-        Application application = new Application(caller, purpose, engines.random());
+        return newApplication(caller, Quota.NONE, purpose);
+    }
+
+    /** A new application for a client of the daemon. */
+    public Application newApplication(Caller caller, Quota quota, String purpose) {
+        Application application = new Application(caller, quota, purpose, engines.random());
         applications.add(application);
         return application;
     }

@@ -16,4 +16,9 @@ public interface Signer {
 
     /** The signature's length in bytes, known in advance. */
     int signatureLength();
+
+    /** Whether all parts stay in memory until the end. */
+    default boolean keepsInput() {
+        return false;
+    }
 }

@@ -13,4 +13,9 @@ public interface Verifier {
      * @throws org.ferrohsm.core.fault.HsmException SIGNATURE_INVALID, or SIGNATURE_LEN_RANGE if its length alone tells
      */
     void verify(byte[] signature);
+
+    /** Whether all parts stay in memory until the end. */
+    default boolean keepsInput() {
+        return false;
+    }
 }

@@ -32,4 +32,9 @@ public final class WholeSigner implements Signer {
     public int signatureLength() {
         return signatureLength;
     }
+
+    @Override
+    public boolean keepsInput() {
+        return true;
+    }
 }

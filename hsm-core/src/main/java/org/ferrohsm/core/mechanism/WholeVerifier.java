@@ -25,4 +25,9 @@ public final class WholeVerifier implements Verifier {
     public void verify(byte[] signature) {
         check.accept(input.take(), signature);
     }
+
+    @Override
+    public boolean keepsInput() {
+        return true;
+    }
 }

@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class HsmObject implements OpenedKey, AutoCloseable {
     private static final AttributeValue STORED = AttributeValue.of(true);
+    private static final int OVERHEAD = 512;
 
     private final UUID id;
     private final long version;
@@ -31,6 +32,7 @@ public final class HsmObject implements OpenedKey, AutoCloseable {
     private final FirstUse firstUse;
     private final Map<Class<?>, Object> prepared = new ConcurrentHashMap<>();
     private @Nullable KeyPurpose purpose;
+    private volatile long size;
 
     /** Takes the secrets over. */
     public HsmObject(UUID id, long version, AttributeSet attributes, SecretAttributes secrets) {
@@ -83,6 +85,21 @@ public final class HsmObject implements OpenedKey, AutoCloseable {
 
     public SecretAttributes secrets() {
         return secrets;
+    }
+
+    /** Roughly the bytes that it occupies in memory. */
+    public long footprint() {
+        if (size == 0) {
+            long bytes = OVERHEAD;
+            for (AttributeValue value : attributes.asMap().values()) {
+                bytes += value.footprint();
+            }
+            for (long type : secrets.types()) {
+                bytes += secret(type).length();
+            }
+            size = bytes;
+        }
+        return size;
     }
 
     /** CKA_CLASS. */

@@ -26,11 +26,7 @@ public sealed class CipherOperation extends Operation permits MessageCipher {
         some |= part.length > 0;
         Output output = withholds()
                 ? withheld(part, room)
-                : produce(
-                        room,
-                        stream.updateSize(part.length),
-                        stream.sizesExact(),
-                        () -> stream.update(part, 0, part.length));
+                : produce(room, stream.updateSize(part.length), stream.sizesExact(), () -> feed(part));
         if (output.length() > 0) {
             return leave(output);
         }
@@ -38,12 +34,18 @@ public sealed class CipherOperation extends Operation permits MessageCipher {
         return room == Output.QUERY && part.length > 0 ? Output.lengthOnly(1) : output;
     }
 
+    private byte[] feed(byte[] part) {
+        byte[] output = stream.update(part, 0, part.length);
+        hold((long) part.length - output.length);
+        return output;
+    }
+
     private Output withheld(byte[] part, int room) {
         if (room == Output.QUERY) {
             return Output.lengthOnly(0);
         }
         bind(part);
-        return Output.of(stream.update(part, 0, part.length));
+        return Output.of(feed(part));
     }
 
     /**

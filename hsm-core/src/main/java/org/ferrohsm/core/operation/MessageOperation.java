@@ -75,4 +75,9 @@ public final class MessageOperation extends Operation {
         failMessage(fault);
         super.fail(fault);
     }
+
+    @Override
+    public long footprint(int request) {
+        return super.footprint(request) + (message == null ? 0 : message.footprint(request));
+    }
 }

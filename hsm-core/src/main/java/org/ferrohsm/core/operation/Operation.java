@@ -19,6 +19,8 @@ public abstract sealed class Operation
     private static final byte[] NOTHING = new byte[0];
 
     private final @Nullable Lease lease;
+    private long held;
+    private boolean measured;
     private boolean settled;
     private boolean inParts;
     private boolean inOne;
@@ -87,6 +89,25 @@ public abstract sealed class Operation
             }
         }
         return output;
+    }
+
+    /** Notes that it keeps {@code bytes} more in memory, or fewer if negative. */
+    public final void hold(long bytes) {
+        held += bytes;
+    }
+
+    /**
+     * Roughly the bytes that it keeps in memory.
+     *
+     * @param request the length of the call that just ended; the call that began the operation brought its parameters
+     */
+    public long footprint(int request) {
+        if (!measured) {
+            measured = true;
+            held += request;
+        }
+        // Buffers grow by doubling, and engines copy their parameters.
+        return 2 * Math.max(0, held) + (kept == null ? 0 : kept.length);
     }
 
     /** The key asks for the PIN before each use (CKA_ALWAYS_AUTHENTICATE). */

@@ -18,6 +18,7 @@ public final class SignOperation extends Operation {
     public void update(byte[] part) {
         takePart();
         bind(part);
+        hold(signer.keepsInput() ? part.length : 0);
         signer.update(part, 0, part.length);
     }
 

@@ -20,6 +20,7 @@ public final class SignedOperation extends Operation {
     public void update(byte[] part) {
         takePart();
         bind(part);
+        hold(verifier.keepsInput() ? part.length : 0);
         verifier.update(part, 0, part.length);
     }
 

@@ -18,6 +18,7 @@ public final class VerifyOperation extends Operation {
     public void update(byte[] part) {
         takePart();
         bind(part);
+        hold(verifier.keepsInput() ? part.length : 0);
         verifier.update(part, 0, part.length);
     }
 

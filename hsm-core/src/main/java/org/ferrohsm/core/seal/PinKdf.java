@@ -78,8 +78,18 @@ public final class PinKdf {
         try (SecretBytes key = wrappingKey(pin, salt, stored)) {
             return Envelope.tryOpen(key, associated(header, aad), envelope)
                     .map(SecretBytes::adopt)
-                    .orElseThrow(() -> Fault.PIN_INCORRECT.because("the PIN is wrong"));
+                    .orElseThrow(PinKdf::incorrect);
         }
+    }
+
+    /** Takes as long as a wrong guess, and gives the same refusal. */
+    public HsmException refuse(SecretBytes pin) {
+        wrappingKey(pin, new byte[SALT_LENGTH], cost).close();
+        return incorrect();
+    }
+
+    private static HsmException incorrect() {
+        return Fault.PIN_INCORRECT.because("the PIN is wrong");
     }
 
     private SecretBytes wrappingKey(SecretBytes pin, byte[] salt, PinCost cost) {

@@ -15,6 +15,7 @@ import org.ferrohsm.core.governance.approval.RequestState;
 import org.ferrohsm.core.operation.Operation;
 import org.ferrohsm.core.operation.OperationKind;
 import org.ferrohsm.core.operation.Output;
+import org.ferrohsm.core.quota.RunningCall;
 import org.ferrohsm.core.session.AwaitedCall;
 import org.ferrohsm.core.session.AwaitedCall.Completed;
 import org.ferrohsm.core.session.Session;
@@ -107,7 +108,9 @@ public final class AwaitedCalls {
         boolean done = false;
         try {
             while (true) {
+                RunningCall.suspend();
                 awaitChange(session, function, request, began, refusal);
+                RunningCall.checkpoint();
                 try {
                     T result = again.get();
                     done = true;

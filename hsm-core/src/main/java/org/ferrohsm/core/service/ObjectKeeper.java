@@ -73,6 +73,12 @@ public final class ObjectKeeper {
         if (isPrivate && session.access().role() != Role.USER) {
             throw Fault.USER_NOT_LOGGED_IN.because("a private object needs the user's login");
         }
+        if (onToken
+                && session.application().quota().requiresLogin()
+                && session.access().role() == null) {
+            throw Fault.USER_NOT_LOGGED_IN.because(
+                    "log in first: this daemon changes stored objects only after a login (daemon.require-login)");
+        }
     }
 
     /** Keeps new objects, all or none, and gives their handles; on a failure their secrets are wiped. */
@@ -102,6 +108,7 @@ public final class ObjectKeeper {
         int onToken = 0;
         for (HsmObject object : objects) {
             requireWritable(session, object.onToken(), object.isPrivate());
+            session.application().quota().requireSize(object.footprint());
             onToken += object.onToken() ? 1 : 0;
         }
         HsmObject[] stored = new HsmObject[onToken];
@@ -137,6 +144,7 @@ public final class ObjectKeeper {
 
     /** Puts an object's next version in place of {@code before}. */
     void replace(Session session, HsmObject before, HsmObject next) {
+        requireSize(session, next);
         TokenAccess access = session.access();
         if (!before.onToken()) {
             gate.admit(session, AuditAction.OBJECT_CHANGE, 0).used();
@@ -202,6 +210,7 @@ public final class ObjectKeeper {
 
     /** Gives a stored key other policy tags, which its policy's own quorum approves. */
     void retag(Session session, HsmObject before, HsmObject next) {
+        requireSize(session, next);
         TokenAccess access = session.access();
         AuditEvent.Builder event = event(session, AuditAction.OBJECT_CHANGE, -1, next)
                 .detail("policy-tags", String.join(",", PolicyTags.of(next.attributes())));
@@ -256,6 +265,15 @@ public final class ObjectKeeper {
             event.detail("public-key", objects[0].id().toString());
         }
         return event;
+    }
+
+    private static void requireSize(Session session, HsmObject next) {
+        try {
+            session.application().quota().requireSize(next.footprint());
+        } catch (HsmException e) {
+            next.close();
+            throw e;
+        }
     }
 
     private static ObjectRef ref(HsmObject object) {

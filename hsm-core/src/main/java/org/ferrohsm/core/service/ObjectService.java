@@ -36,6 +36,9 @@ public final class ObjectService {
     /** What an object occupies beside its attributes: identity, version and envelope. */
     private static final int ROW_OVERHEAD = 64;
 
+    /** Bytes by which an answer may exceed its object: a short template must not be able to fill the memory. */
+    private static final int MOST_REPEATED = 8 << 20;
+
     private final ObjectResolver resolver;
     private final MechanismTable mechanisms;
     private final ObjectKeeper keeper;
@@ -148,9 +151,14 @@ public final class ObjectService {
                 && object.attributes().flag(Cka.CKA_EXTRACTABLE);
         List<AttributeReading> readings = new ArrayList<>(types.length);
         boolean recorded = false;
+        long room = object.footprint() + MOST_REPEATED;
         for (long type : types) {
             AttributeValue value = shown(object.attributes(), type);
             SecretBytes secret = object.secrets().get(type);
+            room -= value != null ? value.footprint() : secret != null ? secret.length() : 0;
+            if (room < 0) {
+                throw Fault.ARGUMENTS_BAD.because("the template asks for the same attributes too many times");
+            }
             if (value != null) {
                 readings.add(new AttributeReading(type, AttributeReading.State.PRESENT, value));
             } else if (secret == null) {

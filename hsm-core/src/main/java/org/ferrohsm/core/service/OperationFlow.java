@@ -93,6 +93,7 @@ final class OperationFlow {
     private static Operation opened(HsmObject key, Lease lease, Supplier<Operation> opener) {
         try {
             Operation operation = opener.get();
+            operation.hold(key.footprint());
             if (asksForPin(key)) {
                 operation.needLogin();
             }

@@ -57,6 +57,7 @@ public final class SavedCalls {
                 throw unsaveable(function);
             }
             Operation operation = session.running(kind);
+            session.application().quota().requireSize(operation.awaitedResult().length);
             byte[] sealed;
             try (SecretBytes key = key(tokenKey, call.request())) {
                 sealed = Envelope.seal(key, associated(call.request()), operation.awaitedResult(), random);

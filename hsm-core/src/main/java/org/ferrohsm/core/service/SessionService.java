@@ -16,6 +16,7 @@ import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.governance.CallBytes;
 import org.ferrohsm.core.governance.policy.GovernedOperation;
 import org.ferrohsm.core.operation.Operation;
+import org.ferrohsm.core.quota.Quota;
 import org.ferrohsm.core.secret.SecretBytes;
 import org.ferrohsm.core.session.Application;
 import org.ferrohsm.core.session.Session;
@@ -116,6 +117,9 @@ public final class SessionService {
             throw Fault.USER_TYPE_INVALID.because("there is no user type " + userType);
         }
         Role role = userType == Cku.CKU_SO ? Role.SO : Role.USER;
+        if (role == Role.SO) {
+            session.application().caller().requireOfficer("log in as SO");
+        }
         TokenAccess access = session.access();
         synchronized (access) {
             TokenDescription token = token(session);
@@ -127,8 +131,8 @@ public final class SessionService {
                             "the SO cannot log in while a read-only session is open");
                 }
                 byte[] mark = access.mark(claim.holder());
-                SecretBytes tokenKey =
-                        admin.unlock(actor(session), token, claim.holder(), claim.pin(), AuditAction.LOGIN);
+                SecretBytes tokenKey = admin.unlock(
+                        actor(session), quota(session), token, claim.holder(), claim.pin(), AuditAction.LOGIN);
                 admin.record(actor(session), token, claim.holder(), AuditAction.LOGIN);
                 access.login(claim.holder(), mark, token.initialisation(), tokenKey);
             }
@@ -156,7 +160,13 @@ public final class SessionService {
             }
             Holder holder = session.access().holder();
             try (PinClaim claim = PinClaim.of(holder == null ? Holder.USER : holder, pin)) {
-                admin.unlock(actor(session), token(session), claim.holder(), claim.pin(), AuditAction.LOGIN)
+                admin.unlock(
+                                actor(session),
+                                quota(session),
+                                token(session),
+                                claim.holder(),
+                                claim.pin(),
+                                AuditAction.LOGIN)
                         .close();
                 admin.record(actor(session), token(session), claim.holder(), AuditAction.LOGIN);
             }
@@ -232,7 +242,8 @@ public final class SessionService {
 
     /** Who has a PIN by name, and where it stands. */
     public Map<Holder, PinState> users(Session session) {
-        Map<Holder, PinState> users = admin.pinStates(token(session));
+
+        Map<Holder, PinState> users = admin.pinStates(token(session), quota(session));
         users.keySet().removeIf(holder -> !holder.isNamed());
         return users;
     }
@@ -262,8 +273,8 @@ public final class SessionService {
             if (!after.holder().equals(before.holder())) {
                 throw Fault.PIN_INVALID.because("the new PIN begins like that of " + after.holder());
             }
-            try (SecretBytes tokenKey =
-                    admin.unlock(actor(session), token, before.holder(), before.pin(), AuditAction.PIN_SET)) {
+            try (SecretBytes tokenKey = admin.unlock(
+                    actor(session), quota(session), token, before.holder(), before.pin(), AuditAction.PIN_SET)) {
                 setPin(session, token, after, tokenKey, AuditAction.PIN_SET);
             }
         }
@@ -297,6 +308,10 @@ public final class SessionService {
                         what,
                         CallBytes.digest(whose.getBytes(StandardCharsets.UTF_8)),
                         admin::alone);
+    }
+
+    private static Quota quota(Session session) {
+        return session.application().quota();
     }
 
     private static Actor actor(Session session) {

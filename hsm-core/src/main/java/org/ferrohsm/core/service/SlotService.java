@@ -106,7 +106,7 @@ public final class SlotService {
         long flags = ALWAYS;
         if (token.isPresent()) {
             flags |= Ckf.CKF_TOKEN_INITIALIZED;
-            Map<Holder, PinState> pins = admin.pinStates(token.get());
+            Map<Holder, PinState> pins = admin.pinStates(token.get(), application.quota());
             PinState user = Objects.requireNonNull(pins.get(Holder.USER));
             PinState so = Objects.requireNonNull(pins.get(Holder.SO));
             boolean users = pins.entrySet().stream()
@@ -186,6 +186,7 @@ public final class SlotService {
 
     /** See {@link TokenAdmin#initialise}. */
     public void initToken(Application application, long slot, SecretBytes soPin, String label, Profile profile) {
+        application.caller().requireOfficer("initialise a token");
         requireSlot(slot);
         if (!application.sessions(slot).isEmpty()) {
             throw Fault.SESSION_EXISTS.because("the token has open sessions");
@@ -195,6 +196,7 @@ public final class SlotService {
                 + profile;
         admin.initialise(
                 application.caller().actor(),
+                application.quota(),
                 slot,
                 soPin,
                 label,
@@ -208,6 +210,18 @@ public final class SlotService {
                                 what,
                                 CallBytes.digest((profile + "\n" + label).getBytes(StandardCharsets.UTF_8)),
                                 admin::alone));
+    }
+
+    /**
+     * Unlocks all PINs of a token without changing them. It takes no PIN, since whoever has the store and its seal key could guess without
+     * a counter anyway.
+     */
+    public void resetTries(Application application, long slot) {
+        application.caller().requireOwner("reset the count of wrong PINs");
+        admin.resetTries(
+                application.caller().actor(),
+                slots.token(slot)
+                        .orElseThrow(() -> Fault.TOKEN_NOT_RECOGNIZED.because("slot " + slot + " has no token")));
     }
 
     /** The profile of the token in a slot; of the free slot's, the one that is configured. */

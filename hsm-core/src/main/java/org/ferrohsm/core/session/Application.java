@@ -11,6 +11,8 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.core.quota.MemoryCharge;
+import org.ferrohsm.core.quota.Quota;
 import org.ferrohsm.core.token.HandleSource;
 import org.ferrohsm.core.token.TokenAccess;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +25,9 @@ public final class Application {
     private volatile long @Nullable [] slots;
 
     private final Caller caller;
+    private final Quota quota;
+    private final Map<UUID, MemoryCharge> tokenMemory = new ConcurrentHashMap<>();
+    private volatile boolean closed;
     private final String purpose;
     private final HandleSource handles;
     private final SavedStates savedStates = new SavedStates();
@@ -35,8 +40,9 @@ public final class Application {
      * @param caller the process behind it
      * @param purpose what it says it is doing, empty if it says nothing
      */
-    public Application(Caller caller, String purpose, SecureRandom random) {
+    public Application(Caller caller, Quota quota, String purpose, SecureRandom random) {
         this.caller = caller;
+        this.quota = quota;
         this.purpose = purpose;
         this.handles = new HandleSource(random);
     }
@@ -61,6 +67,25 @@ public final class Application {
         return purpose;
     }
 
+    /** The limits of its user. */
+    public Quota quota() {
+        return quota;
+    }
+
+    /** Charges the user for what the application keeps in memory of a token. */
+    void measure(TokenAccess access) {
+        MemoryCharge memory = tokenMemory.computeIfAbsent(access.token(), token -> quota.charge());
+        memory.set(access.footprint());
+        if (closed) {
+            memory.release();
+        }
+    }
+
+    /** The same for all its tokens. */
+    public void measure() {
+        tokens.values().forEach(this::measure);
+    }
+
     public HandleSource handles() {
         return handles;
     }
@@ -80,6 +105,10 @@ public final class Application {
         Session session = new Session(this, access, handles.next(), slot, readWrite, asynchronous);
         sessions.put(session.handle(), session);
         access.sessionOpened(readWrite);
+        if (closed) {
+            close(session);
+            throw Fault.CRYPTOKI_NOT_INITIALIZED.because("another thread has called C_Finalize");
+        }
         return session;
     }
 
@@ -136,14 +165,17 @@ public final class Application {
             session.close();
         }
         session.access().sessionClosed(session.handle(), session.readWrite());
+        measure(session.access());
     }
 
     /** Closes all sessions, logins and tokens, and gives the sessions that were open. */
     public Collection<Session> close() {
+        closed = true;
         List<Session> open = List.copyOf(sessions.values());
         open.forEach(this::close);
         tokens.values().forEach(TokenAccess::close);
         tokens.clear();
+        tokenMemory.values().forEach(MemoryCharge::release);
         return open;
     }
 }

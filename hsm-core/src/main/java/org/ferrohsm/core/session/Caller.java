@@ -23,6 +23,11 @@ public record Caller(String account, long pid, String program, Privilege privile
         CLIENT
     }
 
+    /** The account of a user id. */
+    public static String accountOf(long uid) {
+        return "uid:" + uid;
+    }
+
     /** The caller as audit records and requests name it, before any login. */
     public Actor actor() {
         return new Actor(account, pid, "", program);

@@ -19,4 +19,8 @@ public final class FindCursor {
         next = Math.min(found.length, from + Math.max(0, max));
         return Arrays.copyOfRange(found, from, next);
     }
+
+    long footprint() {
+        return (long) Long.BYTES * found.length;
+    }
 }

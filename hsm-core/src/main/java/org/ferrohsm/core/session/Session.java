@@ -16,6 +16,7 @@ import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.operation.NonceSource;
 import org.ferrohsm.core.operation.Operation;
 import org.ferrohsm.core.operation.OperationKind;
+import org.ferrohsm.core.quota.MemoryCharge;
 import org.ferrohsm.core.token.Role;
 import org.ferrohsm.core.token.TokenAccess;
 import org.jspecify.annotations.Nullable;
@@ -25,7 +26,11 @@ import org.jspecify.annotations.Nullable;
  * monitor for the length of a call, so that two threads that share a session by mistake harm nobody.
  */
 public final class Session {
+    private static final int OVERHEAD = 2048;
+    private static final int BYTES_PER_NONCE_SOURCE = 256;
+
     private final Application application;
+    private final MemoryCharge memory;
     private final TokenAccess access;
     private final long handle;
     private final long slot;
@@ -40,6 +45,8 @@ public final class Session {
     private boolean loginGiven;
     private boolean patient;
     private boolean closed;
+    private int awaitedCalls;
+    private long awaitedBytes;
 
     /** How many logins of the application had ended when the session was last used. */
     private long logouts;
@@ -58,6 +65,8 @@ public final class Session {
         this.readWrite = readWrite;
         this.asynchronous = asynchronous;
         this.logouts = access.logouts();
+        this.memory = application.quota().charge();
+        memory.set(OVERHEAD);
     }
 
     public Application application() {
@@ -271,6 +280,7 @@ public final class Session {
         }
         find = null;
         awaited.clear();
+        memory.set(OVERHEAD);
         loginAsked = null;
         loginGiven = false;
     }
@@ -303,7 +313,27 @@ public final class Session {
         return nonces.computeIfAbsent(key, id -> new NonceSource(random));
     }
 
+    /** Charges the user for what the session and its token keep in memory after a call of {@code request} bytes. */
+    public synchronized void measure(int request) {
+        if (awaited.size() > awaitedCalls) {
+            awaitedBytes += request;
+        } else if (awaited.isEmpty()) {
+            awaitedBytes = 0;
+        }
+        awaitedCalls = awaited.size();
+        long bytes = OVERHEAD
+                + awaitedBytes
+                + (long) BYTES_PER_NONCE_SOURCE * nonces.size()
+                + (find == null ? 0 : find.footprint());
+        for (Operation operation : operations.values()) {
+            bytes += operation.footprint(request);
+        }
+        memory.set(bytes);
+        application.measure(access);
+    }
+
     void close() {
+        memory.release();
         closed = true;
         closing.countDown();
         abortAll();

@@ -9,6 +9,8 @@ import org.jspecify.annotations.Nullable;
 
 /** The handles by which one application knows one token's objects; no other application's handle is among them. */
 final class Handles {
+    private static final int BYTES_EACH = 192;
+
     private final HandleSource source;
     private final Map<Long, ObjectRef> objects = new ConcurrentHashMap<>();
     private final Map<UUID, Long> handles = new ConcurrentHashMap<>();
@@ -32,6 +34,11 @@ final class Handles {
     @Nullable
     ObjectRef object(long handle) {
         return objects.get(handle);
+    }
+
+    /** Roughly the bytes that they occupy. */
+    long footprint() {
+        return (long) BYTES_EACH * handles.size();
     }
 
     void forget(UUID object) {

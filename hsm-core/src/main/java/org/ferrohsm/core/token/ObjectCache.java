@@ -8,6 +8,7 @@ import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiFunction;
 import org.ferrohsm.core.object.HsmObject;
 import org.ferrohsm.store.api.ObjectRow;
@@ -37,7 +38,11 @@ final class ObjectCache {
     /** What a sweep leaves. */
     private static final int AFTER_SWEEP = LIMIT / 8 * 7;
 
+    /** Large objects are swept before there are {@link #LIMIT} of them. */
+    private static final long MOST_BYTES = 32 << 20;
+
     private final Transactions store;
+    private final AtomicLong bytes = new AtomicLong();
     private final BiFunction<UUID, UUID, Optional<ObjectRow>> rows;
     private final ObjectSealer sealer;
     private final ConcurrentHashMap<UUID, Opened> opened = new ConcurrentHashMap<>();
@@ -79,11 +84,14 @@ final class ObjectCache {
     }
 
     private HsmObject keep(HsmObject object, long revision) {
+        long size = object.footprint();
         Opened mine = new Opened(object, revision);
         Opened other = opened.putIfAbsent(object.id(), mine);
         if (other == null || other.object.version() != object.version()) {
-            opened.put(object.id(), mine);
-            if (opened.mappingCount() > LIMIT) {
+            if (other != null) {
+                dropped(opened.put(object.id(), mine));
+            }
+            if (bytes.addAndGet(size) > MOST_BYTES || opened.mappingCount() > LIMIT) {
                 sweep();
             }
             return object;
@@ -105,8 +113,8 @@ final class ObjectCache {
                 for (Map.Entry<UUID, Opened> entry : opened.entrySet()) {
                     if (entry.getValue().wanted) {
                         entry.getValue().wanted = false;
-                    } else if (opened.mappingCount() > AFTER_SWEEP) {
-                        opened.remove(entry.getKey(), entry.getValue());
+                    } else if (opened.mappingCount() > AFTER_SWEEP || bytes.get() > MOST_BYTES / 8 * 7) {
+                        forget(entry.getKey());
                     }
                 }
             }
@@ -122,22 +130,32 @@ final class ObjectCache {
 
     /** Lets go of all objects without wiping them. */
     void clear() {
-        opened.clear();
+        opened.keySet().forEach(this::forget);
     }
 
     /** Lets go of an object without wiping it: an operation of another thread may hold it still. */
     void forget(UUID id) {
-        opened.remove(id);
+        dropped(opened.remove(id));
+    }
+
+    private void dropped(@Nullable Opened entry) {
+        if (entry != null) {
+            bytes.addAndGet(-entry.object.footprint());
+        }
+    }
+
+    /** Roughly the bytes that the open objects occupy. */
+    long footprint() {
+        return bytes.get();
     }
 
     /** Wipes the private objects: their user has logged out. */
     void closePrivate() {
-        opened.values().removeIf(entry -> {
+        opened.forEach((id, entry) -> {
             if (entry.object.isPrivate()) {
+                forget(id);
                 entry.object.close();
-                return true;
             }
-            return false;
         });
     }
 }

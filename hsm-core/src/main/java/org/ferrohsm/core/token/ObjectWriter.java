@@ -15,6 +15,7 @@ import org.ferrohsm.core.audit.AuditLog;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.object.HsmObject;
+import org.ferrohsm.core.quota.Quota;
 import org.ferrohsm.store.api.ObjectRow;
 import org.ferrohsm.store.api.StoreWriter;
 
@@ -29,6 +30,7 @@ public final class ObjectWriter {
     private final StateRoot stateRoot;
     private final KeyBindings bindings;
     private final AuditLog audit;
+    private final Quota quota;
 
     public ObjectWriter(
             Transactions store,
@@ -36,13 +38,20 @@ public final class ObjectWriter {
             ObjectSealer sealer,
             StateRoot stateRoot,
             KeyBindings bindings,
-            AuditLog audit) {
+            AuditLog audit,
+            Quota quota) {
         this.store = store;
         this.slots = slots;
         this.sealer = sealer;
         this.stateRoot = stateRoot;
         this.bindings = bindings;
         this.audit = audit;
+        this.quota = quota;
+    }
+
+    /** The same writer for a user with another quota. */
+    public ObjectWriter within(Quota other) {
+        return new ObjectWriter(store, slots, sealer, stateRoot, bindings, audit, other);
     }
 
     /** Adds objects, all or none, with one record. */
@@ -59,6 +68,7 @@ public final class ObjectWriter {
     private AuditEvent.Builder insert(StoreWriter tx, TokenKeys keys, AuditEvent.Builder event, ObjectRow[] rows) {
         slots.requireSame(tx, keys.token(), keys.initialisation());
         for (ObjectRow row : rows) {
+            StoredBytes.charge(tx, row, quota);
             tx.insertObject(row);
         }
         return event.token(keys.token()).stateRoot(stateRoot.added(tx, keys.token(), rows));
@@ -87,6 +97,8 @@ public final class ObjectWriter {
         slots.requireSame(tx, keys.token(), keys.initialisation());
         ObjectRow after = sealer.seal(next, keys);
         ObjectRow before = row(tx, keys, next.id());
+        StoredBytes.refund(tx, before);
+        StoredBytes.charge(tx, after, quota);
         tx.updateObject(after);
         return event.token(keys.token()).stateRoot(stateRoot.changed(tx, before, after));
     }
@@ -122,6 +134,7 @@ public final class ObjectWriter {
     /** The same in the caller's transaction, which gets the record to append. */
     public AuditEvent.Builder delete(StoreWriter tx, TokenKeys keys, AuditEvent.Builder event, ObjectRef object) {
         ObjectRow before = row(tx, keys, object.id());
+        StoredBytes.refund(tx, before);
         tx.deleteObject(keys.token(), object.id());
         return event.token(keys.token()).stateRoot(stateRoot.removed(tx, before));
     }

@@ -3,12 +3,14 @@
 package org.ferrohsm.core.token;
 
 import java.nio.charset.StandardCharsets;
+import java.time.Clock;
 import java.util.Arrays;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.core.quota.Quota;
 import org.ferrohsm.core.seal.Binding;
 import org.ferrohsm.core.seal.PinKdf;
 import org.ferrohsm.core.seal.RootKey;
@@ -19,22 +21,26 @@ import org.ferrohsm.store.api.TokenStore;
 
 /**
  * Gives a token's key for a PIN, and no more than {@code limit} wrong answers in a row, whatever else runs or dies
- * meanwhile: a try is counted durably before the PIN is looked at, and taken back only when it was right.
+ * meanwhile: a try is counted durably before the PIN is looked at, and taken back only when it was right. The store's owner uses the
+ * PIN's own counter. Every other user of a daemon has a separate one ({@link AccountTries}).
  */
 public final class PinGuard {
     /** Wrong tries in a row that lock a PIN where nothing else is configured. */
     public static final int DEFAULT_LIMIT = 10;
 
+    private static final String REMEDY = "the store's owner can run `ferrohsm token reset-tries`";
+
     private final TokenStore store;
     private final RootKey root;
     private final PinKdf kdf;
     private final int limit;
+    private final Clock clock;
 
     /** A new PIN, hashed already: {@link #setPin} only writes it down. */
     public record NewPin(UUID token, Holder holder, byte[] wrapped) {}
 
     /** Locks PINs after {@code limit} wrong tries in a row. */
-    public PinGuard(TokenStore store, RootKey root, PinKdf kdf, int limit) {
+    public PinGuard(TokenStore store, RootKey root, PinKdf kdf, int limit, Clock clock) {
         if (limit < 1) {
             throw Fault.ARGUMENTS_BAD.because("a PIN needs at least 1 try, not " + limit);
         }
@@ -42,19 +48,34 @@ public final class PinGuard {
         this.root = root;
         this.kdf = kdf;
         this.limit = limit;
+        this.clock = clock;
     }
 
     /**
      * The token key, which becomes the caller's. Not to be called inside a transaction.
      *
-     * @throws HsmException PIN_INCORRECT; PIN_LOCKED if no try is left; USER_PIN_NOT_INITIALIZED if the holder has
+     * @throws HsmException PIN_INCORRECT; PIN_LOCKED if no try is left; USER_PIN_NOT_INITIALIZED if the role has
      *     none; DEVICE_ERROR if the counter or the wrapped key has been changed, damaged or removed
      */
     public SecretBytes unlock(UUID token, Holder holder, SecretBytes pin) {
+        return unlock(token, holder, pin, Quota.NONE);
+    }
+
+    /** The same for the user with this quota; PIN_LOCKED also while that user has to pause. */
+    public SecretBytes unlock(UUID token, Holder holder, SecretBytes pin, Quota user) {
+        if (holder.isNamed() && !status(token, holder).initialized()) {
+            throw kdf.refuse(pin);
+        }
         while (true) {
-            byte[] wrapped = reserve(token, holder);
-            SecretBytes tokenKey = kdf.unwrap(pin, wrapped, associated(token, holder));
-            if (takeBack(token, holder, wrapped)) {
+            byte[] wrapped = reserve(token, holder, user);
+            SecretBytes tokenKey;
+            try {
+                tokenKey = kdf.unwrap(pin, wrapped, associated(token, holder));
+            } catch (HsmException e) {
+                beginPause(token, holder, user);
+                throw e;
+            }
+            if (takeBack(token, holder, wrapped, user)) {
                 return tokenKey;
             }
             // The PIN was set anew while this one was being looked at: only the new one counts.
@@ -68,16 +89,32 @@ public final class PinGuard {
      * @throws HsmException DEVICE_ERROR if the counter has been changed, damaged or removed
      */
     public PinState status(UUID token, Holder holder) {
-        return states(token).getOrDefault(holder, new PinState(false, 0, limit));
+        return states(token, Quota.NONE).getOrDefault(holder, new PinState(false, 0, limit));
     }
 
-    /** The same of everybody: the SO, the user, and who has a PIN by name. */
-    public SortedMap<Holder, PinState> states(UUID token) {
-        SortedMap<Holder, PinState> states = new TreeMap<>();
-        store.read(reader -> PinRow.read(reader, token, key()))
-                .pins()
-                .forEach((holder, pin) -> states.put(holder, new PinState(pin.initialized(), pin.tries(), limit)));
-        return states;
+    /** The state of every PIN, as the user with this quota finds it. */
+    public SortedMap<Holder, PinState> states(UUID token, Quota user) {
+        return store.read(tx -> {
+            SortedMap<Holder, PinState> states = new TreeMap<>();
+            PinRow.read(tx, token, key()).pins().forEach((holder, pin) -> {
+                int tries = user.isLimited() && pin.tries() < limit
+                        ? new AccountTries(token, holder).of(tx, user.account()).count()
+                        : pin.tries();
+                states.put(holder, new PinState(pin.initialized(), tries, limit));
+            });
+            return states;
+        });
+    }
+
+    /** Forgets everybody's wrong tries at all PINs of a token. */
+    void resetTries(StoreWriter tx, UUID token) {
+        PinRow before = PinRow.read(tx, token, key());
+        PinRow after = before;
+        for (Holder holder : before.pins().keySet()) {
+            after = after.with(holder, before.pin(holder).withTries(0));
+            new AccountTries(token, holder).clear(tx);
+        }
+        after.write(tx, token, key());
     }
 
     /** Hashes a new PIN, which takes as long as a login; the key stays the caller's. */
@@ -88,6 +125,7 @@ public final class PinGuard {
     /** Begins a token's PINs with the SO's alone. */
     public void start(StoreWriter tx, NewPin officer) {
         PinRow.empty().with(officer.holder, new PinRow.Pin(0, officer.wrapped)).write(tx, officer.token, key());
+        new AccountTries(officer.token, officer.holder).clear(tx);
     }
 
     /**
@@ -99,14 +137,16 @@ public final class PinGuard {
         PinRow.read(tx, pin.token, key())
                 .with(pin.holder, new PinRow.Pin(0, pin.wrapped))
                 .write(tx, pin.token, key());
+        new AccountTries(pin.token, pin.holder).clear(tx);
     }
 
     /** Takes the PIN of somebody with a name away. */
     public void remove(StoreWriter tx, UUID token, Holder holder) {
         PinRow.read(tx, token, key()).without(holder).write(tx, token, key());
+        new AccountTries(token, holder).clear(tx);
     }
 
-    private byte[] reserve(UUID token, Holder holder) {
+    private byte[] reserve(UUID token, Holder holder, Quota user) {
         return store.write(tx -> {
             PinRow row = PinRow.read(tx, token, key());
             PinRow.Pin pin = row.pin(holder);
@@ -115,21 +155,54 @@ public final class PinGuard {
             }
             if (pin.tries() >= limit) {
                 throw Fault.PIN_LOCKED.because("the PIN for " + holder + " of token " + token + " is locked after "
-                        + pin.tries() + " wrong tries");
+                        + pin.tries() + " wrong tries: " + REMEDY);
             }
-            row.with(holder, pin.withTries(pin.tries() + 1)).write(tx, token, key());
+            if (user.isLimited()) {
+                reserve(tx, new AccountTries(token, holder), user.account());
+            } else {
+                row.with(holder, pin.withTries(pin.tries() + 1)).write(tx, token, key());
+            }
             return pin.wrapped();
         });
     }
 
-    private boolean takeBack(UUID token, Holder holder, byte[] wrapped) {
+    private void reserve(StoreWriter tx, AccountTries counter, String account) {
+        AccountTries.Tries tries = counter.of(tx, account);
+        long pause = tries.pauseLeft(clock.millis());
+        if (tries.count() >= limit || pause > 0) {
+            throw Fault.PIN_LOCKED.because("the PIN for " + counter.holder() + " is locked for " + account + " after "
+                    + tries.count() + " wrong tries: "
+                    + (tries.count() >= limit ? REMEDY : "try again in " + (pause + 999) / 1000 + " s"));
+        }
+        counter.put(tx, account, new AccountTries.Tries(tries.count() + 1, tries.failedAt()));
+    }
+
+    /** Only a wrong PIN begins a pause: a server's workers may all be logging in at once. */
+    private void beginPause(UUID token, Holder holder, Quota user) {
+        if (user.isLimited()) {
+            AccountTries counter = new AccountTries(token, holder);
+            store.write(tx -> {
+                counter.put(
+                        tx,
+                        user.account(),
+                        new AccountTries.Tries(counter.of(tx, user.account()).count(), clock.millis()));
+                return true;
+            });
+        }
+    }
+
+    private boolean takeBack(UUID token, Holder holder, byte[] wrapped, Quota user) {
         return store.write(tx -> {
             PinRow row = PinRow.read(tx, token, key());
             PinRow.Pin pin = row.pin(holder);
             if (!Arrays.equals(pin.wrapped(), wrapped)) {
                 return false;
             }
-            row.with(holder, pin.withTries(0)).write(tx, token, key());
+            if (user.isLimited()) {
+                new AccountTries(token, holder).put(tx, user.account(), AccountTries.Tries.NONE);
+            } else {
+                row.with(holder, pin.withTries(0)).write(tx, token, key());
+            }
             return true;
         });
     }

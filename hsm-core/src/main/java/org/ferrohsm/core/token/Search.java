@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import org.ferrohsm.core.attribute.AttributeValue;
 import org.ferrohsm.core.attribute.Template;
 import org.ferrohsm.core.ck.Cka;
@@ -22,7 +23,8 @@ import org.ferrohsm.store.api.ObjectRow;
  */
 final class Search {
     private static final int PAGE = 1000;
-    private static final int KEPT = 4096;
+    private static final int KEPT_BYTES = 2 << 20;
+    private static final int BYTES_PER_RESULT = 64;
 
     /** Longer answers are not kept: with a million objects a few of them would fill the memory. */
     private static final int LONGEST_KEPT = 256;
@@ -45,6 +47,8 @@ final class Search {
     /** Answers to the latest questions; applications ask the same few again and again. */
     private final Map<Template, Answer> answers = new ConcurrentHashMap<>();
 
+    private final AtomicLong bytes = new AtomicLong();
+
     Search(Transactions store, ObjectSealer sealer) {
         this.store = store;
         this.sealer = sealer;
@@ -62,19 +66,27 @@ final class Search {
     }
 
     private void keep(Template template, Answer answer) {
-        if (answer.found.size() > LONGEST_KEPT) {
+        long size = template.footprint() + BYTES_PER_RESULT * (answer.found.size() + 1L);
+        if (answer.found.size() > LONGEST_KEPT || size > KEPT_BYTES) {
             answers.remove(template);
             return;
         }
-        if (answers.size() >= KEPT) {
-            answers.clear();
+        if (bytes.get() + size > KEPT_BYTES) {
+            forget();
         }
-        answers.put(template, answer);
+        Answer old = answers.put(template, answer);
+        bytes.addAndGet(old == null ? size : (long) BYTES_PER_RESULT * (answer.found.size() - old.found.size()));
+    }
+
+    /** Roughly the bytes that the kept answers occupy. */
+    long footprint() {
+        return bytes.get();
     }
 
     /** Forgets answers: who may see what has changed. */
     void forget() {
         answers.clear();
+        bytes.set(0);
     }
 
     /** The same without the latest answers. */

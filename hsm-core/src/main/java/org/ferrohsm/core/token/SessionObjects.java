@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.ferrohsm.core.attribute.AttributeValue;
 import org.ferrohsm.core.attribute.Template;
@@ -24,6 +25,13 @@ final class SessionObjects {
     private final Map<AttributeValue, Set<UUID>> byId = new ConcurrentHashMap<>();
 
     private final Map<Long, Set<UUID>> bySession = new ConcurrentHashMap<>();
+
+    private final AtomicLong bytes = new AtomicLong();
+
+    /** Roughly the bytes that they occupy. */
+    long footprint() {
+        return bytes.get();
+    }
 
     /** Adds an object, or puts its next version in place. */
     void put(HsmObject object, long session) {
@@ -85,6 +93,7 @@ final class SessionObjects {
     }
 
     private void index(HsmObject object) {
+        bytes.addAndGet(object.footprint());
         AttributeValue id = object.attributes().get(Cka.CKA_ID);
         if (id != null) {
             byId.computeIfAbsent(id, value -> ConcurrentHashMap.newKeySet()).add(object.id());
@@ -92,6 +101,7 @@ final class SessionObjects {
     }
 
     private void unindex(HsmObject object) {
+        bytes.addAndGet(-object.footprint());
         AttributeValue id = object.attributes().get(Cka.CKA_ID);
         if (id != null) {
             byId.computeIfPresent(id, (value, ids) -> {

@@ -378,9 +378,9 @@ public final class TokenAccess implements AutoCloseable {
         }
     }
 
-    /** How many sessions the application has with this token. */
-    public int sessions() {
-        return sessions.get();
+    /** Roughly the bytes of its objects, handles and caches. */
+    public long footprint() {
+        return sessionObjects.footprint() + handles.footprint() + cache.footprint() + search.footprint();
     }
 
     /** How many of them are read-only. */

@@ -15,6 +15,7 @@ import org.ferrohsm.core.audit.AuditLog;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.policy.Profile;
+import org.ferrohsm.core.quota.Quota;
 import org.ferrohsm.core.secret.SecretBytes;
 import org.ferrohsm.store.api.StoreException;
 import org.ferrohsm.store.api.StoreWriter;
@@ -71,6 +72,7 @@ public final class TokenAdmin {
      */
     public void initialise(
             Actor actor,
+            Quota user,
             long slot,
             SecretBytes soPin,
             String label,
@@ -83,8 +85,8 @@ public final class TokenAdmin {
         if (present.isEmpty()) {
             requireRolePin(soPin);
         }
-        present.ifPresent(token ->
-                unlock(actor, token, Holder.SO, soPin, AuditAction.TOKEN_INIT).close());
+        present.ifPresent(token -> unlock(actor, user, token, Holder.SO, soPin, AuditAction.TOKEN_INIT)
+                .close());
         try (SecretBytes tokenKey = SecretBytes.random(KEY_BYTES, random)) {
             if (present.isPresent()) {
                 reinitialise(actor, present.get(), soPin, label, profile, tokenKey, carriers.apply(present.get()));
@@ -119,6 +121,7 @@ public final class TokenAdmin {
             tx.deleteObjects(token.id());
             stateRoot.cleared(tx, token.id());
             KeyBindings.clear(tx, token.id());
+            StoredBytes.clear(tx, token.id());
             slots.renew(tx, token, label, profile);
             pins.start(tx, pin);
             return init(tx, actor, token, label, profile);
@@ -146,15 +149,30 @@ public final class TokenAdmin {
      *
      * @throws HsmException PIN_INCORRECT, PIN_LOCKED, USER_PIN_NOT_INITIALIZED, DEVICE_ERROR
      */
-    public SecretBytes unlock(Actor actor, TokenDescription token, Holder holder, SecretBytes pin, AuditAction action) {
+    public SecretBytes unlock(
+            Actor actor, Quota user, TokenDescription token, Holder holder, SecretBytes pin, AuditAction action) {
         try {
-            return pins.unlock(token.id(), holder, pin);
+            return pins.unlock(token.id(), holder, pin, user);
         } catch (StoreException e) {
             throw Transactions.fault(e);
         } catch (HsmException e) {
-            audit.append(event(actor, token, holder, action).failed(e.fault()).build());
+            AuditEvent refusal =
+                    event(actor, token, holder, action).failed(e.fault()).build();
+            if (e.fault() == Fault.PIN_INCORRECT) {
+                audit.append(refusal);
+            } else {
+                audit.refusals().record(refusal);
+            }
             throw e;
         }
+    }
+
+    /** Forgets all wrong tries at a token's PINs, on record. */
+    public void resetTries(Actor actor, TokenDescription token) {
+        alone(tx -> {
+            pins.resetTries(tx, token.id());
+            return AuditEvent.of(AuditAction.PIN_UNLOCK).actor(actor).token(token.id());
+        });
     }
 
     /** Records that somebody has done something about a PIN or a login. */
@@ -194,9 +212,9 @@ public final class TokenAdmin {
     }
 
     /** Where the PINs stand: the SO's, the user's, and those of who has one by name. */
-    public SortedMap<Holder, PinState> pinStates(TokenDescription token) {
+    public SortedMap<Holder, PinState> pinStates(TokenDescription token, Quota user) {
         try {
-            return pins.states(token.id());
+            return pins.states(token.id(), user);
         } catch (StoreException e) {
             throw Transactions.fault(e);
         }
@@ -207,8 +225,9 @@ public final class TokenAdmin {
      * through programs that know of no user names.
      */
     public PinClaim claim(TokenDescription token, Holder holder, SecretBytes pin) {
-        for (Holder named :
-                holder.isNamed() ? Set.<Holder>of() : pinStates(token).keySet()) {
+        for (Holder named : holder.isNamed()
+                ? Set.<Holder>of()
+                : pinStates(token, Quota.NONE).keySet()) {
             Optional<SecretBytes> rest =
                     named.isNamed() && named.role() == holder.role() ? pin.after(named.name() + ":") : Optional.empty();
             if (rest.isPresent()) {

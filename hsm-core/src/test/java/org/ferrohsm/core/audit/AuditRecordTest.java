@@ -66,6 +66,21 @@ class AuditRecordTest {
     }
 
     @Test
+    void a_caller_makes_a_record_of_version_2_and_belongs_in_no_other() {
+        Actor caller = new Actor("uid:7", 9, "al", "ssh");
+        byte[] bytes =
+                record(AuditEvent.of(AuditAction.SIGN).actor(caller).build()).encode();
+        String hex = HexFormat.of().formatHex(bytes);
+        assertTrue(
+                hex.startsWith("ab0102")
+                        && hex.endsWith("15a4" + "01657569643a37" + "0209" + "0362616c" + "0463737368"),
+                hex);
+        assertEquals(caller, AuditRecord.parse(bytes).event().caller());
+        bytes[2] = 1;
+        assertThrows(CborException.class, () -> AuditRecord.parse(bytes));
+    }
+
+    @Test
     void the_view_names_every_field_in_the_order_of_the_format() {
         Map<String, Object> view = record(AuditFixture.fullEvent()).view();
         assertEquals(

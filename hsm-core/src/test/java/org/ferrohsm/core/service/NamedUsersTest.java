@@ -93,8 +93,8 @@ class NamedUsersTest {
     void a_name_opens_no_other_pin_and_no_other_role() {
         refuses(Fault.PIN_INCORRECT, Cku.CKU_USER, "", "dave-1234");
         refuses(Fault.PIN_INCORRECT, Cku.CKU_USER, "dave", HsmFixture.PIN);
-        refuses(Fault.USER_PIN_NOT_INITIALIZED, Cku.CKU_SO, "dave", "dave-1234");
-        refuses(Fault.USER_PIN_NOT_INITIALIZED, Cku.CKU_USER, "mallory", "dave-1234");
+        refuses(Fault.PIN_INCORRECT, Cku.CKU_SO, "dave", "dave-1234");
+        refuses(Fault.PIN_INCORRECT, Cku.CKU_USER, "mallory", "dave-1234");
         refuses(Fault.ARGUMENTS_BAD, Cku.CKU_USER, "Dave", "dave-1234");
     }
 
@@ -167,7 +167,7 @@ class NamedUsersTest {
                 assertThrows(HsmException.class, () -> sessions.addUser(again, OLGA, HsmFixture.pin("another")))
                         .fault());
         sessions.close(again);
-        refuses(Fault.USER_PIN_NOT_INITIALIZED, Cku.CKU_USER, "dave", "anew");
+        refuses(Fault.PIN_INCORRECT, Cku.CKU_USER, "dave", "anew");
     }
 
     @Test
@@ -199,6 +199,17 @@ class NamedUsersTest {
     }
 
     @Test
+    void a_request_names_its_caller_and_stays_readable_however_long_the_keys_label_is() {
+        Session session = login(Cku.CKU_USER, "dave", "dave-1234");
+        long key = governed.key(session, "x".repeat(40_000), "release");
+        UUID request = refused(() -> governed.sign(session, key, "data"));
+        assertEquals(
+                governed.fixture.application.caller().actor().as("dave"),
+                governed.request(request).request().caller());
+        sessions.close(session);
+    }
+
+    @Test
     void who_asks_by_name_does_not_approve_whatever_the_account() {
         Voter dave = new Voter("dave-key", "dave", Set.of("release"), Set.of());
         Session officer = governed.officer();
@@ -223,7 +234,7 @@ class NamedUsersTest {
                 .hsm
                 .slots()
                 .initToken(governed.fixture.application, governed.slot, HsmFixture.pin(HsmFixture.SO_PIN), "anew");
-        refuses(Fault.USER_PIN_NOT_INITIALIZED, Cku.CKU_USER, "dave", "dave-1234");
-        refuses(Fault.USER_PIN_NOT_INITIALIZED, Cku.CKU_SO, "olga", "olga-1234");
+        refuses(Fault.PIN_INCORRECT, Cku.CKU_USER, "dave", "dave-1234");
+        refuses(Fault.PIN_INCORRECT, Cku.CKU_SO, "olga", "olga-1234");
     }
 }

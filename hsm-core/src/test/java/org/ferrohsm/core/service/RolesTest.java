@@ -53,6 +53,8 @@ class RolesTest {
             | approver | a named person, in one or more groups | an Ed25519 key of their own, encrypted with a passphrase; no login |
             | auditor | anyone who was given the log's keys | the log's verification key and checkpoint keys ([audit](spec/audit.md)); no login |
 
+            Through the machine's daemon, only [its owner and officers](daemon.md#several-users) can log in as SO.
+
             ## PINs of their own
 
             `ferrohsm user add alice` gives a person their own PIN; with `--so`, that person is a security officer. Alice types `alice:PIN` wherever a program asks for a PIN, so every program

@@ -10,6 +10,7 @@ import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.util.HexFormat;
 import java.util.List;
 import org.ferrohsm.core.ChildJvm;
@@ -110,7 +111,9 @@ final class GuessingChild implements AutoCloseable {
                     awaitEnd();
                 });
                 PinKdf kdf = new PinKdf(sealed.root, PinCost.FLOOR, sealed.random);
-                unlock(new PinGuard(pausing, sealed.root, kdf, LIMIT), order.substring("reserve ".length()));
+                unlock(
+                        new PinGuard(pausing, sealed.root, kdf, LIMIT, Clock.systemUTC()),
+                        order.substring("reserve ".length()));
             }
         }
     }

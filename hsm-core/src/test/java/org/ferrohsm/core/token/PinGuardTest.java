@@ -9,12 +9,14 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
+import java.time.Clock;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.core.quota.Quota;
 import org.ferrohsm.core.seal.PinCost;
 import org.ferrohsm.core.seal.PinKdf;
 import org.ferrohsm.core.secret.SecretBytes;
@@ -131,7 +133,7 @@ class PinGuardTest {
         assertEquals(new PinState(false, 0, 3), guard.status(SealedStore.TOKEN, ALICE));
         assertEquals(
                 Set.of(Holder.SO, Holder.USER, OLGA),
-                guard.states(SealedStore.TOKEN).keySet());
+                guard.states(SealedStore.TOKEN, Quota.NONE).keySet());
         guard.unlock(SealedStore.TOKEN, Holder.SO, RIGHT).close();
     }
 
@@ -248,7 +250,8 @@ class PinGuardTest {
 
     private PinGuard guardThatPauses(Runnable afterReserving) {
         PausingStore store = new PausingStore(sealed.store, afterReserving);
-        return new PinGuard(store, sealed.root, new PinKdf(sealed.root, PinCost.FLOOR, sealed.random), 3);
+        return new PinGuard(
+                store, sealed.root, new PinKdf(sealed.root, PinCost.FLOOR, sealed.random), 3, Clock.systemUTC());
     }
 
     private void set(Holder holder, SecretBytes pin) {

@@ -4,6 +4,7 @@ package org.ferrohsm.core.token;
 
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.time.Clock;
 import java.util.UUID;
 import org.ferrohsm.core.seal.PinCost;
 import org.ferrohsm.core.seal.PinKdf;
@@ -51,7 +52,7 @@ final class SealedStore implements AutoCloseable {
 
     /** A guard as cheap as is allowed. */
     PinGuard guard(int limit) {
-        return new PinGuard(store, root, new PinKdf(root, PinCost.FLOOR, random), limit);
+        return new PinGuard(store, root, new PinKdf(root, PinCost.FLOOR, random), limit, Clock.systemUTC());
     }
 
     TokenKeys keys(UUID token) {

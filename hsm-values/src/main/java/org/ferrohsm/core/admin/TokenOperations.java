@@ -31,4 +31,7 @@ public interface TokenOperations {
 
     /** Takes a person's PIN away. The SO must be logged in. */
     void removeUser(long session, String name, boolean officer);
+
+    /** Forgets all wrong tries at the PINs of a token. For the store's owner. */
+    void resetTries(long slot);
 }

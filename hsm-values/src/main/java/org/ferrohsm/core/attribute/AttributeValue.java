@@ -130,6 +130,11 @@ public final class AttributeValue {
         return bytes.length;
     }
 
+    /** Roughly the bytes that it occupies in memory, as an entry of a map. */
+    public long footprint() {
+        return 64L + bytes.length + (template == null ? 0 : template.footprint());
+    }
+
     @Override
     public boolean equals(@Nullable Object other) {
         return other instanceof AttributeValue that

@@ -49,6 +49,11 @@ public final class Template {
         return values.size();
     }
 
+    /** Roughly the bytes that it occupies in memory. */
+    public long footprint() {
+        return values.values().stream().mapToLong(AttributeValue::footprint).sum();
+    }
+
     @Override
     public boolean equals(@Nullable Object other) {
         return other instanceof Template that && values.equals(that.values);

@@ -101,6 +101,19 @@ public enum ConfigKey {
             "",
             "Who can create tokens and log in as SO through the daemon, besides root and the daemon's own user. Written like daemon.allow."),
     DAEMON_CONNECTIONS("daemon.connections", "4096", "How many connections the daemon accepts at once, 1 to 65536."),
+    DAEMON_REQUIRE_LOGIN(
+            "daemon.require-login",
+            "true",
+            "Whether the machine's daemon requires a login to create, change or destroy public stored objects. With false, every client can replace public keys and certificates."),
+    DAEMON_USER_CONNECTIONS(
+            "daemon.user.connections", "1024", "How many connections one user can have at once, 1 to 65536."),
+    DAEMON_USER_MEMORY(
+            "daemon.user.memory-mib",
+            "0",
+            "How much of the daemon's memory one user can occupy, in MiB. 0 means a quarter of the Java heap."),
+    DAEMON_USER_STORAGE("daemon.user.storage-mib", "512", "How much one user can store in each token, in MiB."),
+    DAEMON_USER_RECORDS(
+            "daemon.user.records-per-day", "5000000", "How many audit records one user can cause in a day."),
     DAEMON_IDLE(
             "daemon.idle-seconds",
             "0",

@@ -11,8 +11,12 @@ final class AdminCalls {
     private AdminCalls() {}
 
     static void addTo(Map<Call, Handler> table) {
-        table.put(
-                Call.C_Administer,
-                (library, in, out) -> AdminOperation.named(in.exactText()).answer(library.administration(), in, out));
+        table.put(Call.C_Administer, (library, in, out) -> {
+            try {
+                AdminOperation.named(in.exactText()).answer(library.administration(), in, out);
+            } finally {
+                library.application().measure();
+            }
+        });
     }
 }

@@ -7,6 +7,7 @@ import org.ferrohsm.core.admin.Administration;
 import org.ferrohsm.core.admin.local.LocalAdministration;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.core.quota.RunningCall;
 import org.ferrohsm.core.service.AwaitedCalls;
 import org.ferrohsm.core.service.CryptoService;
 import org.ferrohsm.core.service.KeyService;
@@ -27,10 +28,14 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Library {
     private static final long MILLISECONDS_BETWEEN_LOOKS = 500;
+    private static final int LONGEST_REASON = 8192;
 
     private final Applications applications;
     private volatile @Nullable Attachment running;
     private volatile @Nullable HsmException failure;
+
+    /** The session of the running call, if its user is limited. Only a daemon has such users, and one thread for each library. */
+    private @Nullable Session unmeasured;
 
     /** A library whose applications come from {@code applications}. */
     public Library(Applications applications) {
@@ -59,7 +64,11 @@ public final class Library {
 
     /** Keeps why a call failed, for who asks next. */
     public void failed(HsmException reason) {
-        failure = reason;
+        // A message can quote what the client sent, which must not stay in memory whatever its length.
+        String message = String.valueOf(reason.getMessage());
+        failure = message.length() <= LONGEST_REASON
+                ? reason
+                : reason.fault().because(message.substring(0, LONGEST_REASON));
     }
 
     /** Why the last call failed that did; null if none has. */
@@ -100,6 +109,7 @@ public final class Library {
                 if (!block) {
                     throw Fault.NO_EVENT.because("no slot has changed");
                 }
+                RunningCall.suspend();
                 wait(MILLISECONDS_BETWEEN_LOOKS);
             }
         } catch (InterruptedException e) {
@@ -120,7 +130,19 @@ public final class Library {
      */
     Session session(long handle) {
         Attachment now = running();
-        return now.runtime().sessions().require(now.application(), handle);
+        Session session = now.runtime().sessions().require(now.application(), handle);
+        if (session.application().quota().isLimited()) {
+            unmeasured = session;
+        }
+        return session;
+    }
+
+    /** Charges the user for what the last call, of {@code request} bytes, has left in memory. */
+    public void measure(int request) {
+        if (unmeasured != null) {
+            unmeasured.measure(request);
+            unmeasured = null;
+        }
     }
 
     Administration administration() {

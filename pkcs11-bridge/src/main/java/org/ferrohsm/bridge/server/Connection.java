@@ -3,18 +3,23 @@
 package org.ferrohsm.bridge.server;
 
 import java.io.IOException;
-import java.nio.ByteBuffer;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.ferrohsm.bridge.Bridge;
 import org.ferrohsm.bridge.DebugLog;
 import org.ferrohsm.bridge.handler.Handlers;
 import org.ferrohsm.bridge.handler.Library;
+import org.ferrohsm.bridge.limit.Throttle;
+import org.ferrohsm.bridge.limit.User;
+import org.ferrohsm.bridge.limit.Users;
 import org.ferrohsm.bridge.platform.Peer;
 import org.ferrohsm.bridge.platform.UnixStream;
 import org.ferrohsm.core.boot.DaemonSettings;
+import org.ferrohsm.core.boot.HsmRuntime;
 import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.core.session.Caller;
+import org.ferrohsm.wire.Call;
 import org.ferrohsm.wire.Protocol;
-import org.jspecify.annotations.Nullable;
 
 /** One connection, served by a thread of its own until either side ends it. */
 final class Connection implements Runnable {
@@ -25,42 +30,50 @@ final class Connection implements Runnable {
 
     /** What all connections share. */
     record Surroundings(
-            SharedApplications applications, Handlers handlers, DebugLog debug, ServerLog log, LongSupplier nanoTime) {}
+            SharedApplications applications,
+            Users users,
+            Handlers handlers,
+            DebugLog debug,
+            ServerLog log,
+            LongSupplier nanoTime) {
+        static Surroundings of(HsmRuntime runtime, Users users, DebugLog debug, ServerLog log, LongSupplier nanoTime) {
+            runtime.auditLog().onRecord(users::recorded);
+            return new Surroundings(new SharedApplications(runtime), users, new Handlers(), debug, log, nanoTime);
+        }
+    }
 
     private final UnixStream stream;
-    private final AllowList allowed;
+    private final Peer peer;
+    private final Caller.Privilege privilege;
+    private final User user;
     private final int idleSeconds;
     private final Surroundings around;
     private volatile boolean calling;
     private volatile boolean called;
-    private volatile @Nullable Peer served;
 
-    Connection(UnixStream stream, AllowList allowed, DaemonSettings settings, Surroundings around) {
+    Connection(
+            UnixStream stream,
+            Peer peer,
+            Caller.Privilege privilege,
+            User user,
+            DaemonSettings settings,
+            Surroundings around) {
         this.stream = stream;
-        this.allowed = allowed;
+        this.peer = peer;
+        this.privilege = privilege;
+        this.user = user;
         this.idleSeconds = settings.idleSeconds();
         this.around = around;
     }
 
     @Override
     public void run() {
-        try (UnixStream open = stream) {
-            Peer peer = open.peer();
-            if (allowed.permits(peer)) {
-                serve(peer);
-            } else {
-                turnAway();
-                around.log().say("refused process " + peer.pid() + " of user " + peer.uid() + ": see daemon.allow");
-            }
+        try (Throttle throttle = user.throttle(stream::hasEnded)) {
+            throttle.connected();
+            serve(throttle);
         } catch (IOException | HsmException e) {
             around.log().detail("ended a connection: " + e.getMessage());
         }
-    }
-
-    /** Reads what the client says first, so that it finds a clean end: a connection that breaks means a daemon in trouble. */
-    private void turnAway() throws IOException {
-        stream.timeout(TICK_SECONDS);
-        stream.receive(ByteBuffer.allocateDirect(1));
     }
 
     /** Whether a call is being answered. */
@@ -79,43 +92,49 @@ final class Connection implements Runnable {
 
     /** The client's process, 0 if it is not known. */
     long process() {
-        Peer peer = served;
-        return peer == null ? 0 : peer.pid();
+        return peer.pid();
     }
 
-    /** Whether somebody else than {@code user} is served. */
-    boolean isOfAnother(long user) {
-        Peer peer = served;
-        return peer != null && peer.uid() != user;
+    /** Whether somebody else than {@code uid} is served. */
+    boolean isOfAnother(long uid) {
+        return peer.uid() != uid;
     }
 
-    private void serve(Peer peer) throws IOException {
-        served = peer;
+    private void serve(Throttle throttle) throws IOException {
         stream.timeout(idleSeconds == 0 ? TICK_SECONDS : Math.min(TICK_SECONDS, idleSeconds));
-        Frames frames = new Frames(stream, around.nanoTime(), PATIENCE_SECONDS);
-        Library library = new Library(around.applications().of(peer, allowed.privilege(peer), stream::hasEnded));
+        Frames frames = new Frames(stream, around.nanoTime(), PATIENCE_SECONDS, user.quota());
+        Library library = new Library(around.applications().of(peer, privilege, user.quota(), stream::hasEnded));
         try {
             Protocol protocol = frames.greet();
             Bridge bridge = new Bridge(library, around.handlers(), protocol, around.debug());
+            Consumer<Call> admission = call -> {
+                throttle.admit(call);
+                if (frames.skipped()) {
+                    throw user.quota().outOfMemory();
+                }
+            };
             while (frames.next(library.isOpen() ? idleSeconds : PATIENCE_SECONDS)) {
-                answer(frames, bridge);
+                calling = true;
+                called = true;
+                int answer = call(frames, bridge, admission);
+                library.measure(frames.length());
+                throttle.suspend();
+                frames.answer(answer);
+                calling = false;
             }
         } finally {
-            frames.wipe();
+            frames.close();
             library.leave();
         }
     }
 
-    private void answer(Frames frames, Bridge bridge) throws IOException {
-        calling = true;
-        called = true;
-        int answer = bridge.call(frames.message(), frames.length());
+    private static int call(Frames frames, Bridge bridge, Consumer<Call> admission) {
+        int answer = bridge.call(frames.message(), frames.length(), admission);
         if (answer < 0) {
             frames.reserve(-answer);
             answer = bridge.fetch(frames.message());
         }
-        frames.answer(answer);
-        calling = false;
+        return answer;
     }
 
     /** Lets the call that is running end and be answered, and no other begin. */
@@ -128,8 +147,9 @@ final class Connection implements Runnable {
         stream.abort();
     }
 
-    /** Ends it before it has run. */
+    /** Frees its place, after or instead of {@link #run}. */
     void close() {
+        user.disconnect();
         stream.close();
     }
 }

@@ -12,12 +12,14 @@ import java.util.OptionalInt;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.ferrohsm.bridge.DebugLog;
-import org.ferrohsm.bridge.handler.Handlers;
+import org.ferrohsm.bridge.limit.Users;
 import org.ferrohsm.bridge.platform.Accounts;
 import org.ferrohsm.bridge.platform.Hardening;
 import org.ferrohsm.bridge.platform.LibC;
 import org.ferrohsm.bridge.platform.ServiceManager;
+import org.ferrohsm.bridge.platform.SubordinateIds;
 import org.ferrohsm.bridge.platform.UnixListener;
+import org.ferrohsm.bridge.platform.UnixStream;
 import org.ferrohsm.core.boot.DaemonSettings;
 import org.ferrohsm.core.boot.HsmConfig;
 import org.ferrohsm.core.boot.HsmRuntime;
@@ -113,12 +115,12 @@ public final class Daemon {
         try (HsmRuntime runtime = HsmRuntime.open(config);
                 UnixListener listener = listener(config)) {
             Runtime.getRuntime().addShutdownHook(new Thread(() -> finish(listener, closed), "shutdown"));
-            Connection.Surroundings around = new Connection.Surroundings(
-                    new SharedApplications(runtime),
-                    new Handlers(),
-                    DebugLog.ofDaemon(environment, System.err),
-                    log,
+            Users users = new Users(
+                    alone == null ? config.daemon() : config.daemon().forOneUser(),
+                    new SubordinateIds(Path.of("/etc/subuid"), new Accounts(libc))::owner,
                     System::nanoTime);
+            Connection.Surroundings around = Connection.Surroundings.of(
+                    runtime, users, DebugLog.ofDaemon(environment, System.err), log, System::nanoTime);
             if (alone != null) {
                 String starter = environment.getOrDefault("FERROHSM_STARTED_BY", "its user");
                 life = new PrivateDaemon(alone, config, starter, log);
@@ -151,7 +153,7 @@ public final class Daemon {
             UnixListener listener,
             Connection.Surroundings around) {
         DaemonSettings settings = config.daemon().forOneUser();
-        Server server = new Server(listener, new Accounts(libc), settings, around, life::isCurrent);
+        Server server = new Server(listener, new Accounts(libc), settings, around, life::isCurrent, UnixStream::peer);
         life.watch(server, runtime, listener);
         server.run();
     }
@@ -177,7 +179,8 @@ public final class Daemon {
     private void change(Server server) {
         try {
             server.change(HsmConfig.load(environment).daemon());
-            log.say("read the configuration again; another store or socket takes a restart");
+            log.say(
+                    "read the configuration again; changes to the store, the socket or the limits for each user need a restart");
         } catch (HsmException e) {
             log.say("kept the old configuration: " + e.getMessage());
         }

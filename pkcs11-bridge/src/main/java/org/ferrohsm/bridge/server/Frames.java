@@ -7,6 +7,8 @@ import java.nio.ByteBuffer;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.ferrohsm.bridge.platform.UnixStream;
+import org.ferrohsm.core.quota.MemoryCharge;
+import org.ferrohsm.core.quota.Quota;
 import org.ferrohsm.wire.Protocol;
 
 /**
@@ -27,11 +29,17 @@ final class Frames {
 
     private static final int LONGEST_PAUSE = 63;
 
+    /** A message is also held as the call's arguments and as its result. */
+    private static final int COPIES = 3;
+
     private final UnixStream stream;
+    private final Quota quota;
+    private final MemoryCharge memory;
     private final LongSupplier nanoTime;
     private final long patience;
     private ByteBuffer frame = ByteBuffer.allocateDirect(FIRST_CAPACITY);
     private ByteBuffer message = frame.slice(HEADER, FIRST_CAPACITY - HEADER);
+    private boolean skipped;
     private int code;
     private int length;
     private int used = HEADER;
@@ -46,7 +54,9 @@ final class Frames {
      *
      * @param patienceSeconds in which a frame that has begun has to end
      */
-    Frames(UnixStream stream, LongSupplier nanoTime, int patienceSeconds) {
+    Frames(UnixStream stream, LongSupplier nanoTime, int patienceSeconds, Quota quota) {
+        this.quota = quota;
+        this.memory = quota.charge();
         this.stream = stream;
         this.nanoTime = nanoTime;
         this.patience = TimeUnit.SECONDS.toNanos(patienceSeconds);
@@ -129,6 +139,7 @@ final class Frames {
 
     /** Makes room for an answer. */
     void reserve(int answer) {
+        memory.set((long) COPIES * answer);
         grow(HEADER + answer);
     }
 
@@ -142,20 +153,26 @@ final class Frames {
     }
 
     /** Overwrites request and answer, and gives back what an unusually long one took. */
-    void wipe() {
-        frame.clear();
-        for (int at = 0; at < used; at++) {
-            frame.put(at, (byte) 0);
-        }
+    private void wipe() {
+        overwrite();
         used = HEADER;
         if (frame.capacity() > KEPT_CAPACITY) {
             take(ByteBuffer.allocateDirect(FIRST_CAPACITY));
+        }
+        memory.set(frame.capacity());
+    }
+
+    private void overwrite() {
+        frame.clear();
+        for (int at = 0; at < used; at++) {
+            frame.put(at, (byte) 0);
         }
     }
 
     private void readMessage(long start) throws IOException {
         frame.clear().position(HEADER);
         int end = HEADER + length;
+        skipped = false;
         while (true) {
             frame.limit(Math.min(end, frame.capacity()));
             fill(start);
@@ -163,9 +180,38 @@ final class Frames {
             if (used == end) {
                 return;
             }
-            grow(Math.min(end, 2 * frame.capacity()));
+            int capacity = Math.min(end, 2 * frame.capacity());
+            memory.set((long) COPIES * capacity);
+            if (quota.exceedsMemory()) {
+                skip(end - used, start);
+                return;
+            }
+            grow(capacity);
             frame.clear().position(used);
         }
+    }
+
+    /** Discards the rest of a message, so that the connection survives its refusal. */
+    private void skip(int rest, long start) throws IOException {
+        wipe();
+        used = frame.capacity();
+        for (int left = rest; left > 0; left -= frame.position()) {
+            frame.clear().limit(Math.min(left, frame.capacity()));
+            fill(start);
+        }
+        skipped = true;
+        length = 0;
+    }
+
+    /** Whether the last request was discarded because it did not fit its user's memory. */
+    boolean skipped() {
+        return skipped;
+    }
+
+    /** Wipes the buffer and stops charging the user for it. */
+    void close() {
+        overwrite();
+        memory.release();
     }
 
     private void fill(long start) throws IOException {
@@ -195,9 +241,7 @@ final class Frames {
         if (capacity > frame.capacity()) {
             ByteBuffer larger = ByteBuffer.allocateDirect(capacity);
             larger.put(0, frame.clear(), 0, used);
-            int kept = used;
-            wipe();
-            used = kept;
+            overwrite();
             take(larger);
         }
     }

@@ -3,19 +3,24 @@
 package org.ferrohsm.bridge.server;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import org.ferrohsm.bridge.limit.User;
 import org.ferrohsm.bridge.platform.Accounts;
+import org.ferrohsm.bridge.platform.Peer;
 import org.ferrohsm.bridge.platform.UnixListener;
 import org.ferrohsm.bridge.platform.UnixStream;
 import org.ferrohsm.core.boot.DaemonSettings;
+import org.ferrohsm.core.session.Caller;
 import org.jspecify.annotations.Nullable;
 
 /** Accepts connections and gives each a thread. */
@@ -23,6 +28,17 @@ final class Server {
     private static final long FULL_PAUSE = TimeUnit.MILLISECONDS.toNanos(100);
     /** In which calls that are running when the server stops may end. */
     private static final int GRACE_SECONDS = 20;
+
+    /** Connections of users who may not connect: how many are waited for at once, and for how long. */
+    private static final int STRANGERS = 64;
+
+    private static final int STRANGER_SECONDS = 5;
+
+    /** Tells who has connected. */
+    @FunctionalInterface
+    interface Peers {
+        Peer of(UnixStream stream) throws IOException;
+    }
 
     private record Terms(DaemonSettings settings, AllowList allowed) {}
 
@@ -39,10 +55,13 @@ final class Server {
 
     private final BooleanSupplier open;
     private final AtomicBoolean callerLeft = new AtomicBoolean();
+    private final Peers peers;
+    private final Semaphore strangers = new Semaphore(STRANGERS);
     private volatile Terms terms;
+    private long quietUntil;
 
     Server(UnixListener listener, Accounts accounts, DaemonSettings settings, Connection.Surroundings around) {
-        this(listener, accounts, settings, around, () -> true);
+        this(listener, accounts, settings, around, () -> true, UnixStream::peer);
     }
 
     /** The same, for a daemon that asks {@code open} for each new client whether it still takes one. */
@@ -51,7 +70,10 @@ final class Server {
             Accounts accounts,
             DaemonSettings settings,
             Connection.Surroundings around,
-            BooleanSupplier open) {
+            BooleanSupplier open,
+            Peers peers) {
+        this.peers = peers;
+        this.quietUntil = around.nanoTime().getAsLong();
         this.open = open;
         this.listener = listener;
         this.accounts = accounts;
@@ -97,14 +119,13 @@ final class Server {
     void run() {
         UnixStream stream = accept();
         while (stream != null) {
-            Terms now = terms;
-            if (!open.getAsBoolean()) {
+            try {
+                admit(stream);
+            } catch (IOException | OutOfMemoryError e) {
+                // One client is turned away, and the others go on.
                 stream.close();
-            } else if (connections.size() < now.settings().connections()) {
-                start(new Connection(stream, now.allowed(), now.settings(), around));
-            } else {
-                around.log().say("refused a connection: there are " + connections.size() + "; see daemon.connections");
-                stream.close();
+                refused("a connection: " + e.getMessage());
+                LockSupport.parkNanos(FULL_PAUSE);
             }
             stream = accept();
         }
@@ -115,24 +136,81 @@ final class Server {
         }
     }
 
-    /** Where memory or threads have run out, one client is turned away and the others go on. */
+    private void admit(UnixStream stream) throws IOException {
+        Terms now = terms;
+        Peer peer = peers.of(stream);
+        if (!open.getAsBoolean()) {
+            stream.close();
+        } else if (!now.allowed().permits(peer)) {
+            refused("process " + peer.pid() + " of user " + peer.uid() + ": see daemon.allow");
+            turnAway(stream);
+        } else if (connections.size() >= now.settings().connections()) {
+            refused("a connection: there are " + connections.size() + "; see daemon.connections");
+            stream.close();
+        } else {
+            Caller.Privilege privilege = now.allowed().privilege(peer);
+            User user = around.users().of(peer.uid(), privilege);
+            if (user.connect()) {
+                start(new Connection(stream, peer, privilege, user, now.settings(), around));
+            } else {
+                refused("a connection of user " + peer.uid() + ": see daemon.user.connections");
+                stream.close();
+            }
+        }
+    }
+
+    /** Reads what the client says first, so that it finds a clean end: a connection that breaks means a daemon in trouble. */
+    private void turnAway(UnixStream stream) {
+        if (!strangers.tryAcquire()) {
+            stream.close();
+            return;
+        }
+        execute(
+                () -> {
+                    try {
+                        stream.timeout(STRANGER_SECONDS);
+                        stream.receive(ByteBuffer.allocateDirect(1));
+                    } catch (IOException e) {
+                        around.log().detail("ended a connection: " + e.getMessage());
+                    }
+                },
+                () -> {
+                    stream.close();
+                    strangers.release();
+                });
+    }
+
+    /** At most one line a second, since clients can cause as many refusals as they like. */
+    private void refused(String what) {
+        long now = around.nanoTime().getAsLong();
+        if (now - quietUntil >= 0) {
+            quietUntil = now + TimeUnit.SECONDS.toNanos(1);
+            around.log().say("refused " + what);
+        } else {
+            around.log().detail("refused " + what);
+        }
+    }
+
     private void start(Connection connection) {
         connections.add(connection);
+        execute(connection, () -> leave(connection));
+    }
+
+    /** Runs {@code cleanup} after the task, or at once if no thread can be made for it. */
+    private void execute(Runnable task, Runnable cleanup) {
         try {
             threads.execute(() -> {
                 try {
-                    connection.run();
+                    task.run();
                 } catch (OutOfMemoryError e) {
                     around.log().say("ended a connection for lack of memory");
                 } finally {
-                    leave(connection);
+                    cleanup.run();
                 }
             });
         } catch (OutOfMemoryError e) {
-            connection.close();
-            leave(connection);
-            around.log().say("refused a connection: " + e.getMessage());
-            LockSupport.parkNanos(FULL_PAUSE);
+            cleanup.run();
+            throw e;
         }
     }
 
@@ -140,6 +218,7 @@ final class Server {
         if (connection.pollCalled()) {
             callerLeft.set(true);
         }
+        connection.close();
         connections.remove(connection);
         notifyAll();
     }
@@ -149,7 +228,7 @@ final class Server {
         while (true) {
             try {
                 return listener.accept();
-            } catch (IOException e) {
+            } catch (IOException | OutOfMemoryError e) {
                 around.log().say(String.valueOf(e.getMessage()));
                 LockSupport.parkNanos(FULL_PAUSE);
             }

@@ -12,6 +12,7 @@ import org.ferrohsm.bridge.handler.Introduction;
 import org.ferrohsm.bridge.platform.Peer;
 import org.ferrohsm.core.boot.HsmRuntime;
 import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.core.quota.Quota;
 import org.ferrohsm.core.session.Application;
 import org.ferrohsm.core.session.Caller;
 import org.ferrohsm.core.session.SlotWatch;
@@ -31,12 +32,12 @@ final class SharedApplications {
     }
 
     /** Those of the process at the other end of a connection, which may be {@code gone}. */
-    Applications of(Peer peer, Caller.Privilege privilege, BooleanSupplier gone) {
-        return who -> attach(peer, privilege, gone, who);
+    Applications of(Peer peer, Caller.Privilege privilege, Quota quota, BooleanSupplier gone) {
+        return who -> attach(peer, privilege, quota, gone, who);
     }
 
     private synchronized Attachment attach(
-            Peer peer, Caller.Privilege privilege, BooleanSupplier gone, Introduction who) {
+            Peer peer, Caller.Privilege privilege, Quota quota, BooleanSupplier gone, Introduction who) {
         Key key = new Key(peer.pid(), peer.uid(), who.instance());
         Shared shared = who.instance().isEmpty() ? null : known.get(key);
         if (shared == null) {
@@ -44,7 +45,9 @@ final class SharedApplications {
             shared = new Shared(
                     key,
                     runtime.newApplication(
-                            new Caller("uid:" + peer.uid(), peer.pid(), who.program(), privilege), who.purpose()),
+                            new Caller(Caller.accountOf(peer.uid()), peer.pid(), who.program(), privilege),
+                            quota,
+                            who.purpose()),
                     runtime.slots().watch());
             if (!who.instance().isEmpty()) {
                 known.put(key, shared);

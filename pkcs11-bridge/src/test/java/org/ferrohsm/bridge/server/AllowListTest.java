@@ -6,13 +6,19 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Set;
 import org.ferrohsm.bridge.platform.Accounts;
 import org.ferrohsm.bridge.platform.LibC;
 import org.ferrohsm.bridge.platform.Peer;
+import org.ferrohsm.bridge.platform.SubordinateIds;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.core.session.Caller;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -48,5 +54,22 @@ class AllowListTest {
         HsmException refused = assertThrows(HsmException.class, () -> new AllowList(allow, "", ACCOUNTS));
         assertEquals(Fault.ARGUMENTS_BAD, refused.fault());
         assertTrue(String.valueOf(refused.getMessage()).contains("daemon.allow"), refused::toString);
+    }
+
+    @Test
+    void officers_may_connect_and_other_clients_are_not_officers() {
+        AllowList list = new AllowList("61001", "@61500", ACCOUNTS);
+        Peer officer = new Peer(1, 61002, Set.of(61500L));
+        assertTrue(list.permits(officer));
+        assertEquals(Caller.Privilege.OFFICER, list.privilege(officer));
+        assertEquals(Caller.Privilege.CLIENT, list.privilege(new Peer(1, 61001, Set.of())));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"99999, 99999", "100000, 1000", "165535, 1000", "165536, 165536", "200001, 200001"})
+    void a_subordinate_id_counts_for_its_user_unless_that_is_root(long uid, long owner, @TempDir Path folder)
+            throws IOException {
+        Path file = Files.writeString(folder.resolve("subuid"), "# ranges\n1000:100000:65536\nroot:200000:65536\n");
+        assertEquals(owner, new SubordinateIds(file, ACCOUNTS).owner(uid));
     }
 }

@@ -9,12 +9,17 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.LongSupplier;
 import org.ferrohsm.bridge.DebugLog;
-import org.ferrohsm.bridge.handler.Handlers;
+import org.ferrohsm.bridge.limit.Users;
 import org.ferrohsm.bridge.platform.Accounts;
 import org.ferrohsm.bridge.platform.LibC;
+import org.ferrohsm.bridge.platform.Peer;
 import org.ferrohsm.bridge.platform.UnixListener;
+import org.ferrohsm.bridge.platform.UnixStream;
 import org.ferrohsm.core.boot.HsmConfig;
 import org.ferrohsm.core.boot.HsmRuntime;
 import org.ferrohsm.core.secret.SecretBytes;
@@ -23,6 +28,7 @@ import org.ferrohsm.core.secret.SecretBytes;
 final class RunningServer implements AutoCloseable {
     final Path socket;
     private final HsmRuntime runtime;
+    private final Queue<Peer> nextPeers = new ConcurrentLinkedQueue<>();
     private final UnixListener listener;
     private final Server server;
     private final Thread thread;
@@ -52,22 +58,36 @@ final class RunningServer implements AutoCloseable {
         SecretBytes pin = SecretBytes.adopt("so-1234".getBytes(StandardCharsets.UTF_8));
         runtime.slots().initToken(runtime.newApplication("the test"), 0, pin, "served");
         listener = UnixListener.bind(libc, config.daemon().socket());
+        Users users = new Users(config.daemon(), uid -> uid, nanoTime);
         server = new Server(
                 listener,
                 new Accounts(libc),
                 config.daemon(),
-                new Connection.Surroundings(
-                        new SharedApplications(runtime),
-                        new Handlers(),
+                Connection.Surroundings.of(
+                        runtime,
+                        users,
                         new DebugLog(environment, stream),
                         new ServerLog(environment, stream),
-                        nanoTime));
+                        nanoTime),
+                () -> true,
+                this::peer);
         thread = new Thread(server::run, "server");
         thread.start();
     }
 
     Client connect() throws IOException {
         return new Client(socket);
+    }
+
+    /** Connects as another user, which a thread of this JVM cannot really be. */
+    Client connectAs(long uid) throws IOException {
+        nextPeers.add(new Peer(4711, uid, Set.of()));
+        return connect();
+    }
+
+    private Peer peer(UnixStream stream) throws IOException {
+        Peer next = nextPeers.poll();
+        return next != null ? next : stream.peer();
     }
 
     /** What went to stderr so far. */

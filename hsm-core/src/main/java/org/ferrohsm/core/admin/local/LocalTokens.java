@@ -7,6 +7,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import org.ferrohsm.bridge.limit.User;
 import org.ferrohsm.core.admin.TokenOperations;
 import org.ferrohsm.core.policy.Profile;
 import org.ferrohsm.core.secret.SecretBytes;
@@ -55,6 +56,11 @@ record LocalTokens(LocalAdministration hsm) implements TokenOperations {
     @Override
     public void removeUser(long session, String name, boolean officer) {
         hsm.runtime().sessions().removeUser(hsm.session(session), holder(name, officer));
+    }
+
+    @Override
+    public void resetTries(long slot) {
+        hsm.runtime().slots().resetTries(hsm.application(), slot);
     }
 
     private static Holder holder(String name, boolean officer) {

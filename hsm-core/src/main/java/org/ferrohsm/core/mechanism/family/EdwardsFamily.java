@@ -137,6 +137,11 @@ final class EdwardsFamily implements MechanismFamily {
     /** A running signature; the engine keeps the message, which EdDSA reads twice. */
     private record Running(EdwardsCurve curve, Signature signature, Spare<Signature> spare) implements Signer {
         @Override
+        public boolean keepsInput() {
+            return true;
+        }
+
+        @Override
         public void update(byte[] data, int offset, int length) {
             EdwardsFamily.update(signature, data, offset, length);
         }
@@ -156,6 +161,11 @@ final class EdwardsFamily implements MechanismFamily {
 
     /** A running verification. */
     private record Checking(EdwardsCurve curve, Signature engine) implements Verifier {
+        @Override
+        public boolean keepsInput() {
+            return true;
+        }
+
         @Override
         public void update(byte[] data, int offset, int length) {
             EdwardsFamily.update(engine, data, offset, length);

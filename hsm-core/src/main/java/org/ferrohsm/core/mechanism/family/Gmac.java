@@ -48,4 +48,9 @@ final class Gmac implements Signer, Verifier {
     public void verify(byte[] signature) {
         MacOperation.requireEqual(sign(), signature);
     }
+
+    @Override
+    public boolean keepsInput() {
+        return true;
+    }
 }

@@ -63,4 +63,9 @@ final class MacOperation implements Signer, Verifier {
     public int signatureLength() {
         return length;
     }
+
+    @Override
+    public boolean keepsInput() {
+        return false;
+    }
 }

@@ -19,12 +19,16 @@ import org.ferrohsm.core.mechanism.Mechanism;
 import org.ferrohsm.core.mechanism.MechanismFamily;
 import org.ferrohsm.core.mechanism.NewKey;
 import org.ferrohsm.core.mechanism.parameter.Pbkd2Parameters;
+import org.ferrohsm.core.quota.RunningCall;
 import org.ferrohsm.core.secret.SecretBytes;
 
 /** PBKDF2 (RFC 8018, PKCS#11 3.2 section 6.37). */
 final class Pbkdf2Family implements MechanismFamily {
     /** Beyond this a call would hold the caller up for minutes. */
     private static final long MAX_ITERATIONS = 100_000_000;
+
+    /** A few milliseconds of work. */
+    static final int ROUNDS_PER_CHECKPOINT = 8192;
 
     private static final Map<Long, DigestAlgorithm> FUNCTIONS = Map.of(
             Ckp.CKP_PKCS5_PBKD2_HMAC_SHA1, DigestAlgorithm.SHA1,
@@ -64,6 +68,7 @@ final class Pbkdf2Family implements MechanismFamily {
         AttributeValue type = template.get(Cka.CKA_KEY_TYPE);
         long keyType = type == null ? Ckk.CKK_GENERIC_SECRET : type.asLong();
         int length = DerivedKey.length(template, keyType, digest.length());
+        checkIterations(given.iterations() * Math.max(1, (length + digest.length() - 1) / digest.length()));
         try (SecretBytes password = SecretBytes.adopt(given.password())) {
             MacFunction function = HmacKey.initialised(digest, password, engines);
             return DerivedKey.cut(
@@ -74,7 +79,8 @@ final class Pbkdf2Family implements MechanismFamily {
     /** MECHANISM_PARAM_INVALID for none, and for so many that a call would not end. */
     static void checkIterations(long iterations) {
         if (iterations < 1 || iterations > MAX_ITERATIONS) {
-            throw Fault.MECHANISM_PARAM_INVALID.because(iterations + " iterations");
+            throw Fault.MECHANISM_PARAM_INVALID.because(
+                    "iterations times output blocks must be between 1 and " + MAX_ITERATIONS + ", not " + iterations);
         }
     }
 
@@ -85,6 +91,9 @@ final class Pbkdf2Family implements MechanismFamily {
             byte[] last = Prf.run(function, salt, number);
             byte[] sum = last.clone();
             for (int round = 1; round < iterations; round++) {
+                if (round % ROUNDS_PER_CHECKPOINT == 1) {
+                    RunningCall.checkpoint();
+                }
                 last = Prf.run(function, last);
                 for (int i = 0; i < sum.length; i++) {
                     sum[i] ^= last[i];

@@ -18,6 +18,7 @@ import org.ferrohsm.core.mechanism.MechanismFamily;
 import org.ferrohsm.core.mechanism.NewKey;
 import org.ferrohsm.core.mechanism.parameter.MechanismParameters;
 import org.ferrohsm.core.mechanism.parameter.PbeParameters;
+import org.ferrohsm.core.quota.RunningCall;
 
 /** Keys and IVs that the older PKCS #12 files are made with (RFC 7292 appendix B, PKCS#11 3.2 section 6.38). */
 final class Pkcs12Family implements MechanismFamily {
@@ -80,9 +81,22 @@ final class Pkcs12Family implements MechanismFamily {
 
         private static PKCS12ParametersGenerator started(PbeParameters given) {
             Pbkdf2Family.checkIterations(given.iterations());
-            PKCS12ParametersGenerator generator = new PKCS12ParametersGenerator(new SHA1Digest());
+            PKCS12ParametersGenerator generator = new PKCS12ParametersGenerator(new CancellableSha1());
             generator.init(given.password(), given.salt(), (int) given.iterations());
             return generator;
+        }
+    }
+
+    /** The generator's loop has no other place where it could be paused or cancelled. */
+    private static final class CancellableSha1 extends SHA1Digest {
+        private int rounds;
+
+        @Override
+        public int doFinal(byte[] out, int offset) {
+            if (++rounds % Pbkdf2Family.ROUNDS_PER_CHECKPOINT == 0) {
+                RunningCall.checkpoint();
+            }
+            return super.doFinal(out, offset);
         }
     }
 }

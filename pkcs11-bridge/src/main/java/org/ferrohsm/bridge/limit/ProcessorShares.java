@@ -1,0 +1,148 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.bridge.limit;
+
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.LongSupplier;
+
+/**
+ * Divides processor time among users, however many threads each has. A user may use what the others leave, less room for them to double,
+ * and always an equal share. One share is left for the clients themselves and for Java's collector.
+ *
+ * <p>Whichever calling thread finds a sample due takes it, so an idle daemon does nothing and no call waits for a lock.
+ */
+final class ProcessorShares {
+    static final long SAMPLE_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+
+    private static final double SECOND = 1e9;
+    /** What a user can save up for a burst. */
+    private static final double MOST_CREDIT = SECOND / 2;
+    /** Bounds the pause after a long call. */
+    private static final double MOST_DEBT = 20 * SECOND;
+    /** The part of a core from which a user counts as busy. */
+    private static final double BUSY = 0.02;
+
+    private final int cores;
+    private final LongSupplier nanoTime;
+    private final List<Share> shares = new CopyOnWriteArrayList<>();
+    private final ReentrantLock sampling = new ReentrantLock();
+    private volatile long sampledAt;
+
+    ProcessorShares(int cores, LongSupplier nanoTime) {
+        this.cores = cores;
+        this.nanoTime = nanoTime;
+        this.sampledAt = nanoTime.getAsLong();
+    }
+
+    /** Adds a user. */
+    Share add() {
+        Share share = new Share();
+        shares.add(share);
+        return share;
+    }
+
+    private void sampleIfDue(long now) {
+        if (now - sampledAt < SAMPLE_NANOS || !sampling.tryLock()) {
+            return;
+        }
+        try {
+            long elapsed = now - sampledAt;
+            if (elapsed >= SAMPLE_NANOS) {
+                sampledAt = now;
+                sample(now, elapsed);
+            }
+        } finally {
+            sampling.unlock();
+        }
+    }
+
+    private void sample(long now, long elapsed) {
+        double load = 0;
+        int busy = 0;
+        for (Share share : shares) {
+            share.sample(now, elapsed);
+            load += share.load;
+            busy += share.load > BUSY ? 1 : 0;
+        }
+        for (Share share : shares) {
+            int others = busy - (share.load > BUSY ? 1 : 0);
+            double allowed = Math.max(cores / (others + 2.0), cores - 2 * (load - share.load));
+            share.balance = Math.max(-MOST_DEBT, Math.min(MOST_CREDIT, share.balance + allowed * elapsed - share.used));
+        }
+    }
+
+    /** One user's processor time. */
+    final class Share {
+        private final Set<Meter> meters = ConcurrentHashMap.newKeySet();
+        private final AtomicLong unsampled = new AtomicLong();
+        /** Nanoseconds in the last sample. */
+        private long used;
+        /** Cores in use, averaged over about a second. */
+        private double load;
+
+        private volatile double balance = MOST_CREDIT;
+
+        /** Whether there is another user. */
+        boolean isContended() {
+            return shares.size() > 1;
+        }
+
+        /** Counts a thread's time for this user until the meter is closed. */
+        Meter meter(LongSupplier threadTime) {
+            Meter meter = new Meter(this, threadTime);
+            meters.add(meter);
+            return meter;
+        }
+
+        private void sample(long now, long elapsed) {
+            for (Meter meter : meters) {
+                // Reading a clock is a system call, and most connections are idle.
+                if (now - elapsed - meter.activeAt < SECOND && meter.read()) {
+                    meter.activeAt = now;
+                }
+            }
+            used = unsampled.getAndSet(0);
+            load += ((double) used / elapsed - load) * Math.min(1, elapsed / SECOND);
+        }
+    }
+
+    /** One thread's processor time. */
+    final class Meter {
+        private final Share share;
+        private final LongSupplier threadTime;
+        private long seen;
+        private volatile long activeAt = nanoTime.getAsLong();
+
+        private Meter(Share share, LongSupplier threadTime) {
+            this.share = share;
+            this.threadTime = threadTime;
+            this.seen = threadTime.getAsLong();
+        }
+
+        /** Notes that the thread has work, and says whether its user has time left for it. */
+        boolean mayRun() {
+            long now = nanoTime.getAsLong();
+            activeAt = now;
+            sampleIfDue(now);
+            return share.balance >= 0;
+        }
+
+        private synchronized boolean read() {
+            long more = Math.max(0, threadTime.getAsLong() - seen);
+            seen += more;
+            share.unsampled.addAndGet(more);
+            return more > 0;
+        }
+
+        void close() {
+            share.meters.remove(this);
+            read();
+        }
+    }
+}

@@ -1,0 +1,131 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.bridge.limit;
+
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
+import org.ferrohsm.bridge.platform.LibC;
+import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.core.quota.RunningCall;
+import org.ferrohsm.wire.Call;
+import org.jspecify.annotations.Nullable;
+
+/** Decides when the calls of one connection run. Used by that connection's thread alone. */
+public final class Throttle implements RunningCall.Scheduler, AutoCloseable {
+    private static final long LONGEST_WAIT = TimeUnit.MINUTES.toNanos(5);
+    /** Longer than a call's pause, since many more connections than calls can be waiting. */
+    private static final long CONNECTION_PAUSE = TimeUnit.MILLISECONDS.toNanos(500);
+
+    private final User user;
+    private final ProcessorShares.Share share;
+    private final BooleanSupplier gone;
+    private final LongSupplier nanoTime;
+    private Call call = Call.C_Initialize;
+    private boolean running;
+
+    /** Null while the owner is the only user, as in a private daemon: nothing is measured then. */
+    private ProcessorShares.@Nullable Meter meter;
+
+    Throttle(User user, ProcessorShares.Share share, BooleanSupplier gone, LongSupplier nanoTime) {
+        this.user = user;
+        this.share = share;
+        this.gone = gone;
+        this.nanoTime = nanoTime;
+    }
+
+    /** Delays a new connection once if its user is out of time, since setting it up takes time too. */
+    public void connected() {
+        if (!mayRun()) {
+            LockSupport.parkNanos(CONNECTION_PAUSE);
+        }
+    }
+
+    /**
+     * Waits until a call may run, which it does until {@link #suspend}.
+     *
+     * @throws HsmException DEVICE_MEMORY if the user has reached a limit, FUNCTION_CANCELED if the client has gone, FUNCTION_FAILED if the
+     *     wait was too long
+     */
+    public void admit(Call next) {
+        call = next;
+        awaitTurn();
+        if (user.quota().isLimited()) {
+            user.requireRoom(next);
+        }
+    }
+
+    @Override
+    public void checkpoint() {
+        requireClient();
+        awaitTurn();
+    }
+
+    @Override
+    public void suspend() {
+        if (running) {
+            running = false;
+            user.queue(call).release();
+        }
+    }
+
+    private void awaitTurn() {
+        long began = nanoTime.getAsLong();
+        if (!running && user.quota().isLimited()) {
+            enter(user.queue(call));
+        }
+        while (!mayRun()) {
+            LockSupport.parkNanos(ProcessorShares.SAMPLE_NANOS);
+            requireClient();
+            if (nanoTime.getAsLong() - began > LONGEST_WAIT) {
+                throw overloaded();
+            }
+        }
+    }
+
+    /** The owner's time is measured, so that others leave room for it, but never limited. */
+    private boolean mayRun() {
+        if (meter == null && share.isContended()) {
+            meter = share.meter(LibC.load().threadTime());
+        }
+        return meter == null || meter.mayRun() || !user.quota().isLimited();
+    }
+
+    private void enter(Semaphore queue) {
+        try {
+            running = queue.tryAcquire(0, TimeUnit.NANOSECONDS);
+            if (!running) {
+                running = queue.tryAcquire(LONGEST_WAIT, TimeUnit.NANOSECONDS);
+                requireClient();
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        if (!running) {
+            throw overloaded();
+        }
+    }
+
+    private void requireClient() {
+        if (gone.getAsBoolean()) {
+            throw Fault.FUNCTION_CANCELED.because("the client has gone, or the daemon is stopping");
+        }
+    }
+
+    private HsmException overloaded() {
+        return Fault.FUNCTION_FAILED.because(user.quota().account()
+                + " has queued more work than its share of the processors can do: make fewer calls at once");
+    }
+
+    @Override
+    public void close() {
+        RunningCall.unbind();
+        suspend();
+        if (meter != null) {
+            meter.close();
+        }
+    }
+}

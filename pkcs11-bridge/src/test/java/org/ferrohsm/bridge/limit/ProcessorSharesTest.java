@@ -1,0 +1,52 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.bridge.limit;
+
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** Users with simulated clocks, on eight cores. */
+class ProcessorSharesTest {
+    private static final int STEPS = 10_000;
+
+    @Test
+    void a_user_who_is_alone_gets_all_cores() {
+        assertArrayEquals(new double[] {8}, granted(8), 0.01);
+    }
+
+    @Test
+    void a_light_user_is_never_held_up_and_leaves_most_to_a_heavy_one() {
+        assertArrayEquals(new double[] {0.5, 7}, granted(0.5, 7.5), 0.03);
+    }
+
+    @Test
+    void heavy_users_get_equal_shares_however_many_threads_they_have() {
+        assertArrayEquals(new double[] {2, 2, 2}, granted(3, 3, 8), 0.1);
+    }
+
+    /** The cores that users get on average, who would like so many. */
+    private static double[] granted(double... wanted) {
+        AtomicLong now = new AtomicLong();
+        ProcessorShares shares = new ProcessorShares(8, now::get);
+        long[] used = new long[wanted.length];
+        List<ProcessorShares.Meter> meters = IntStream.range(0, wanted.length)
+                .mapToObj(user -> shares.add().meter(() -> used[user]))
+                .toList();
+        for (int step = 0; step < STEPS; step++) {
+            for (int user = 0; user < wanted.length; user++) {
+                if (meters.get(user).mayRun()) {
+                    used[user] += (long) (wanted[user] * ProcessorShares.SAMPLE_NANOS);
+                }
+            }
+            now.addAndGet(ProcessorShares.SAMPLE_NANOS);
+        }
+        return Arrays.stream(used)
+                .mapToDouble(nanos -> (double) nanos / now.get())
+                .toArray();
+    }
+}
