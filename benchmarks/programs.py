@@ -15,6 +15,8 @@ from pathlib import Path
 PIN = "benchmark-1234"
 FIRST_RUNS = int(os.environ.get("FIRST_RUNS", 5))
 LATER_RUNS = int(os.environ.get("LATER_RUNS", 31))
+# Between the first program and the later ones, as when a person types them.
+PAUSE_SECONDS = 4
 LINGER_SECONDS = 5
 TIMEOUT_SECONDS = 120
 SOCKET_FOLDERS = [name % os.geteuid() for name in ("/run/user/%d/ferrohsm-private", "/dev/shm/ferrohsm-%d", "/tmp/ferrohsm-%d")]
@@ -97,6 +99,7 @@ def row(name, program, reset):
     for _ in range(FIRST_RUNS):
         reset()
         first.append(milliseconds(program, OURS))
+    time.sleep(PAUSE_SECONDS)
     pairs = [(milliseconds(program, OURS), milliseconds(program, SOFTHSM)) for _ in range(LATER_RUNS)]
     ours, theirs = map(statistics.median, zip(*pairs))
     print(f"| {name} | {statistics.median(first):.0f} | {ours:.1f} | {theirs:.1f} | {ours / theirs:.2f} |", flush=True)

@@ -155,7 +155,12 @@ public final class Daemon {
         DaemonSettings settings = config.daemon().forOneUser();
         Server server = new Server(listener, new Accounts(libc), settings, around, life::isCurrent, UnixStream::peer);
         life.watch(server, runtime, listener);
+        WarmUp warmUp = new WarmUp(runtime, around);
+        if (config.daemon().lingerSeconds() > 0) {
+            warmUp.start();
+        }
         server.run();
+        warmUp.stop();
     }
 
     private UnixListener listener(HsmConfig config) throws IOException {

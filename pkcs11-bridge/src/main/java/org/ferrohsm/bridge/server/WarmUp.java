@@ -1,0 +1,94 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.bridge.server;
+
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import org.ferrohsm.core.attribute.Template;
+import org.ferrohsm.core.boot.HsmRuntime;
+import org.ferrohsm.core.ck.Cka;
+import org.ferrohsm.core.ck.Ckf;
+import org.ferrohsm.core.ck.Cko;
+import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.core.session.Application;
+import org.ferrohsm.core.session.Session;
+
+/**
+ * Reads a public key as ssh does, until Java has compiled that code. A private daemon serves too few programs to get there by
+ * itself, and the interpreter takes several times as long.
+ */
+final class WarmUp {
+    /** HotSpot compiles a method after 256 calls. */
+    private static final int ROUNDS = 300;
+    /** The program that started the daemon goes first. */
+    private static final long DELAY_MILLIS = 500;
+
+    private static final long LIMIT_SECONDS = 3;
+    private static final long STOP_SECONDS = 20;
+
+    private final HsmRuntime runtime;
+    private final Connection.Surroundings around;
+    private final CountDownLatch stopped = new CountDownLatch(1);
+    private final Thread thread = new Thread(this::run, "warm-up");
+
+    WarmUp(HsmRuntime runtime, Connection.Surroundings around) {
+        this.runtime = runtime;
+        this.around = around;
+    }
+
+    void start() {
+        thread.setDaemon(true);
+        thread.start();
+    }
+
+    /** Waits for the current round, so that the store can be closed. */
+    void stop() {
+        stopped.countDown();
+        try {
+            thread.join(TimeUnit.SECONDS.toMillis(STOP_SECONDS));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private void run() {
+        try {
+            if (stopped.await(DELAY_MILLIS, TimeUnit.MILLISECONDS)) {
+                return;
+            }
+            long end = around.nanoTime().getAsLong() + TimeUnit.SECONDS.toNanos(LIMIT_SECONDS);
+            for (int i = 0;
+                    i < ROUNDS && stopped.getCount() > 0 && around.nanoTime().getAsLong() - end < 0;
+                    i++) {
+                readPublicKey();
+            }
+        } catch (HsmException e) {
+            around.log().detail("skipped the warm-up: " + e.getMessage());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private void readPublicKey() {
+        long[] slots = runtime.slots().slotIds(true);
+        if (slots.length == 0) {
+            return;
+        }
+        Application application = runtime.newApplication("ferrohsm daemon");
+        try {
+            runtime.slots().tokenInfo(application, slots[0]);
+            Session session = runtime.sessions().open(application, slots[0], Ckf.CKF_SERIAL_SESSION);
+            runtime.objects()
+                    .findInit(
+                            session,
+                            Template.builder()
+                                    .put(Cka.CKA_CLASS, Cko.CKO_PUBLIC_KEY)
+                                    .build());
+            for (long key : runtime.objects().find(session, 1)) {
+                runtime.objects().read(session, key, Cka.CKA_KEY_TYPE, Cka.CKA_LABEL, Cka.CKA_ID);
+            }
+        } finally {
+            runtime.closeApplication(application);
+        }
+    }
+}
