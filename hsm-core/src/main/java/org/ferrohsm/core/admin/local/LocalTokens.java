@@ -7,7 +7,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import org.ferrohsm.bridge.limit.User;
 import org.ferrohsm.core.admin.TokenOperations;
 import org.ferrohsm.core.policy.Profile;
 import org.ferrohsm.core.secret.SecretBytes;
