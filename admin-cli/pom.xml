@@ -19,10 +19,6 @@
       <artifactId>hsm-embedded</artifactId>
     </dependency>
     <dependency>
-      <groupId>org.ferrohsm</groupId>
-      <artifactId>hsm-embedded</artifactId>
-    </dependency>
-    <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
     </dependency>
