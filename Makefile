@@ -45,7 +45,7 @@ $(BUILT): $(SOURCES) | build-deps
 	@$(MVN) -DskipTests -Dmaven.test.skip -Dspotless.check.skip -pl $$(echo $(PRODUCT) | tr ' ' ,) package
 	@touch $@
 
-dist: $(BUILT)  ## lays the product out under dist/
+dist: $(BUILT)  ## builds a relocatable tree in dist/
 	@scripts/dist.sh "$(CURDIR)/dist"
 
 install: dist  ## copies dist/ to PREFIX (default /usr/local; DESTDIR is honoured)
@@ -64,8 +64,24 @@ image: deb  ## makes a container image in target/image/ferrohsm.tar, for `podman
 	@scripts/image.sh "$(CURDIR)/target/deb" "$(CURDIR)/target/image/ferrohsm.tar"
 
 .PHONY: release
-release: deb  ## makes target/release: archive, packages, checksums; SIGNING_KEY, a key in a token, signs them
+release: deb  ## makes target/release: archive, packages, SBOM, checksums; SIGNING_KEY, a key in a token, signs them
+	@.ci/provision.sh release
 	@scripts/release.sh "$(CURDIR)/dist" "$(CURDIR)/target/release"
+
+.PHONY: reproducible packages pages large
+reproducible: release  ## builds the release a second time, in another folder, and compares the two
+	@scripts/reproducible.sh target/release
+
+packages: release  ## installs, upgrades and removes the release on a fresh Debian 12 with tokens in use (as root)
+	@.ci/provision.sh packages
+	@interop-tests/packages/run.sh target/release
+
+pages: dist | deps  ## follows every page of the documentation, or PAGES, in bash and zsh
+	@interop-tests/pages/run.sh dist $(PAGES)
+
+large: dist  ## signs and encrypts a file of SIZE (5G) in constant memory
+	@.ci/provision.sh demo large
+	@interop-tests/large/run.sh dist $(SIZE)
 
 # What runs afterwards is somebody's project, which has nothing but that repository.
 publish: dist  ## puts the jars and the BOM into the Maven repository REPOSITORY (a URL; target/repository), and uses them
@@ -92,7 +108,7 @@ sequences:  ## makes random sequences of calls against the security profiles, RU
 		$(MVN) -Dspotless.check.skip -pl hsm-core -am test -Dtest=CallSequencesTest -Dsurefire.failIfNoSpecifiedTests=false \
 		|| exit 1; done
 
-rules:  ## searches deeper for calls that show a sensitive key, DEPTH derivations one after the other (3)
+rules:  ## searches deeper for calls that reveal a sensitive key, DEPTH derivations one after the other (3)
 	@$(MVN) -Dspotless.check.skip -pl hsm-core -am test -Dtest=KeySearchTest -Dsurefire.failIfNoSpecifiedTests=false \
 		-Dferrohsm.search.depth=$(or $(DEPTH),3)
 
@@ -104,7 +120,7 @@ fuzz:  ## fuzzes all decoders, or TARGETS, SECONDS each (60): make fuzz SECONDS=
 	@$(MAKE) -s -C pkcs11-native fuzz JAVA_HOME=$(JDK)
 	@JAVA_HOME=$(JDK) scripts/fuzz.sh $(or $(SECONDS),60) $(TARGETS)
 
-demo: demo-deps dist  ## one key through three doors, explained step by step
+demo: demo-deps dist  ## uses one key from C, Java and the command line, explained step by step
 	@interop-tests/demo/demo.sh
 
 story: demo-deps dist  ## a release that two of three people approve, and an auditor's proof of it
@@ -114,7 +130,7 @@ wycheproof:  ## Wycheproof's vectors through the core and the JCA provider: make
 	@$(MVN) -pl hsm-core,interop-tests -am test -Dtest=WycheproofTest -Dsurefire.failIfNoSpecifiedTests=false \
 		"-Dferrohsm.wycheproof=$$(realpath "$(or $(VECTORS),$(error VECTORS is the folder testvectors_v1 of Wycheproof))")"
 
-soak: | deps  ## makes 10,000 TLS handshakes by keys of a token, and signs by one key in 64 threads for a minute
+soak: | deps  ## makes 10,000 TLS handshakes with keys in a token, and signs with one key in 64 threads for a minute
 	@$(MVN) -Dspotless.check.skip -pl jca-provider -am test -Dtest=HandshakesTest,ManyThreadsTest -Dsurefire.failIfNoSpecifiedTests=false \
 		-Dtest.jvm.args="-Dsoak.handshakes=10000 -Dsoak.signatures=1500"
 
@@ -122,7 +138,7 @@ race: | deps  ## lets 32 threads of 4 processes race for one approval, ROUNDS ti
 	@$(MVN) -pl hsm-core -am test -Dtest=ApprovalRaceTest -Dsurefire.failIfNoSpecifiedTests=false \
 		-Dferrohsm.race.rounds=$(or $(ROUNDS),1000)
 
-nonces: | deps  ## has 8 processes protect TEXTS messages each (10,000) by one key, and looks for a nonce that came twice
+nonces: | deps  ## has 8 processes protect TEXTS messages each (10,000) with one key, and checks that no nonce repeats
 	@$(MVN) -pl hsm-core -am test -Dtest=NonceStormTest -Dsurefire.failIfNoSpecifiedTests=false \
 		-Dferrohsm.nonces=$(or $(TEXTS),10000)
 
@@ -135,16 +151,16 @@ anchors: dist  ## signs while the server of every anchor stalls, and checks the 
 	@scripts/stalled-anchors.py dist
 
 # A Go module of its own, of which the tests here need no more than the program.
-s3:  ## installs VersityGW by Go, a real S3 server with object lock, and tries the anchor against it
+s3:  ## installs VersityGW with Go, a real S3 server with object lock, and tries the anchor against it
 	@command -v go >/dev/null || { echo "Go is needed to install VersityGW"; exit 2; }
 	@GOBIN="$(CURDIR)/target/tools" go install github.com/versity/versitygw/cmd/versitygw@v1.8.0
 	@$(MVN) -pl hsm-core -am test -Dtest=ObjectStoreServerTest -Dsurefire.failIfNoSpecifiedTests=false
 
-crowd: | deps  ## looks who has room on a token with 100,000 limited keys and a program that asks 10,000 times (half an hour)
+crowd: | deps  ## checks that others can still work on a token with 100,000 limited keys and a program that asks 10,000 times (half an hour)
 	@$(MVN) -pl hsm-core -am test -Dtest=CrowdedTokenTest -Dsurefire.failIfNoSpecifiedTests=false \
 		-Dferrohsm.crowd.keys=100000 -Dferrohsm.crowd.calls=10000 -Dferrohsm.crowd.store=sqlite
 
-crash: | deps  ## kills a process under load 2,000 times and looks whether anything was lost (about an hour)
+crash: | deps  ## kills a process under load 2,000 times and checks that nothing was lost (about an hour)
 	@$(MVN) -pl hsm-core -am test -Dtest=CrashTest -Dsurefire.failIfNoSpecifiedTests=false -Dferrohsm.crash.rounds=2000
 
 fairness: dist  ## as root: two users sign while a third overuses their daemon for SECONDS (600)

@@ -4,7 +4,7 @@
 #
 # Installs what the build, the tests and the demo need and this machine lacks. Looks for commands and files first, so that
 # it costs nothing where all is there; runs apt-get only when something is missing and only when it may, and else names
-# the packages. With arguments, looks for those sets only: build demo test fuzz engine image bench.
+# the packages. With arguments, looks for those sets only: build demo test fuzz engine image release large packages bench.
 set -u
 
 # set, a command or the pattern of a file, the Debian package that has it
@@ -50,6 +50,9 @@ fuzz  /usr/lib/llvm-*/lib/clang/*/lib/linux/libclang_rt.fuzzer-x86_64.a libclang
 engine docker          docker.io
 engine dockerd         docker.io
 image buildah          buildah
+release python3        python3
+large /usr/bin/time    time
+packages debootstrap   debootstrap
 image dpkg-deb         dpkg
 bench softhsm2-util    softhsm2
 bench p11-kit          p11-kit

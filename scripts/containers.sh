@@ -12,8 +12,8 @@ image=ferrohsm/softhsm2:debian12
 folder=$PWD/target/engine
 
 if ! docker info >/dev/null 2>&1; then
-    [ "$(id -u)" = 0 ] || { echo "No Docker engine answers, and only root may start one." >&2; exit 1; }
-    echo "No Docker engine answers: starting one in $folder" >&2
+    [ "$(id -u)" = 0 ] || { echo "No Docker engine is running, and only root may start one." >&2; exit 1; }
+    echo "No Docker engine is running: starting one in $folder" >&2
     .ci/provision.sh engine
     mkdir -p "$folder"
     export DOCKER_HOST="unix://$folder/docker.sock"
@@ -32,7 +32,7 @@ fi
 if ! docker image inspect "$image" >/dev/null 2>&1; then
     [ "$(id -u)" = 0 ] || { echo "Only root may make the image $image." >&2; exit 1; }
     .ci/provision.sh image
-    echo "Making the image $image of Debian's packages (some minutes, once)" >&2
+    echo "Building the image $image from Debian's packages (a few minutes, once)" >&2
     root=$folder/root
     rm -rf "$root"
     mkdir -p "$root"

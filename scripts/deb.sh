@@ -21,6 +21,8 @@ umask 022
 all=$work/all
 scripts/install.sh "$dist" /usr "$all" >/dev/null
 tree=usr/lib/ferrohsm
+# These differ from build to build; archive.sh creates them during installation.
+rm -f "$all/$tree"/lib/java/*.classlist "$all/$tree/lib/java/archive.release"
 
 # give PACKAGE PATH...: moves what is installed at these paths into a package
 give() {
@@ -44,7 +46,7 @@ finish() {
         echo "Section: utils"
         echo "Priority: optional"
         echo "Depends: $2"
-        echo "Installed-Size: $(du -sk --exclude=DEBIAN "$package" | cut -f 1)"
+        echo "Installed-Size: $(find "$package" -type f -printf '%s\n' | awk '{ size += int(($1 + 1023) / 1024) } END { print size }')"
         echo "Description: $3"
         fold -s -w 75 | sed 's/ *$//; s/^/ /'
     } >"$package/DEBIAN/control"
@@ -66,14 +68,16 @@ finish() {
     (cd "$package" && find . -type f ! -path './DEBIAN/*' -printf '%P\n' | LC_ALL=C sort | xargs -d '\n' md5sum) \
         >"$package/DEBIAN/md5sums"
     chmod -R u=rwX,go=rX "$package"
+    find "$package" -exec touch -h -d "@$SOURCE_DATE_EPOCH" {} +
     dpkg-deb --root-owner-group -Zxz --build "$package" "$folder/$1_${version}_$arch.deb" >/dev/null
     echo "$folder/$1_${version}_$arch.deb"
 }
 
 mkdir -p "$folder"
+rm -f "$folder"/*.deb
 mkdir -p "$work/ferrohsm-runtime/usr/lib/jvm"
 scripts/runtime.sh "$work/ferrohsm-runtime/usr/lib/jvm/ferrohsm-runtime"
-finish ferrohsm-runtime "libc6 (>= 2.34), zlib1g" "Java runtime with what FerroHSM needs" <<END
+finish ferrohsm-runtime "libc6 (>= 2.34), zlib1g" "minimal Java runtime for FerroHSM" <<END
 The part of OpenJDK that the FerroHSM packages run on, so that no other Java has to be installed. An installed Java of version
 17 or later is used in its place.
 END
@@ -82,7 +86,7 @@ mkdir -p "$work/ferrohsm/$tree/lib/java" "$work/libferrohsm-pkcs11/$tree/lib/jav
 give ferrohsm usr/bin usr/share "$tree/bin" "$tree/share" \
     $(cd "$all" && ls "$tree"/lib/java/ferrohsm-cli.* "$tree"/lib/java/picocli-*.jar)
 give libferrohsm-pkcs11 "$tree/lib/libferrohsm-pkcs11.so" \
-    $(cd "$all" && ls "$tree"/lib/java/ferrohsm-pkcs11-bridge.jar "$tree"/lib/java/ferrohsm.classlist)
+    $(cd "$all" && ls "$tree"/lib/java/ferrohsm-pkcs11-bridge.jar)
 rm -f "$all/usr/lib/libferrohsm-pkcs11.so"
 give libferrohsm-java "$tree/lib"
 
@@ -91,7 +95,7 @@ mkdir -p "$java"
 ln -s ../../lib/ferrohsm/lib/java/ferrohsm-jca.jar "$java/ferrohsm-jca.jar"
 finish libferrohsm-java "ferrohsm-runtime | java17-runtime-headless, libargon2-1, libc6 (>= 2.34)" \
     "software HSM: provider for Java programs" <<END
-FerroHSM keeps keys in tokens that no program can read them from. This package has the provider for the Java Cryptography
+FerroHSM keeps keys in tokens, where programs can use them but not read them. This package has the provider for the Java Cryptography
 Architecture, /usr/share/java/ferrohsm-jca.jar, and the classes that the other packages run.
 END
 
@@ -118,7 +122,6 @@ rm -rf "$units"
 cp -a "$command/$tree/share/doc/ferrohsm/." "$command/usr/share/doc/ferrohsm/"
 rm -rf "$command/$tree/share/doc"
 rm -f "$command/usr/share/doc/ferrohsm/LICENSE"
-cp CHANGELOG.md "$command/usr/share/doc/ferrohsm/"
 # Links to them would lead out of the package's own folder: the files themselves.
 find "$command/usr/share" -type l | while IFS= read -r link; do
     cp --remove-destination "$command/$tree/share/${link#"$command"/usr/share/}" "$link"
@@ -128,7 +131,7 @@ gzip -9n "$command"/usr/share/man/man1/*.1
 sed -i '1{/^#!/d}' "$command/usr/share/bash-completion/completions/ferrohsm"
 install -m 644 deploy/debian/ferrohsm.conf "$command/etc/ferrohsm/ferrohsm.conf"
 finish ferrohsm "libferrohsm-pkcs11 (= $version), adduser" "software HSM: command and daemon" <<END
-FerroHSM keeps keys in tokens that no program can read them from. Programs use them through PKCS#11 or Java; policies say which
+FerroHSM keeps keys in tokens, where programs can use them but not read them. Programs use them through PKCS#11 or Java; policies say which
 operations need the approval of several people, and every use is in a log that anyone can verify. This package has the command
 ferrohsm, the daemon and the documentation.
 END

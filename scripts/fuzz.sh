@@ -48,7 +48,7 @@ broken=''
 for target in ${*:-$(echo "$targets" | awk '{ print $1 }')}; do
     # shellcheck disable=SC2046 # two words
     set -- $(echo "$targets" | awk -v target="$target" '$1 == target { print $2, $3 }')
-    [ $# = 2 ] || { echo "there is no target $target but$(echo "$targets" | awk '{ printf " %s", $1 }')"; exit 2; }
+    [ $# = 2 ] || { echo "unknown target $target; choose from$(echo "$targets" | awk '{ printf " %s", $1 }')"; exit 2; }
     here=target/fuzz/$target
     mkdir -p "$here/corpus"
     rm -f "$here"/crash-* "$here"/timeout-* "$here"/oom-* "$here"/leak-* "$here"/slow-unit-*

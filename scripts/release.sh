@@ -3,9 +3,11 @@
 # SPDX-License-Identifier: Apache-2.0
 #
 # release.sh DIST FOLDER: puts together what is published: an archive of the tree with a Java runtime, to be unpacked anywhere;
-# the Debian packages that lie in FOLDER/../deb; their checksums. With SIGNING_KEY, the label of a key in a token, the checksums
+# the Debian packages that lie in FOLDER/../deb; an SBOM; their checksums.
+# With SIGNING_KEY, the label of a key in a token, the checksums
 # are signed by it (SIGNING_PIN says where its PIN is, as --pin takes it).
 set -eu
+export LC_ALL=C.UTF-8
 cd "$(dirname "$0")/.."
 dist=$1
 folder=$2
@@ -19,11 +21,14 @@ rm -rf "$folder"
 mkdir -p "$folder"
 cp -a "$dist" "$work/$name"
 # They fit one place only; lib/archive.sh makes them there.
-rm -f "$work/$name/lib/java/"*.jsa "$work/$name/lib/java/archive.release"
+rm -f "$work/$name/lib/java/"*.jsa "$work/$name/lib/java/"*.classlist "$work/$name/lib/java/archive.release"
 scripts/runtime.sh "$work/$name/runtime"
 tar -C "$work" --sort=name --mtime="@$SOURCE_DATE_EPOCH" --owner=0 --group=0 --numeric-owner --mode=u=rwX,go=rX -cf - "$name" |
     gzip -9n >"$folder/$name.tar.gz"
 cp target/deb/*.deb "$folder/"
+JAVA_HOME=$(scripts/build-java.sh) mvn -q -B -ntp -Ppublish -pl admin-cli,pkcs11-bridge,jca-provider -am cyclonedx:makeAggregateBom \
+    -DprojectType=application -DoutputFormat=json -DoutputReactorProjects=false -Dcyclonedx.skipNotDeployed=false
+scripts/sbom.py target/bom.json "$work/$name" >"$folder/$name.cdx.json"
 (cd "$folder" && sha256sum -- * >"$work/SHA256SUMS" && mv "$work/SHA256SUMS" .)
 if [ -n "${SIGNING_KEY:-}" ]; then
     "$dist/bin/ferrohsm" key sign "$SIGNING_KEY" ${SIGNING_PIN:+--pin "$SIGNING_PIN"} \

@@ -9,15 +9,18 @@ lib=$(cd "$(dirname "$0")" && pwd -P)
 root=${lib%/lib}
 . "$lib/find-java.sh"
 find_java || exit 70
+[ -w "$lib/java" ] || { echo "ferrohsm: cannot write to $lib/java: run this as its owner" >&2; exit 1; }
 
 # archive NAME JAR
 archive() {
     target=$lib/java/$1.jsa
     scratch=$(mktemp -d) || exit 1
     set_class_path "$2"
+    list=$lib/java/$1.classlist
+    [ -e "$list" ] || list=$java_home/lib/classlist
     # G1 alone can put objects into an archive; Javas later than 17 take them out with any collector.
     if (cd "$scratch" && "$java_home/bin/java" -Xshare:dump -Xlog:disable -Xlog:all=off -XX:+UseG1GC \
-        "-XX:SharedClassListFile=$lib/java/$1.classlist" "-XX:SharedArchiveFile=$scratch/archive" \
+        "-XX:SharedClassListFile=$list" "-XX:SharedArchiveFile=$scratch/archive" \
         -cp "$class_path" >/dev/null 2>&1) && cp "$scratch/archive" "$target.new" && mv -f "$target.new" "$target"; then
         chmod 644 "$target"
     else
@@ -27,6 +30,9 @@ archive() {
     rm -rf "$scratch"
 }
 
+if [ ! -e "$lib/java/ferrohsm-cli.classlist" ] && [ -e "$lib/java/ferrohsm-cli.jar" ]; then
+    "$lib/record-classes.sh" >/dev/null 2>&1 || echo "ferrohsm: $lib/record-classes.sh failed; programs will start slower" >&2
+fi
 # A package may have one without the other.
 [ ! -e "$lib/java/ferrohsm-pkcs11-bridge.jar" ] || archive ferrohsm ferrohsm-pkcs11-bridge.jar
 [ ! -e "$lib/java/ferrohsm-cli.jar" ] || archive ferrohsm-cli ferrohsm-cli.jar

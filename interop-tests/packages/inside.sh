@@ -1,0 +1,72 @@
+#!/bin/bash
+# SPDX-FileCopyrightText: The FerroHSM authors
+# SPDX-License-Identifier: Apache-2.0
+#
+# The part of run.sh that runs in the chroot.
+set -euo pipefail
+[ -e /first-signature.sh ] || { echo "This installs and removes packages: start it through run.sh." >&2; exit 2; }
+trap 'echo "FAILED in line $LINENO: $BASH_COMMAND" >&2' ERR
+export DEBIAN_FRONTEND=noninteractive
+module=/usr/lib/ferrohsm/lib/libferrohsm-pkcs11.so
+socket=/run/ferrohsm/daemon.sock
+
+as() { runuser -u "$1" -- env PIN=24681357 SO_PIN=97531864 bash -ec "cd; $2"; }
+apt() { apt-get -qy "$@" >/apt.log 2>&1 || { cat /apt.log; return 1; }; }
+# generate LABEL: a command that creates a key through the library
+generate() { echo "pkcs11-tool --module $module --login --pin \$PIN --keypairgen --key-type EC:prime256v1 --label $1 >/dev/null"; }
+
+useradd -m -d '/home/Ünit Test' reader
+(cd /release && sha256sum --quiet -c SHA256SUMS)
+
+echo "The README's first signature, from the archive"
+as reader 'mkdir archive; cd archive; tar xf /release/*.tar.gz --strip-components 1; PATH=$PWD/bin:$PATH; . /first-signature.sh'
+
+echo "The same from the packages"
+time { apt install /release/*.deb && as reader '. /first-signature.sh'; }
+
+echo "An upgrade while programs create keys, through a private daemon and through the machine's"
+mkdir /newer
+for package in /release/*.deb; do
+    dpkg-deb -R "$package" /unpacked
+    sed -i -E 's/^Version: .*/&+1/; s/(\(= [^)]*)/\1+1/' /unpacked/DEBIAN/control
+    dpkg-deb -Znone -b /unpacked /newer >/dev/null
+    rm -r /unpacked
+done
+install -d -o ferrohsm -g ferrohsm -m 750 /var/lib/ferrohsm /run/ferrohsm
+for user in reader ferrohsm; do
+    as $user 'ferrohsm token init --label work --so-pin env:SO_PIN --pin env:PIN'
+done
+as ferrohsm "echo \$\$ >daemon.pid; exec ferrohsm daemon --socket $socket" &
+daemon=$!
+until [ -S $socket ]; do kill -0 $daemon; sleep 0.2; done
+programs=()
+for user in reader ferrohsm; do
+    as $user "$(generate before); echo before >acknowledged"
+    as $user "until [ -e /stop ]; do $(generate 'key$((++n))') 2>>errors && echo key\$n >>acknowledged; sleep 1; done" &
+    programs+=($!)
+done
+apt install /newer/*.deb
+for user in reader ferrohsm; do
+    as $user "$(generate after); echo after >>acknowledged"
+done
+
+echo "Removal while they still run"
+apt purge ferrohsm libferrohsm-pkcs11 libferrohsm-java ferrohsm-runtime
+touch /stop
+wait "${programs[@]}"
+# What systemd would do.
+kill "$(cat /var/lib/ferrohsm/daemon.pid)"
+wait $daemon || true
+rm -r /run/ferrohsm
+[ ! -e /usr/lib/ferrohsm ]
+
+echo "After installing again, every acknowledged key is there and the log is intact"
+apt install /newer/*.deb
+for user in reader ferrohsm; do
+    as $user 'ferrohsm key list --pin env:PIN >keys
+        while read -r label; do grep -q "^private .* $label " keys; done <acknowledged
+        echo "$USER: $(wc -l <acknowledged) keys"
+        ferrohsm key sign before --pin env:PIN --in keys --out keys.sig
+        openssl dgst -sha256 -verify <(ferrohsm key export before) -signature keys.sig keys
+        ferrohsm audit verify'
+done

@@ -1,0 +1,24 @@
+#!/bin/bash
+# SPDX-FileCopyrightText: The FerroHSM authors
+# SPDX-License-Identifier: Apache-2.0
+#
+# run.sh RELEASE: tries the archive and the Debian packages of a release on a fresh Debian 12 without Java, in a chroot.
+# Needs root. MIRROR selects the Debian mirror; ROOTFS names an existing minimal Debian to copy instead of downloading one.
+set -euo pipefail
+[ "$(id -u)" = 0 ] || { echo "Only root can create the chroot." >&2; exit 2; }
+here=$(realpath "$(dirname "$0")")
+root=$(mktemp -d)
+trap 'rm -rf --one-file-system "$root"' EXIT
+chmod 755 "$root"
+
+if [ -n "${ROOTFS:-}" ]; then
+    cp -a "$ROOTFS/." "$root"
+else
+    echo "Installing Debian 12 in $root"
+    debootstrap --variant=minbase --include=openssl,opensc,libargon2-1,adduser bookworm "$root" ${MIRROR:+"$MIRROR"} >/dev/null
+fi
+cp -r "$1" "$root/release"
+cp "$here/inside.sh" "$root/"
+sed -n '/^## A first signature/,/^```$/p' "$here/../../README.md" | sed '1,/^```sh/d; $d' >"$root/first-signature.sh"
+# With namespaces of its own, no mount and no process outlives the test.
+timeout -s KILL 1800 unshare --pid --net --kill-child --mount-proc="$root/proc" chroot "$root" env -i PATH=/usr/sbin:/usr/bin /inside.sh

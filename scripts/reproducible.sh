@@ -1,0 +1,19 @@
+#!/bin/bash
+# SPDX-FileCopyrightText: The FerroHSM authors
+# SPDX-License-Identifier: Apache-2.0
+#
+# reproducible.sh RELEASE: builds the current commit again, in another folder and time zone, and compares the result with the
+# release in that folder. Both must be built with the same JDK and C compiler.
+set -euo pipefail
+release=$(realpath "$1")
+cd "$(dirname "$0")/.."
+git diff --quiet HEAD || { echo "Commit your changes first: the second build uses a clone." >&2; exit 2; }
+work=$(mktemp -d)
+git clone -q . "$work/second build"
+TZ=Asia/Tokyo make -s -C "$work/second build" release SIGNING_KEY=
+if ! diff "$release/SHA256SUMS" "$work/second build/target/release/SHA256SUMS"; then
+    echo "The builds differ. The second one is in $work; diffoscope shows the differences." >&2
+    exit 1
+fi
+rm -rf "$work"
+echo "Both builds are identical."

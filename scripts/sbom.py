@@ -1,0 +1,40 @@
+#!/usr/bin/env python3
+# SPDX-FileCopyrightText: The FerroHSM authors
+# SPDX-License-Identifier: Apache-2.0
+#
+"""sbom.py BOM TREE: prints the CycloneDX SBOM of a release, from Maven's BOM and the tree that is shipped.
+
+Keeps the libraries that are really in the tree, adds the Java runtime, and fails if a jar is not accounted for.
+"""
+import hashlib
+import json
+import re
+import sys
+from pathlib import Path
+
+bom = json.loads(Path(sys.argv[1]).read_text(encoding="utf-8"))
+tree = Path(sys.argv[2])
+jars = {hashlib.sha256(jar.read_bytes()).hexdigest(): jar.name for jar in tree.glob("lib/java/*.jar")}
+
+ours = [each for each in bom["components"] if each["group"] == "org.ferrohsm"]
+for module in ours:
+    # These would describe Maven's intermediate files.
+    module.pop("hashes", None)
+libraries = [each for each in bom["components"] if any(jars.pop(digest["content"], None) for digest in each.get("hashes", []))]
+unknown = [name for name in jars.values() if not name.startswith(("ferrohsm-", *(module["name"] for module in ours)))]
+if unknown:
+    sys.exit("These jars are shipped but missing from the SBOM: " + ", ".join(unknown))
+
+version = re.search(r'JAVA_VERSION="(.*)"', (tree / "runtime/release").read_text(encoding="utf-8"))[1]
+purl = "pkg:generic/openjdk@" + version
+runtime = {"type": "platform", "bom-ref": purl, "name": "OpenJDK", "version": version, "purl": purl,
+           "licenses": [{"expression": "GPL-2.0-only WITH Classpath-exception-2.0"}]}
+bom["components"] = ours + libraries + [runtime]
+
+product = bom["metadata"]["component"]["bom-ref"]
+shipped = {each["bom-ref"] for each in bom["components"]}
+graph = {each["ref"]: sorted(shipped.intersection(each.get("dependsOn", []))) for each in bom["dependencies"] if each["ref"] in shipped}
+graph[product] = [each["bom-ref"] for each in ours + [runtime]]
+bom["dependencies"] = [{"ref": ref, "dependsOn": graph[ref]} for ref in sorted(graph)]
+bom["metadata"].pop("timestamp", None)
+print(json.dumps(bom, indent=2, sort_keys=True))
