@@ -2,7 +2,7 @@
 # SPDX-FileCopyrightText: The FerroHSM authors
 # SPDX-License-Identifier: Apache-2.0
 #
-# One key through three doors: a C program, a Java program and an operator use the same keys in the same token, and
+# One key through three interfaces: a C program, a Java program and an operator use the same keys in the same token, and
 # every use is in one audit chain. Works in a temporary folder on the product under dist/; stops at the first result that
 # is not what it says.
 set -eu
@@ -28,17 +28,17 @@ pin.argon2.lanes = 1
 END
 
 step() {
-    printf '\n\033[1m%s\033[0m\n' "$*"
+    if [ -t 1 ] && [ -z "${NO_COLOR:-}" ]; then printf '\n\033[1m%s\033[0m\n' "$*"; else printf '\n%s\n' "$*"; fi
 }
 
 # Shows a command as the reader would type it, and runs it.
 run() {
     echo "  \$ $*" | sed "s|$dist|dist|g; s|$here/||g; s|\$ /[^ ]*/bin/java|\$ java|"
-    "$@" >output 2>&1 || fail "ended with $?"
+    "$@" >output 2>&1 || fail "exited with $?"
 }
 
 fail() {
-    echo "THE DEMO FAILS: $*" >&2
+    echo "THE DEMO FAILED: $*" >&2
     [ ! -s output ] || sed 's/^/    /' output >&2
     exit 1
 }
@@ -48,7 +48,7 @@ show() {
 }
 
 expect() {
-    grep -q -e "$1" output || fail "there is no \"$1\" in what it said"
+    grep -q -e "$1" output || fail "the output does not contain \"$1\""
 }
 
 pkcs11() {
@@ -67,7 +67,7 @@ echo "one hundred crowns to Ada" >order.txt
 echo "two hundred crowns to Grace" >second.txt
 printf 'the launch code is 0000' >secret.txt
 
-step "1. The C door: pkcs11-tool makes a token and sets its PINs."
+step "1. From C: pkcs11-tool creates a token and sets its PINs."
 pkcs11 --init-token --slot-index 0 --label demo --so-pin "$SO_PIN"
 pkcs11 --init-pin --login --login-type so --so-pin "$SO_PIN" --pin "$PIN"
 
@@ -77,7 +77,7 @@ expect 'never extractable'
 pkcs11 --login --pin "$PIN" --keypairgen --key-type EC:prime256v1 --id 02 --label ec --usage-sign
 expect 'never extractable'
 
-step "3. The operator's door: the ferrohsm command sees the same keys."
+step "3. From the command line: ferrohsm sees the same keys."
 ferrohsm key list --token demo --pin env:PIN
 show
 expect '^private  rsa:2048  rsa    01'
@@ -87,11 +87,11 @@ step "4. C signs a file, with each key."
 pkcs11 --login --pin "$PIN" --sign -m SHA256-RSA-PKCS --id 01 -i order.txt -o order.rsa.sig
 pkcs11 --login --pin "$PIN" --sign -m ECDSA-SHA256 --signature-format openssl --id 02 -i order.txt -o order.ec.sig
 
-step "5. The Java door: a Java program signs another file with the same RSA key."
+step "5. From Java: a program signs another file with the same RSA key."
 run "$("$here/../../scripts/build-java.sh")/bin/javac" -d . -cp "$dist/lib/java/ferrohsm-jca.jar" "$here/Demo.java"
 java sign rsa second.txt second.sig
 
-step "6. OpenSSL, which knows nothing of us, verifies all three with the public keys."
+step "6. OpenSSL, which has never seen the token, verifies all three signatures with the public keys."
 for key in 01 02; do
     pkcs11 --read-object --type pubkey --id "$key" -o "$key.der"
     run openssl pkey -pubin -inform DER -in "$key.der" -out "$key.pem"
@@ -114,12 +114,12 @@ echo "    $(cat decrypted.txt)"
 step "8. Somebody tries a wrong PIN."
 echo "  \$ pkcs11-tool --module dist/lib/libferrohsm-pkcs11.so --login --pin 0000 --list-objects"
 if pkcs11-tool --module "$dist/lib/libferrohsm-pkcs11.so" --login --pin 0000 --list-objects >output 2>&1; then
-    fail "the wrong PIN was taken"
+    fail "the wrong PIN was accepted"
 fi
 expect CKR_PIN_INCORRECT
 echo "    CKR_PIN_INCORRECT"
 
-step "9. Every use, by whichever door, is in one audit log, and so is the wrong PIN."
+step "9. Every use, through any interface, is in one audit log, and so is the wrong PIN."
 ferrohsm audit show
 cut -c 1-132 output | sed 's/^/    /'
 for operation in TOKEN_INIT KEY_GENERATE KEY_USE_OPEN 'LOGIN .*PIN_INCORRECT'; do
@@ -130,19 +130,20 @@ ferrohsm audit verify
 show
 expect '^OK: '
 
-step "10. The intruder edits the log: record $seq shall name another program."
+step "10. The intruder edits the log, so that record $seq blames another program."
 before=$(sqlite3 store.db "SELECT hex(record) FROM audit WHERE seq = $seq")
 after=$(echo "$before" | sed 's/706B637331312D746F6F6C/706B637331312D666F6F6C/')
 [ "$before" != "$after" ] || fail "record $seq does not name pkcs11-tool"
-echo "  \$ sqlite3 store.db \"UPDATE audit SET record = (it, with pkcs11-fool for pkcs11-tool) WHERE seq = $seq\""
-sqlite3 store.db "UPDATE audit SET record = x'$after' WHERE seq = $seq" >output 2>&1 || fail "sqlite3 ended with $?"
+echo "  \$ sqlite3 store.db \"UPDATE audit SET record = replace(record, 'pkcs11-tool', 'pkcs11-fool') WHERE seq = $seq\""
+sqlite3 store.db "UPDATE audit SET record = x'$after' WHERE seq = $seq" >output 2>&1 || fail "sqlite3 exited with $?"
 
 step "11. Verification names the record."
 echo "  \$ dist/bin/ferrohsm audit verify"
 code=0
 "$dist/bin/ferrohsm" audit verify >output 2>&1 || code=$?
 show
-[ "$code" = 41 ] || fail "it ended with $code, not with 41 (edited)"
+[ "$code" = 41 ] || fail "it exited with $code, not 41 (edited)"
 expect "^DAMAGED: record $seq "
 
-step "The demo is done: all of it was as it says."
+step "The demo is done: every check passed."
+echo "Next, run \`make story\` to see approvals, or \`make install\` and follow \"A first signature\" in README.md."

@@ -29,11 +29,11 @@ pin.argon2.lanes = 1
 END
 
 step() {
-    printf '\n\033[1m%s\033[0m\n' "$*"
+    if [ -t 1 ] && [ -z "${NO_COLOR:-}" ]; then printf '\n\033[1m%s\033[0m\n' "$*"; else printf '\n%s\n' "$*"; fi
 }
 
 fail() {
-    echo "THE STORY FAILS: $*" >&2
+    echo "THE STORY FAILED: $*" >&2
     [ ! -s output ] || sed 's/^/    /' output >&2
     exit 1
 }
@@ -45,7 +45,7 @@ run() {
     echo "  \$ $*" | sed "s|$dist|dist|g; s|$here/||g; s|\$ /[^ ]*/bin/java|\$ java|"
     code=0
     "$@" >output 2>&1 || code=$?
-    [ "$code" = "$wanted" ] || fail "it ended with $code, not with $wanted"
+    [ "$code" = "$wanted" ] || fail "it exited with $code, not $wanted"
 }
 
 show() {
@@ -53,7 +53,7 @@ show() {
 }
 
 expect() {
-    grep -q -e "$1" output || fail "there is no \"$1\" in what it said"
+    grep -q -e "$1" output || fail "the output does not contain \"$1\""
 }
 
 ferrohsm() {
@@ -124,14 +124,14 @@ approve "$id" olga OLGA
 ferrohsm 0 policy apply policy.json --so-pin env:SO_PIN
 show
 
-step "2. A key with the tag that the policy speaks of."
+step "2. A key with the tag that the policy governs."
 ferrohsm 0 key generate --type ec:P-256 --label release --tags release --pin env:PIN
 show
 ferrohsm 0 policy explain --label release sign --pin env:PIN
 show
 expect 'needs approval, by rule "release" (line 7)'
 
-step "3. The build server signs, and is refused: the request has a name."
+step "3. The build server tries to sign. The token refuses, and opens a request."
 sign 1 app-1.0 app-1.0.sig
 grep -e FUNCTION_REJECTED output | sed 's/^/    /' | cut -c 1-170
 expect CKR_FUNCTION_REJECTED
@@ -139,7 +139,7 @@ request
 release=$id
 [ ! -s app-1.0.sig ] || fail "something was signed"
 
-step "4. Alice, at her terminal, looks whether it is about the file that she knows, and approves."
+step "4. Alice checks that the request is about the right file, and approves."
 ferrohsm 0 approval show "$release" --file app-1.0
 show
 expect 'publish app-1.0'
@@ -151,7 +151,7 @@ expect 'nothing was signed'
 approve "$release" alice ALICE
 expect 'is pending'
 
-step "5. One is not enough, nor is Alice twice, nor an officer."
+step "5. One approval is not enough. Alice cannot count twice, and an officer cannot stand in."
 sign 1 app-1.0 app-1.0.sig
 expect CKR_FUNCTION_REJECTED
 approve "$release" alice ALICE
@@ -168,7 +168,7 @@ ferrohsm 0 approval import vote.txt
 show
 expect 'is approved'
 
-step "7. Another file is refused still; the one that was approved is signed, once."
+step "7. Another file is still refused; the one that was approved is signed, once."
 sign 1 app-evil app-evil.sig
 expect CKR_FUNCTION_REJECTED
 sign 0 app-1.0 app-1.0.sig
@@ -198,7 +198,7 @@ approve "$id" carol CAROL
 java 3 app-evil evil.sig
 java 0 app-1.1 app-1.1.sig
 java 3 app-1.1 again.sig
-[ ! -e again.sig ] && [ ! -e evil.sig ] || fail "what was not approved was signed"
+[ ! -e again.sig ] && [ ! -e evil.sig ] || fail "something was signed without approval"
 run 0 openssl dgst -sha256 -verify key.pem -signature app-1.1.sig app-1.1
 show
 expect '^Verified OK$'
@@ -222,7 +222,7 @@ cp pending.out output
 grep -e '^C_' output | sed 's/^/    /'
 verify app-1.2
 
-step "11. It may also end, and another process take the signature up by its number."
+step "11. The program can also exit, and another process can collect the signature by its id."
 echo "the program, version 1.3" >app-1.3
 run 0 env FERROHSM_DEBUG=1 ./pending "$dist/lib/libferrohsm-pkcs11.so" leave app-1.3
 request
@@ -245,7 +245,7 @@ ferrohsm 0 audit export auditor.log
 ferrohsm 0 audit show --tail 200
 grep "$release" output | cut -c 1-150 | sed 's/^/    /'
 [ "$(grep -c "APPROVAL_USE.*$release" output)" = 1 ] || fail "it was not used exactly once"
-[ "$(grep -c "APPROVAL_APPROVE.*$release" output)" = 3 ] || fail "not three votes were taken: alice's two and bob's"
+[ "$(grep -c "APPROVAL_APPROVE.*$release" output)" = 3 ] || fail "expected three votes: alice's two and bob's"
 seq=$(grep "APPROVAL_USE.*$release" output | awk '{ print $1 }')
 mv audit-*.key auditor.key
 mkdir away && mv store.db* seal.key away/
@@ -263,4 +263,4 @@ ferrohsm 0 audit prove --check proof.txt --checkpoint-keys checkpoint.keys
 show
 expect "$release"
 
-step "The story is done: all of it was as it says."
+step "The story is done: every check passed."

@@ -4,13 +4,10 @@ package org.ferrohsm.interop;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import org.ferrohsm.interop.fixture.Daemon;
 import org.ferrohsm.interop.fixture.Home;
 import org.ferrohsm.interop.fixture.Page;
-import org.ferrohsm.interop.fixture.Product;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -20,14 +17,13 @@ class ProgramsPageIT {
     Path folder;
 
     @Test
-    void every_command_on_the_page_succeeds() throws IOException {
+    void every_command_on_the_page_succeeds() {
         Home home = new Home(folder);
-        Files.createSymbolicLink(folder.resolve("dist"), Product.built().root());
         String commands = String.join("\n", Page.of("programs.md").blocks("sh"));
         assertTrue(commands.contains("certutil"), commands);
         // Served: each program would start a JVM of its own.
         try (Daemon daemon = home.daemon()) {
-            home.run("sh", "-exc", commands)
+            Page.follow(home, "set -x\n" + commands)
                     .succeeded()
                     .says("Verified OK")
                     .says("against public key in the token... ok")

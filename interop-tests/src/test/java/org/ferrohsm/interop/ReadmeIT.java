@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.ferrohsm.interop.fixture.Home;
 import org.ferrohsm.interop.fixture.Outcome;
+import org.ferrohsm.interop.fixture.Page;
 import org.ferrohsm.interop.fixture.Product;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -29,25 +30,22 @@ class ReadmeIT {
     void begin() throws IOException {
         home = new Home(folder);
         Files.createSymbolicLink(folder.resolve("dist"), Product.built().root());
-        Files.copy(README, folder.resolve("README.md"));
     }
 
     @Test
     void one_key_signs_from_c_and_java_and_the_command_line_shows_both() throws IOException {
-        String pins = "export PIN=24681357 SO_PIN=97531864\n";
         String first = block("sh", "A first signature");
-        assertTrue(first.startsWith(pins), first);
-        home.run("sh", "-ec", first).succeeded().says("Verified OK");
+        Page.follow(home, first).succeeded().says("Verified OK");
 
         home.with("PIN", "24681357");
-        home.run("sh", "-ec", "rm README.sig\n" + block("sh", "From C (PKCS#11)"))
+        Page.follow(home, block("sh", "From C (PKCS#11)"))
                 .succeeded()
                 .says("Key pair generated")
                 .says("Verified OK");
         runJava(block("java", "From Java"));
 
         Outcome operator =
-                home.run("sh", "-ec", block("sh", "From the command line")).succeeded();
+                Page.follow(home, block("sh", "From the command line")).succeeded();
         operator.says("private  ec:P-256  signer   01").says("KEY_GENERATE").says("OK: the audit log");
         operator.says("actor=pkcs11 pkcs11-tool").says("actor=java Program");
     }

@@ -97,7 +97,7 @@ class WebServersIT {
     }
 
     private static String ofThisTest(String block) {
-        return block.replace("pin-value=1234", "pin-value=" + Home.PIN);
+        return block.replace("pin-value=24681357", "pin-value=" + Home.PIN);
     }
 
     /** Starts the server, and reloads it under load: every client is answered. */
