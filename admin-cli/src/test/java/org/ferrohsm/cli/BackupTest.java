@@ -80,11 +80,11 @@ class BackupTest {
         Files.write(Path.of(file), bytes);
         Operator.Outcome damaged = operator.runs("backup", "verify", file);
         assertEquals(10, damaged.code());
-        assertTrue(damaged.err().contains("is not as it was written"), damaged.err());
+        assertTrue(damaged.err().contains("has been changed or damaged"), damaged.err());
         Operator.Outcome none =
                 operator.runs("backup", "verify", operator.configuration().toString());
         assertEquals(2, none.code());
-        assertTrue(none.err().contains("is no backup"), none.err());
+        assertTrue(none.err().contains("is not a backup"), none.err());
     }
 
     @Test

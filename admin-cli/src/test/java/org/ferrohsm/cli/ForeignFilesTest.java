@@ -69,6 +69,17 @@ class ForeignFilesTest {
     }
 
     @Test
+    void a_key_is_imported_from_a_pipe() throws Exception {
+        assertEquals(0, new ProcessBuilder("mkfifo", in("pipe")).start().waitFor());
+        Process writer = new ProcessBuilder("openssl", "genpkey", "-algorithm", "ed25519", "-out", in("pipe")).start();
+        try {
+            succeeds("key", "import", in("pipe"));
+        } finally {
+            writer.destroy();
+        }
+    }
+
+    @Test
     void no_part_of_a_file_is_dropped_silently() throws IOException {
         Files.writeString(folder.resolve("two.key"), text("ca.key").repeat(2));
         refused("several private keys", "key", "import", in("two.key"));

@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.cli.command;
 
-import java.io.BufferedInputStream;
 import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -49,7 +48,8 @@ final class DataFiles {
 
     /** The same with another file. */
     static <T> T read(@Nullable Path file, Reader<T> reader) {
-        try (InputStream data = file == null ? System.in : new BufferedInputStream(Files.newInputStream(file))) {
+        // Not buffered: on Java 17 a BufferedInputStream cannot read a pipe, such as /dev/stdin.
+        try (InputStream data = file == null ? System.in : Files.newInputStream(file)) {
             return reader.read(data);
         } catch (NoSuchFileException e) {
             throw new CliException(ExitCode.NOT_FOUND, "there is no file " + file);

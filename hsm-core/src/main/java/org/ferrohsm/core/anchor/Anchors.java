@@ -5,9 +5,8 @@ package org.ferrohsm.core.anchor;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
-import java.io.Reader;
+import java.io.StringReader;
 import java.net.URI;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
@@ -20,6 +19,8 @@ import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.seal.HostJce;
 import org.ferrohsm.core.secret.SecretBytes;
+import org.ferrohsm.core.text.Setting;
+import org.ferrohsm.core.text.SmallText;
 import org.ferrohsm.core.tlog.NoteException;
 import org.ferrohsm.core.tlog.NoteKey;
 import org.ferrohsm.core.tlog.NoteVerifier;
@@ -99,19 +100,18 @@ public final class Anchors {
     private Anchor objectStore(String name, URI bucket) {
         Properties properties = new Properties();
         Path file = settings.s3KeyFile();
-        try (Reader reader = Files.newBufferedReader(file, UTF_8)) {
-            properties.load(reader);
+        try {
+            properties.load(new StringReader(SmallText.read(file)));
         } catch (IOException e) {
             throw Fault.ARGUMENTS_BAD.because("cannot read the key for S3, audit.anchor.s3.key.file = " + file, e);
         }
-        String keyId = properties.getProperty("access-key-id");
-        String secret = properties.getProperty("secret-access-key");
-        if (keyId == null || secret == null) {
-            throw Fault.ARGUMENTS_BAD.because(
-                    file + " must have the lines access-key-id = ID and secret-access-key = KEY");
+        String keyId = Setting.value(properties.getProperty("access-key-id", ""));
+        String secret = Setting.value(properties.getProperty("secret-access-key", ""));
+        if (keyId.isEmpty() || secret.isEmpty()) {
+            throw Fault.ARGUMENTS_BAD.because(file + " must have the lines access-key-id = ID and secret-access-key = KEY");
         }
         RequestSigner signer = new RequestSigner(
-                keyId.strip(), SecretBytes.adopt(("AWS4" + secret.strip()).getBytes(UTF_8)), settings.s3Region());
+                keyId, SecretBytes.adopt(("AWS4" + secret).getBytes(UTF_8)), settings.s3Region());
         return new ObjectStoreAnchor(name, bucket, settings.s3Days(), signer, settings.engines(), settings.clock());
     }
 

@@ -69,11 +69,12 @@ public final class BackupFile implements AutoCloseable {
 
         static Header read(DataInputStream in, Path file) throws IOException {
             if (!Arrays.equals(in.readNBytes(TITLE.length), TITLE)) {
-                throw Fault.ARGUMENTS_BAD.because(file + " is no backup that `ferrohsm backup create` has written");
+                throw Fault.ARGUMENTS_BAD.because(file + " is not a backup written by `ferrohsm backup create`");
             }
             int length = in.readInt();
             if (length < 0 || length > MAX_ROOT) {
-                throw Fault.DATA_INVALID.because("the backup " + file + " is damaged at its beginning; use another");
+                throw Fault.DATA_INVALID.because(
+                        "the header of the backup " + file + " is damaged; use another backup");
             }
             byte[] root = new byte[length];
             in.readFully(root);

@@ -71,8 +71,7 @@ public record Manifest(String proof, AuditRecord record) {
             String proof = new String(in.readNBytes(MAX_PROOF + 1), StandardCharsets.UTF_8);
             return of(file, found, proof);
         } catch (EOFException e) {
-            throw Fault.DATA_INVALID.because(
-                    "the backup " + file + " has no end: it was cut, or not written to its end; use another", e);
+            throw Fault.DATA_INVALID.because("the backup " + file + " is truncated; use another backup", e);
         } catch (IOException e) {
             throw Fault.ARGUMENTS_BAD.because("cannot read the backup " + file + ": " + e.getMessage(), e);
         }
@@ -97,7 +96,7 @@ public record Manifest(String proof, AuditRecord record) {
     }
 
     private static HsmException changed(Path file, @Nullable Exception cause) {
-        String what = "the backup " + file + " is not as it was written: it has been changed or damaged; use another";
+        String what = "the backup " + file + " has been changed or damaged; use another backup";
         return cause == null ? Fault.DATA_INVALID.because(what) : Fault.DATA_INVALID.because(what, cause);
     }
 

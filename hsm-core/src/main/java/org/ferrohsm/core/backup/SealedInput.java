@@ -31,7 +31,7 @@ final class SealedInput extends InputStream {
             int length = in.readInt();
             boolean known = kind == SealedOutput.MORE || kind == SealedOutput.LAST;
             if (!known || length < Envelope.OVERHEAD || length > SealedOutput.SEGMENT + Envelope.OVERHEAD) {
-                throw Fault.DATA_INVALID.because("what should be a segment of the backup is none");
+                throw Fault.DATA_INVALID.because("the backup has an invalid segment");
             }
             byte[] sealed = new byte[length];
             in.readFully(sealed);

@@ -50,7 +50,7 @@ public final class Administration {
             present.filter(before -> policy.version() <= before.policy().version())
                     .ifPresent(before -> {
                         throw Fault.ARGUMENTS_BAD.because("the policy's version is " + policy.version() + ", and "
-                                + before.policy().version() + " is in force: number it higher");
+                                + before.policy().version() + " is in force: use a higher version");
                     });
             requireReachable(policy, people);
             InForce deciding = present.orElseGet(() -> new InForce(policy, text, Governance.hash(text), people));
@@ -145,8 +145,8 @@ public final class Administration {
     private static void requireReachable(PolicyDocument policy, People people) {
         for (Quorum quorum : policy.quorums()) {
             if (!people.canMeet(quorum)) {
-                throw Fault.ARGUMENTS_BAD.because(
-                        "there are not enough approvers for " + quorum + ": enrol them first");
+                throw Fault.ARGUMENTS_BAD.because("there are not enough approvers for " + quorum
+                        + ": enrol more first, or replace a key with `ferrohsm approver enroll NAME --public NEW.pub`");
             }
         }
     }

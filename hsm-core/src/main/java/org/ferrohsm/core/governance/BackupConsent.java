@@ -82,7 +82,7 @@ public final class BackupConsent {
             for (Governed token : governed(tx, asker)) {
                 perform(tx, token, about).ifPresent(refusal -> {
                     throw Fault.FUNCTION_REJECTED.because(
-                            "an approval has ended while the backup was written: begin anew");
+                            "an approval expired while the backup was being written: start again");
                 });
             }
             return audit.append(

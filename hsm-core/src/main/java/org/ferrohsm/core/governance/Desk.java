@@ -102,8 +102,8 @@ final class Desk {
         return book.retired(tx, ROW + id).map(bytes -> {
             Dossier dossier = decode(bytes);
             if (!dossier.state().isOver()) {
-                throw Fault.DEVICE_ERROR.because("request " + id
-                        + " is an earlier one of itself that has been put back: the store has been changed");
+                throw Fault.DEVICE_ERROR.because(
+                        "request " + id + " has been put back to an earlier state: the store has been changed");
             }
             return dossier;
         });
@@ -221,7 +221,7 @@ final class Desk {
     private void requireReviewed(StoreReader tx, Book book) {
         all(tx, book).stream().filter(Desk::isOfEmergency).findFirst().ifPresent(each -> {
             throw Fault.FUNCTION_REJECTED.because("request " + each.request().id()
-                    + " waits: the last use in an emergency is reviewed before the next");
+                    + " waits: the last emergency use must be reviewed before the next one");
         });
     }
 

@@ -146,7 +146,7 @@ public final class Governance {
             if (desk.find(tx, book, request)
                     .filter(each -> !each.state().isOver())
                     .isEmpty()) {
-                throw Fault.FUNCTION_REJECTED.because("request " + request + " is over");
+                throw Fault.FUNCTION_REJECTED.because("request " + request + " is closed");
             }
             book.putBeside(tx, Desk.beside(request), use.encode());
             return true;

@@ -84,7 +84,7 @@ public record SavedUse(
         try {
             RecordFields fields = RecordFields.parse(bytes);
             if (fields.number(1) != FORMAT) {
-                throw new CborException("another version of the format");
+                throw new CborException("unsupported format version");
             }
             SavedUse saved = new SavedUse(
                     fields.text(2),

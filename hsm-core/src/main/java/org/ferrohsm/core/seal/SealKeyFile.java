@@ -94,7 +94,7 @@ public final class SealKeyFile implements SealKeySource {
         }
         byte[] text;
         try (InputStream in = Files.newInputStream(file)) {
-            text = in.readNBytes(SealKeyText.LENGTH + 1);
+            text = in.readNBytes(2 * SealKeyText.LENGTH);
         }
         try {
             return new SealKey(SealKeyText.parse(text, file), location());

@@ -40,21 +40,30 @@ final class SealKeyText {
     }
 
     /**
-     * The key in {@code text}; a missing newline at the end does not matter.
+     * The key in {@code text}; white space around it and a byte-order mark do not matter.
      *
      * @throws HsmException GENERAL_ERROR if this is no seal key, or a damaged one
      */
     static SecretBytes parse(byte[] text, Path file) {
-        int length = text.length > 0 && text[text.length - 1] == '\n' ? text.length - 1 : text.length;
-        if (length < HEADER.length || !Arrays.equals(text, 0, HEADER.length, HEADER, 0, HEADER.length)) {
+        int begin = 0;
+        int end = text.length;
+        // The bytes of a byte-order mark are negative.
+        while (begin < end && text[begin] <= ' ') {
+            begin++;
+        }
+        while (end > begin && text[end - 1] <= ' ') {
+            end--;
+        }
+        int length = end - begin;
+        if (length < HEADER.length || !Arrays.equals(text, begin, begin + HEADER.length, HEADER, 0, HEADER.length)) {
             throw Fault.GENERAL_ERROR.because(
                     file + " is not a FerroHSM seal key (it does not begin with ferrohsm-seal-key-v1:): check"
-                            + " seal.key.file");
+                            + " seal.key.file, and that the file is not saved as UTF-16");
         }
         if (length != LENGTH - 1) {
             throw damaged(file);
         }
-        byte[] encoded = Arrays.copyOfRange(text, HEADER.length, length);
+        byte[] encoded = Arrays.copyOfRange(text, begin + HEADER.length, end);
         byte[] body = new byte[0];
         try {
             body = Base64.getDecoder().decode(encoded);

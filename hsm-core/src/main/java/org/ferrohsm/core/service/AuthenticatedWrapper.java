@@ -35,7 +35,7 @@ final class AuthenticatedWrapper implements KeyWrapper {
     AuthenticatedWrapper(
             Mechanism mechanism, byte[] associatedData, BiFunction<HsmObject, MessageParameters, byte[]> nonces) {
         if (mechanism.messageForm() == null) {
-            throw Fault.MECHANISM_INVALID.because(mechanism.name() + " does not wrap with authentication");
+            throw Fault.MECHANISM_INVALID.because(mechanism.name() + " does not support authenticated wrapping");
         }
         this.mechanism = mechanism;
         this.associatedData = associatedData;
@@ -80,7 +80,7 @@ final class AuthenticatedWrapper implements KeyWrapper {
             whole = stream.finish(wrapped, 0, wrapped.length);
         } catch (HsmException e) {
             throw e.fault() == Fault.ENCRYPTED_DATA_INVALID
-                    ? Fault.WRAPPED_KEY_INVALID.because("the wrapped key is not what was wrapped", e)
+                    ? Fault.WRAPPED_KEY_INVALID.because("the wrapped key failed authentication", e)
                     : e;
         }
         return SecretBytes.adopt(whole);
@@ -96,6 +96,6 @@ final class AuthenticatedWrapper implements KeyWrapper {
         if (given instanceof MessageParameters parameters) {
             return parameters;
         }
-        throw Fault.MECHANISM_PARAM_INVALID.because("the parameters of a message are needed");
+        throw Fault.MECHANISM_PARAM_INVALID.because("the message parameters are missing");
     }
 }

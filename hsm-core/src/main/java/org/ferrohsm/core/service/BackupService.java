@@ -77,7 +77,7 @@ public final class BackupService {
 
         Path target = file.toAbsolutePath();
         if (Files.exists(target)) {
-            throw Fault.ARGUMENTS_BAD.because(file + " is there already: name a new file");
+            throw Fault.ARGUMENTS_BAD.because(file + " already exists: name a new file");
         }
 
         Path part = target.resolveSibling(target.getFileName() + ".part");

@@ -95,7 +95,7 @@ final class Completion {
         boolean byUrl = attributes.bytes(Cka.CKA_URL).length > 0;
         // Section 4.6.3, footnotes 2 to 4.
         if (value.length == 0 && !byUrl) {
-            throw Fault.TEMPLATE_INCOMPLETE.because("a certificate has a CKA_VALUE or a CKA_URL");
+            throw Fault.TEMPLATE_INCOMPLETE.because("a certificate needs a CKA_VALUE or a CKA_URL");
         }
         boolean hashed = attributes.bytes(Cka.CKA_HASH_OF_SUBJECT_PUBLIC_KEY).length > 0
                 && attributes.bytes(Cka.CKA_HASH_OF_ISSUER_PUBLIC_KEY).length > 0;
@@ -116,7 +116,7 @@ final class Completion {
     private static void requireKnown(AttributeSet attributes) {
         for (long type : TRUSTS) {
             if (!KNOWN_TRUSTS.contains(attributes.number(type, Ckt.CKT_TRUST_UNKNOWN))) {
-                throw Fault.ATTRIBUTE_VALUE_INVALID.because(Cka.name(type) + " is no CKT_*");
+                throw Fault.ATTRIBUTE_VALUE_INVALID.because(Cka.name(type) + " is not a CKT_* value");
             }
         }
     }
@@ -138,7 +138,8 @@ final class Completion {
         }
         AttributeValue given = attributes.get(type);
         if (given != null && given.length() > 0 && !Arrays.equals(given.asBytes(), value)) {
-            throw Fault.ATTRIBUTE_VALUE_INVALID.because(Cka.name(type) + " is not what follows from the object");
+            throw Fault.ATTRIBUTE_VALUE_INVALID.because(
+                    Cka.name(type) + " does not match the object's other attributes");
         }
         boolean declined = given != null && given.length() == 0 && type == Cka.CKA_CHECK_VALUE;
         if (!declined) {

@@ -97,7 +97,7 @@ final class Consent {
                     key,
                     use.call.type(),
                     Fault.FUNCTION_REJECTED.because(
-                            "the policy has changed since the operation began, and asks for more: begin it anew"));
+                            "the policy has changed since the operation began, and is stricter now: start again"));
         }
     }
 
@@ -256,7 +256,7 @@ final class Consent {
                     action,
                     before,
                     0,
-                    Fault.FUNCTION_REJECTED.because("the key would be taken away from a rule of the policy"));
+                    Fault.FUNCTION_REJECTED.because("the change would exempt the key from a policy rule"));
         }
     }
 }

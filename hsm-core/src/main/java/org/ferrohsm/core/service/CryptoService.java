@@ -256,7 +256,7 @@ public final class CryptoService {
             Mechanism mechanism = gate.mechanism(session, call.type());
             Mechanism.DigesterFactory factory = mechanism.digester();
             if (factory == null) {
-                throw Fault.MECHANISM_INVALID.because(mechanism.name() + " does not digest");
+                throw Fault.MECHANISM_INVALID.because(mechanism.name() + " is not a digest mechanism");
             }
             mechanism.checkParameters(call.parameters());
             session.begin(OperationKind.DIGEST, new DigestOperation(factory.open()));
@@ -289,7 +289,8 @@ public final class CryptoService {
                         AuditAction.DIGEST_KEY,
                         key,
                         0,
-                        Fault.KEY_INDIGESTIBLE.because("the key's value may not leave it, not even digested"));
+                        Fault.KEY_INDIGESTIBLE.because(
+                                "the key cannot be digested, because its value is not readable"));
             }
             gate.admit(session, AuditAction.DIGEST_KEY, key, 0, Cka.CKA_EXTRACTABLE)
                     .used();
@@ -319,7 +320,7 @@ public final class CryptoService {
         synchronized (session) {
             Operation operation = session.running(kind);
             if (!operation.isAwaiting()) {
-                throw Fault.OPERATION_NOT_INITIALIZED.because("the operation does not wait for approval");
+                throw Fault.OPERATION_NOT_INITIALIZED.because("the operation is not waiting for approval");
             }
             Output output =
                     OperationFlow.aborting(fault -> OperationFlow.abort(session, kind, fault), operation::complete);

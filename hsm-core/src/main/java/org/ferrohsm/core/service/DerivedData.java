@@ -44,8 +44,9 @@ final class DerivedData {
                             && !AttributeValue.of(false).equals(value))
                     || (type == Cka.CKA_EXTRACTABLE && !AttributeValue.of(true).equals(value));
             if (hides || type == Cka.CKA_VALUE) {
-                throw Fault.TEMPLATE_INCONSISTENT.because("a data object that can be read is derived, not with this "
-                        + Cka.name(type) + " (CKM_HKDF_DERIVE makes keys)");
+                throw Fault.TEMPLATE_INCONSISTENT.because(
+                        "this mechanism derives a readable data object, which conflicts with " + Cka.name(type)
+                                + "; use CKM_HKDF_DERIVE for keys");
             }
             boolean key = type == Cka.CKA_CLASS
                     && AttributeValue.of(Cko.CKO_SECRET_KEY).equals(value);
@@ -62,7 +63,7 @@ final class DerivedData {
         try (SecretAttributes secrets = derived.secrets()) {
             SecretBytes value = secrets.get(Cka.CKA_VALUE);
             if (value == null) {
-                throw new IllegalStateException("a derivation without a value");
+                throw new IllegalStateException("the derivation produced no value");
             }
             AttributeSet attributes = draft.attributes().toBuilder()
                     .put(Cka.CKA_VALUE, value.use(byte[]::clone))

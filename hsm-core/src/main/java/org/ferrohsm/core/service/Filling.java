@@ -29,12 +29,12 @@ final class Filling {
         long length = wanted.asLong();
         if (length > unwrapped.length() || length <= unwrapped.length() - unit) {
             throw Fault.TEMPLATE_INCONSISTENT.because(
-                    "a key of " + length + " bytes where " + unwrapped.length() + " were wrapped");
+                    "the template asks for a key of " + length + " bytes, but " + unwrapped.length() + " were wrapped");
         }
         return unwrapped.use(bytes -> {
             for (int i = (int) length; i < bytes.length; i++) {
                 if (bytes[i] != 0) {
-                    throw Fault.WRAPPED_KEY_INVALID.because("filled up with other bytes than zeros");
+                    throw Fault.WRAPPED_KEY_INVALID.because("the padding is not all zeros");
                 }
             }
             return SecretBytes.adopt(Arrays.copyOf(bytes, (int) length));

@@ -278,7 +278,7 @@ public final class KeyService {
         long objectClass = number(template, Cka.CKA_CLASS, Cko.CKO_SECRET_KEY);
         AttributeValue keyType = template.get(Cka.CKA_KEY_TYPE);
         if (keyType == null) {
-            throw Fault.TEMPLATE_INCOMPLETE.because("CKA_KEY_TYPE is needed");
+            throw Fault.TEMPLATE_INCOMPLETE.because("CKA_KEY_TYPE is required");
         }
         if (objectClass != Cko.CKO_SECRET_KEY && objectClass != Cko.CKO_PRIVATE_KEY) {
             throw Fault.TEMPLATE_INCONSISTENT.because("only secret and private keys can be unwrapped");
@@ -351,14 +351,14 @@ public final class KeyService {
 
     static <T> T able(Mechanism mechanism, @Nullable T factory) {
         if (factory == null) {
-            throw Fault.MECHANISM_INVALID.because(mechanism.name() + " cannot do this");
+            throw Fault.MECHANISM_INVALID.because(mechanism.name() + " does not support this operation");
         }
         return factory;
     }
 
     static void requireType(Mechanism mechanism, HsmObject key, Fault otherwise) {
         if (!mechanism.takes(key.keyType())) {
-            throw otherwise.because("the key is not one for " + mechanism.name());
+            throw otherwise.because(mechanism.name() + " cannot be used with this type of key");
         }
     }
 

@@ -25,10 +25,10 @@ final class MessageCiphers {
         MessageForm form = mechanism.messageForm();
         CipherFactory factory = encrypting ? mechanism.encryptor() : mechanism.decryptor();
         if (form == null || factory == null) {
-            throw Fault.MECHANISM_INVALID.because(mechanism.name() + " has no messages");
+            throw Fault.MECHANISM_INVALID.because(mechanism.name() + " does not support message-based operations");
         }
         if (message.tagBits() < 0 || message.tagBits() > MOST_TAG_BITS) {
-            throw Fault.MECHANISM_PARAM_INVALID.because("a tag of " + message.tagBits() + " bits");
+            throw Fault.MECHANISM_PARAM_INVALID.because("invalid tag length: " + message.tagBits() + " bits");
         }
         return new TaggedStream(factory.open(key, form.parameters(message)), message.tagBits(), encrypting);
     }

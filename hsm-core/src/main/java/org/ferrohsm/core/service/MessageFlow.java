@@ -40,7 +40,7 @@ final class MessageFlow {
         synchronized (session) {
             session.refuseSecond(kind);
             if (!able) {
-                throw Fault.MECHANISM_INVALID.because(mechanism.name() + " is no mechanism to " + kind);
+                throw Fault.MECHANISM_INVALID.because(mechanism.name() + " does not support " + kind);
             }
             check.accept(call.parameters());
             HsmObject key = OperationFlow.key(session, mechanism, handle);
@@ -77,7 +77,7 @@ final class MessageFlow {
     /** A whole message, or the end of the process, cannot come between the parts of a message. */
     private static void refuseInMessage(MessageOperation process) {
         if (process.inMessage()) {
-            throw Fault.OPERATION_ACTIVE.because("a message in parts has not been ended");
+            throw Fault.OPERATION_ACTIVE.because("the previous multi-part message is not finished");
         }
     }
 
@@ -85,7 +85,7 @@ final class MessageFlow {
     static <O extends Operation> O begun(MessageOperation process, Class<O> type) {
         Operation message = process.message();
         if (!process.inMessage() || message == null) {
-            throw Fault.OPERATION_NOT_INITIALIZED.because("no message has been begun");
+            throw Fault.OPERATION_NOT_INITIALIZED.because("no message has been started");
         }
         return type.cast(message);
     }

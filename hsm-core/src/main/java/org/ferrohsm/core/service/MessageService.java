@@ -58,7 +58,7 @@ public final class MessageService {
         if (parameters instanceof MessageParameters message) {
             return message;
         }
-        throw Fault.MECHANISM_PARAM_INVALID.because("the parameters of a message are needed");
+        throw Fault.MECHANISM_PARAM_INVALID.because("the message parameters are missing");
     }
 
     /** Ends a process; not in the middle of a message in parts. */
@@ -76,7 +76,7 @@ public final class MessageService {
         OperationKind kind = Arrays.stream(OperationKind.values())
                 .filter(one -> one.flag() == flag)
                 .findFirst()
-                .orElseThrow(() -> Fault.ARGUMENTS_BAD.because("no process of messages has the flag " + flag));
+                .orElseThrow(() -> Fault.ARGUMENTS_BAD.because("no message-based operation has the flag " + flag));
         synchronized (session) {
             MessageOperation process = MessageFlow.process(session, kind);
             MessageFlow.begun(process, Operation.class);

@@ -61,7 +61,7 @@ public final class Nonces {
             if (parameters.generator() == Ckg.CKG_GENERATE_COUNTER
                     || parameters.generator() == Ckg.CKG_GENERATE_COUNTER_XOR) {
                 throw Fault.MECHANISM_PARAM_INVALID.because(
-                        "a counter counts the messages of C_MessageEncryptInit: wrap with CKG_GENERATE");
+                        "nonce counters only work with C_MessageEncryptInit: wrap with CKG_GENERATE");
             }
             return next(session, key, parameters);
         };

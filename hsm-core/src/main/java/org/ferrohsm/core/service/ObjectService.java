@@ -125,7 +125,7 @@ public final class ObjectService {
         HsmObject before = session.access().open(handle, Fault.OBJECT_HANDLE_INVALID);
         keeper.requireWritable(session, before.onToken(), before.isPrivate());
         if (!before.onToken()) {
-            throw Fault.ACTION_PROHIBITED.because("a session object keeps the policy tags that it was made with");
+            throw Fault.ACTION_PROHIBITED.because("the policy tags of a session object cannot be changed");
         }
         AttributeSet attributes = resolver.retag(before.attributes(), tags);
         keeper.retag(session, before, before.changed(purposeKept(before, attributes, false)));

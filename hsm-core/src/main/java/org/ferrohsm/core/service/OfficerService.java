@@ -72,8 +72,8 @@ public final class OfficerService {
                 .build();
         if (opensByPrivateHalf(open, session.access().asOfficer(halves))) {
             throw Fault.ACTION_PROHIBITED.because(
-                    "whoever may use the private half of this key could read what is wrapped for it, because it decrypts,"
-                            + " derives or can leave: trust a pair whose private half unwraps and does nothing else");
+                    "the private key can decrypt, derive or be extracted, so its users could read keys"
+                            + " wrapped for it: trust a key pair whose private key only unwraps");
         }
     }
 

@@ -59,7 +59,7 @@ final class OperationFlow {
         synchronized (session) {
             session.refuseSecond(kind);
             if (factory == null) {
-                throw Fault.MECHANISM_INVALID.because(mechanism.name() + " is no mechanism to " + kind);
+                throw Fault.MECHANISM_INVALID.because(mechanism.name() + " does not support " + kind);
             }
             // Those of a message, whose nonce the token makes, are checked when it is opened.
             if (!(call.parameters() instanceof MessageParameters)) {
@@ -84,7 +84,7 @@ final class OperationFlow {
     static HsmObject key(Session session, Mechanism mechanism, long handle) {
         HsmObject key = session.access().open(handle, Fault.KEY_HANDLE_INVALID);
         if (!mechanism.takes(key.keyType())) {
-            throw Fault.KEY_TYPE_INCONSISTENT.because("the key is not one for " + mechanism.name());
+            throw Fault.KEY_TYPE_INCONSISTENT.because(mechanism.name() + " cannot be used with this type of key");
         }
         return key;
     }
@@ -143,8 +143,8 @@ final class OperationFlow {
     private static void refuseMixture(Session session, OperationKind kind, Operation operation, boolean whole) {
         if (!operation.takes(whole)) {
             session.abort(kind, Fault.OPERATION_ACTIVE);
-            throw Fault.OPERATION_ACTIVE.because(
-                    "the operation was begun " + (whole ? "in parts: its Final function ends it" : "in a single part"));
+            throw Fault.OPERATION_ACTIVE.because("the operation was started "
+                    + (whole ? "in parts: finish it with its Final function" : "in a single part"));
         }
     }
 
@@ -156,7 +156,7 @@ final class OperationFlow {
     static <O extends Operation> O running(Session session, OperationKind kind, Class<O> type) {
         Operation operation = session.running(kind);
         if (!type.isInstance(operation)) {
-            throw Fault.OPERATION_NOT_INITIALIZED.because("the running operation was begun by another Init function");
+            throw Fault.OPERATION_NOT_INITIALIZED.because("the active operation was started by another Init function");
         }
         if (operation.isAwaiting()) {
             throw Fault.OPERATION_ACTIVE.because("the operation is complete and waits for approval");
@@ -203,7 +203,8 @@ final class OperationFlow {
             throw e;
         } catch (ClosedSecretException e) {
             failure = Fault.OPERATION_NOT_INITIALIZED;
-            throw failure.because("the operation's key is gone: a logout or its destruction came in between", e);
+            throw failure.because(
+                    "the operation's key is no longer available: it was destroyed, or the user logged out", e);
         } finally {
             if (!done) {
                 abort.accept(failure);

@@ -34,7 +34,8 @@ public final class OperationStateService {
         synchronized (session) {
             for (OperationKind kind : WITH_KEY) {
                 if (session.runs(kind)) {
-                    throw Fault.STATE_UNSAVEABLE.because("an operation with a key stays in its session: " + kind);
+                    throw Fault.STATE_UNSAVEABLE.because(
+                            "the state of an operation with a key cannot be saved: " + kind);
                 }
             }
             DigestOperation digest = OperationFlow.running(session, OperationKind.DIGEST, DigestOperation.class);
@@ -62,7 +63,7 @@ public final class OperationStateService {
                     || !saved.token().equals(session.access().token())
                     || saved.sessionState() != session.info().state()) {
                 throw Fault.SAVED_STATE_INVALID.because(
-                        "no state that was saved by this application for such a session");
+                        "this application did not save this state for a session of this kind");
             }
             if (encryptionKey != 0 || authenticationKey != 0) {
                 throw Fault.KEY_NOT_NEEDED.because("a digest has no key");

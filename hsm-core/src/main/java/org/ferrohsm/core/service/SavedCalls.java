@@ -76,7 +76,7 @@ public final class SavedCalls {
     }
 
     private static HsmException unsaveable(String function) {
-        return Fault.STATE_UNSAVEABLE.because(function + " cannot go on after its session");
+        return Fault.STATE_UNSAVEABLE.because(function + " cannot continue after its session is closed");
     }
 
     /**

@@ -23,12 +23,12 @@ final class Wrappable {
         }
         if (key.attributes().flag(Cka.CKA_WRAP_WITH_TRUSTED)
                 && !wrappingKey.attributes().flag(Cka.CKA_TRUSTED)) {
-            throw Fault.KEY_NOT_WRAPPABLE.because("the key may be wrapped by a trusted key alone");
+            throw Fault.KEY_NOT_WRAPPABLE.because("the key can only be wrapped with a trusted key");
         }
         AttributeValue wanted = wrappingKey.attributes().get(Cka.CKA_WRAP_TEMPLATE);
         if (wanted != null && wanted.isTemplate() && !Matching.matches(key, wanted.asTemplate())) {
             // Section 5.18.3 names this code for it.
-            throw Fault.KEY_HANDLE_INVALID.because("the key is not what the wrapping key's CKA_WRAP_TEMPLATE asks for");
+            throw Fault.KEY_HANDLE_INVALID.because("the key does not match the wrapping key's CKA_WRAP_TEMPLATE");
         }
     }
 }

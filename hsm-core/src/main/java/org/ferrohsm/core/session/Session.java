@@ -230,7 +230,8 @@ public final class Session {
     public synchronized void refuseSecondAwaited(String function) {
         requireOpen();
         if (awaited.containsKey(function)) {
-            throw Fault.OPERATION_ACTIVE.because(function + " waits for approval: C_AsyncComplete tells of it");
+            throw Fault.OPERATION_ACTIVE.because(
+                    function + " is waiting for approval: call C_AsyncComplete for the result");
         }
     }
 

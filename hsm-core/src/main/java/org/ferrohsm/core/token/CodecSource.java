@@ -26,7 +26,7 @@ final class CodecSource {
             long bits = next & 0x7f;
             value |= bits << shift;
             if (bits << shift >>> shift != bits || (next == 0 && shift > 0)) {
-                throw malformed("a number is badly written");
+                throw malformed("a number is malformed");
             }
             if (next >= 0) {
                 return value;
@@ -50,6 +50,6 @@ final class CodecSource {
     }
 
     static HsmException malformed(String why) {
-        return Fault.DEVICE_ERROR.because("an object's attributes are badly written: " + why);
+        return Fault.DEVICE_ERROR.because("an object's attributes are malformed: " + why);
     }
 }

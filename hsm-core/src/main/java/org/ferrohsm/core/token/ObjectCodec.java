@@ -129,7 +129,7 @@ final class ObjectCodec {
             secrets.put(before, SecretBytes.adopt(source.bytes(source.number())));
         }
         if (!source.atEnd()) {
-            throw CodecSource.malformed("it goes on after its end");
+            throw CodecSource.malformed("it has trailing data");
         }
     }
 

@@ -70,7 +70,7 @@ public final class ObjectSealer {
                 || !same(BlindIndex.columns(keys, object.attributes()::get), row.indexes())) {
             object.close();
             throw Fault.DEVICE_ERROR.because(
-                    "object " + row.id() + " is not what its row says: the store has been changed or damaged");
+                    "object " + row.id() + " does not match its row: the store has been changed or damaged");
         }
         return object;
     }

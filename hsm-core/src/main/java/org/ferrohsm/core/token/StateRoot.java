@@ -174,7 +174,7 @@ public final class StateRoot {
 
     private static HsmException differs(UUID token) {
         return Fault.DEVICE_ERROR.because("the objects of token " + token
-                + " are not those that it was left with: an object has been changed, removed or put back; restore the"
-                + " store from a backup");
+                + " do not match its recorded state: an object has been changed, removed or put back;"
+                + " restore the store from a backup");
     }
 }

@@ -269,7 +269,7 @@ public final class TokenAccess implements AutoCloseable {
      */
     public List<HsmObject> asOfficer(Template template) {
         if (role() != Role.SO) {
-            throw Fault.USER_NOT_LOGGED_IN.because("this takes the login of the SO");
+            throw Fault.USER_NOT_LOGGED_IN.because("the SO must be logged in");
         }
         List<HsmObject> found = new ArrayList<>();
         for (ObjectRef ref : search.look(template, keys(), true)) {

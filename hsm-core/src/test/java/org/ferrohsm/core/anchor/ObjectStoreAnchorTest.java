@@ -40,7 +40,9 @@ class ObjectStoreAnchorTest {
 
     @BeforeEach
     void writeKey() throws Exception {
-        Files.writeString(folder.resolve("s3.key"), "access-key-id = KEYID\nsecret-access-key = " + SECRET + "\n");
+        Files.writeString(
+                folder.resolve("s3.key"),
+                "\ufeffaccess-key-id = KEYID # ours\r\nsecret-access-key = \"" + SECRET + "\" \r\n");
     }
 
     private Peer.Reply answer(HttpExchange exchange, byte[] body) throws Exception {

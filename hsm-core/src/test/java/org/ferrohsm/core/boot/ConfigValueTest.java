@@ -124,4 +124,10 @@ class ConfigValueTest {
         Files.write(file, "# Schl\u00FCssel\n".getBytes(StandardCharsets.ISO_8859_1));
         assertFault(Fault.ARGUMENTS_BAD, () -> HsmConfig.load(environment), "line 1", "not UTF-8");
     }
+
+    @Test
+    void a_no_break_space_is_named_instead_of_becoming_part_of_the_value() throws IOException {
+        Files.writeString(home.resolve("ferrohsm.conf"), "node =\u00a0one");
+        assertFault(Fault.ARGUMENTS_BAD, () -> HsmConfig.load(environment), "line 1 has a no-break space");
+    }
 }

@@ -136,10 +136,19 @@ class SealKeyFileTest {
     }
 
     @Test
+    void a_key_that_went_through_an_editor_is_the_same_key() throws IOException {
+        Path file = made();
+        byte[] original = Files.readAllBytes(file);
+        Files.writeString(file, "\ufeff\n" + Files.readString(file).strip() + " \r\n\r\n");
+        SealKey.load(file).close();
+        assertArrayEquals(original, SealKeyText.format(SealKeyText.parse(Files.readAllBytes(file), file)));
+    }
+
+    @Test
     void a_key_of_another_length_is_refused() throws IOException {
         Path file = made();
         String text = Files.readString(file);
-        for (String changed : List.of(text.substring(0, 40), text.strip() + "A", text + text, text + "\n")) {
+        for (String changed : List.of(text.substring(0, 40), text.strip() + "A", text + text)) {
             write(file, changed);
             assertRefused(file, "is damaged");
         }

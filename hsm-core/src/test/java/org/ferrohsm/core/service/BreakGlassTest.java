@@ -126,7 +126,7 @@ class BreakGlassTest {
     @Test
     void an_emergency_that_comes_after_the_requests_end_is_refused_in_a_policy() {
         byte[] late = POLICY.replace("PT1H", "PT24H").getBytes(StandardCharsets.UTF_8);
-        assertFault(Fault.ARGUMENTS_BAD, () -> governed.governance().check(late), "after the request has ended");
+        assertFault(Fault.ARGUMENTS_BAD, () -> governed.governance().check(late), "after the request expires");
     }
 
     private UUID inEmergency(String data) {

@@ -95,7 +95,7 @@ class GovernanceTest {
         UUID request = refused(() -> governed.sign(session, key, "data"));
         governed.approve(request, governed.alice);
         assertEquals(RequestState.PENDING, governed.approve(request, again).state());
-        assertFault(Fault.FUNCTION_REJECTED, () -> governed.approve(request, asker), "who asks does not approve");
+        assertFault(Fault.FUNCTION_REJECTED, () -> governed.approve(request, asker), "cannot approve their own");
         assertEquals(
                 RequestState.APPROVED, governed.approve(request, governed.bob).state());
     }
@@ -110,7 +110,9 @@ class GovernanceTest {
         UUID request = refused(() -> governed.sign(session, key, "data"));
         UUID other = refused(() -> governed.sign(session, key, "other"));
         assertFault(
-                Fault.FUNCTION_REJECTED, () -> governed.approve(request, Voter.of("eve", "release")), "no approver's");
+                Fault.FUNCTION_REJECTED,
+                () -> governed.approve(request, Voter.of("eve", "release")),
+                "does not belong to an approver");
         assertFault(Fault.FUNCTION_REJECTED, () -> governed.approve(request, governed.olga), "2 of release");
         assertFault(
                 Fault.FUNCTION_REJECTED,
@@ -237,8 +239,8 @@ class GovernanceTest {
         var objects = governed.fixture.hsm.objects();
         long kept = governed.key(session, "kept-root", "");
         Template label = Template.builder().put(Cka.CKA_LABEL, "free").build();
-        assertFault(Fault.FUNCTION_REJECTED, () -> objects.change(session, kept, label), "taken away");
-        assertFault(Fault.FUNCTION_REJECTED, () -> objects.copy(session, kept, label), "taken away");
+        assertFault(Fault.FUNCTION_REJECTED, () -> objects.change(session, kept, label), "exempt the key");
+        assertFault(Fault.FUNCTION_REJECTED, () -> objects.copy(session, kept, label), "exempt the key");
         assertFault(Fault.FUNCTION_REJECTED, () -> objects.destroy(session, kept), "kept");
     }
 
@@ -276,7 +278,7 @@ class GovernanceTest {
         assertFault(
                 Fault.ARGUMENTS_BAD,
                 () -> governed.governance().apply(officer, bytes(GovernedToken.POLICY)),
-                "number it higher");
+                "use a higher version");
         governed.apply(officer, GovernedToken.POLICY.replace("\"version\": 1", "\"version\": 2"), governed.olga);
         back(officer);
         assertEquals(RequestState.SUPERSEDED, governed.request(request).state());

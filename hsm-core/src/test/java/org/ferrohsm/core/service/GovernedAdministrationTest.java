@@ -105,7 +105,7 @@ class GovernedAdministrationTest {
                 () -> governed.governance()
                         .check(POLICY.replace("\"initialise\"", "\"sign\"")
                                 .getBytes(java.nio.charset.StandardCharsets.UTF_8)),
-                "does not know");
+                "cannot govern");
     }
 
     private void setPin(Session session, String before, String after) {

@@ -222,7 +222,7 @@ class NamedUsersTest {
         long key = governed.key(session, "signing", "release");
         UUID request = refused(() -> governed.sign(session, key, "data"));
         HsmException refusal = assertThrows(HsmException.class, () -> governed.vote(request, dave, Verdict.APPROVE));
-        assertTrue(String.valueOf(refusal.getMessage()).contains("who asks does not approve"), refusal.getMessage());
+        assertTrue(String.valueOf(refusal.getMessage()).contains("cannot approve their own"), refusal.getMessage());
         governed.vote(request, governed.alice, Verdict.APPROVE);
         governed.vote(request, governed.bob, Verdict.APPROVE);
         governed.sign(session, key, "data");

@@ -135,7 +135,7 @@ class PutBackTest {
         state.keySet().removeIf(name -> name.startsWith("rows"));
         putBack(state);
         putBack(before);
-        assertFault(Fault.DEVICE_ERROR, () -> signAnew("release"), "are not those that it was left with");
+        assertFault(Fault.DEVICE_ERROR, () -> signAnew("release"), "do not match its recorded state");
         putBack(after);
         refused(() -> signAnew("release"));
         assertEquals(true, state().containsKey("rows"));

@@ -30,6 +30,10 @@ final class ConfigFile {
             }
             String where = place + " line " + number;
             Setting setting = Setting.of(line);
+            if (setting.key().contains("\u00a0") || setting.written().startsWith("\u00a0")) {
+                throw Fault.ARGUMENTS_BAD.because(
+                        where + " has a no-break space, probably copied from a web page: retype the line");
+            }
             if (setting.key().isEmpty()) {
                 throw Fault.ARGUMENTS_BAD.because(where + " is not \"key = value\": " + line);
             }

@@ -2,12 +2,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.text;
 
-import java.io.BufferedInputStream;
 import java.io.BufferedReader;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
+import java.io.PushbackInputStream;
 import java.io.Reader;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.CodingErrorAction;
@@ -62,12 +62,12 @@ public final class TextLines implements Closeable {
 
     private static TextLines open(String name, InputStream in, int maxLine, CodingErrorAction whenMalformed)
             throws IOException {
-        InputStream bytes = new BufferedInputStream(in);
+        PushbackInputStream bytes = new PushbackInputStream(in, ByteOrderMark.LOOK);
         boolean opened = false;
         try {
-            bytes.mark(ByteOrderMark.LOOK);
-            ByteOrderMark.length(bytes.readNBytes(ByteOrderMark.LOOK), name);
-            bytes.reset();
+            byte[] start = bytes.readNBytes(ByteOrderMark.LOOK);
+            ByteOrderMark.length(start, name);
+            bytes.unread(start);
             Reader reader = new InputStreamReader(
                     bytes, StandardCharsets.UTF_8.newDecoder().onMalformedInput(whenMalformed));
             opened = true;

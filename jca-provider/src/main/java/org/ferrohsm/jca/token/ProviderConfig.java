@@ -3,12 +3,16 @@
 package org.ferrohsm.jca.token;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.ferrohsm.core.boot.ConfigKey;
+import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.core.text.Setting;
+import org.ferrohsm.core.text.SmallText;
 
 /**
  * What the provider, or one key store, has been told: which token, where its PIN is, and settings of the core that
@@ -43,7 +47,7 @@ public final class ProviderConfig {
             return ofText(text, DEFAULT);
         }
         try {
-            return ofText(Files.readString(Path.of(text)), DEFAULT);
+            return ofText(decode(Files.readAllBytes(Path.of(text))), DEFAULT);
         } catch (IOException e) {
             throw new IllegalArgumentException("the configuration " + text + " cannot be read: " + e, e);
         }
@@ -56,27 +60,38 @@ public final class ProviderConfig {
      * @throws IllegalArgumentException if it is none of these
      */
     public static ProviderConfig ofStream(byte[] content, ProviderConfig base) {
-        return ofText(new String(content, StandardCharsets.UTF_8), base);
+        return ofText(decode(content), base);
+    }
+
+    private static String decode(byte[] content) {
+        try {
+            return SmallText.clean(content, "it");
+        } catch (HsmException e) {
+            throw new IllegalArgumentException("this is not a FerroHSM configuration: " + e.getMessage(), e);
+        }
     }
 
     private static ProviderConfig ofText(String text, ProviderConfig base) {
         Map<String, String> values = new LinkedHashMap<>(base.values);
-        String stripped = text.strip();
-        if (stripped.startsWith(TOKEN_PREFIX)) {
-            values.remove(SERIAL);
-            values.put(TOKEN, stripped.substring(TOKEN_PREFIX.length()).strip());
-            return new ProviderConfig(values);
-        }
         text.lines().map(String::strip).forEach(line -> {
             if (line.isEmpty() || line.startsWith("#")) {
                 return;
             }
-            int sign = line.indexOf('=');
-            if (sign < 1 || line.chars().anyMatch(Character::isISOControl)) {
-                throw new IllegalArgumentException(
-                        "this is no configuration of FerroHSM: it needs lines of key = value, or token:LABEL");
+            if (line.startsWith(TOKEN_PREFIX)) {
+                values.remove(SERIAL);
+                values.put(TOKEN, line.substring(TOKEN_PREFIX.length()).strip());
+                return;
             }
-            values.put(line.substring(0, sign).strip(), line.substring(sign + 1).strip());
+            Setting setting = Setting.of(line);
+            if (setting.key().isEmpty() || line.replace('\t', ' ').chars().anyMatch(Character::isISOControl)) {
+                throw new IllegalArgumentException(
+                        "this is not a FerroHSM configuration: it needs lines of key = value, or token:LABEL");
+            }
+            // A label or a purpose may contain " #".
+            boolean isText = List.of(TOKEN, ConfigKey.APPROVAL_PURPOSE.key()).contains(setting.key());
+            values.put(
+                    setting.key(),
+                    isText && !Setting.isQuoted(setting.written()) ? setting.written() : setting.value());
         });
         ProviderConfig config = new ProviderConfig(values);
         config.checkPin();

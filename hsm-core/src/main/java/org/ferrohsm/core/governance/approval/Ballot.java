@@ -51,8 +51,8 @@ public final class Ballot {
      */
     private Approver requireValid(Request request, Vote vote, People people) {
         Approver approver = people.with(vote.key())
-                .orElseThrow(
-                        () -> Fault.FUNCTION_REJECTED.because("the key that signed is no approver's of this token"));
+                .orElseThrow(() -> Fault.FUNCTION_REJECTED.because(
+                        "the signing key does not belong to an approver of this token"));
         objection(request, vote, approver).ifPresent(why -> {
             throw Fault.FUNCTION_REJECTED.because(approver.name() + "'s vote does not count: " + why);
         });
@@ -80,7 +80,7 @@ public final class Ballot {
     private static void requireTimely(Request request, Vote vote, Approver approver, boolean emergency) {
         if (!emergency && vote.verdict() == Verdict.APPROVE && !isAmong(request.quorum(), approver)) {
             throw Fault.FUNCTION_REJECTED.because(
-                    approver.name() + " may approve in an emergency only, when the request has waited long enough");
+                    approver.name() + " can only approve in an emergency, after the request has waited long enough");
         }
     }
 
@@ -116,11 +116,11 @@ public final class Ballot {
 
     private Optional<String> objection(Request request, Vote vote, Approver approver) {
         if (rules.contains(ApprovalRule.BINDING) && !Arrays.equals(vote.request(), request.digest())) {
-            return Optional.of("it is of another request");
+            return Optional.of("it is for another request");
         }
         if (rules.contains(ApprovalRule.REQUESTER_APART)
                 && approver.asks(request.subject().requester())) {
-            return Optional.of("who asks does not approve");
+            return Optional.of("requesters cannot approve their own requests");
         }
         Emergency emergency = request.emergency();
         if (!isAmong(request.quorum(), approver) && (emergency == null || !isAmong(emergency.quorum(), approver))) {

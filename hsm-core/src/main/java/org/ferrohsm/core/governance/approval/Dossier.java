@@ -105,7 +105,7 @@ public record Dossier(
     public static Dossier decode(byte[] bytes) {
         RecordFields fields = RecordFields.parse(bytes);
         if (fields.number(1) != FORMAT) {
-            throw new CborException("another version of the format");
+            throw new CborException("unsupported format version");
         }
         Dossier dossier = new Dossier(
                 Request.decode(fields.anyBytes(2)),
@@ -122,7 +122,7 @@ public record Dossier(
         try {
             return RequestState.valueOf(name);
         } catch (IllegalArgumentException e) {
-            throw new CborException("a state that is not known: " + name);
+            throw new CborException("unknown state: " + name);
         }
     }
 
@@ -130,7 +130,7 @@ public record Dossier(
         SortedMap<String, Vote> votes = new TreeMap<>();
         cast.entries().forEach((key, value) -> {
             if (!(key instanceof CborValue.Text name) || !(value instanceof CborValue.Bytes vote)) {
-                throw new CborException("votes that are none");
+                throw new CborException("the votes are malformed");
             }
             votes.put(name.value(), Vote.decode(vote.value()));
         });

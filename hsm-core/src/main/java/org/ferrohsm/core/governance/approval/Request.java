@@ -104,7 +104,7 @@ public record Request(
         RecordFields fields = RecordFields.parse(bytes);
         long version = fields.number(1);
         if (version != WITHOUT_CALLER && version != WITH_CALLER) {
-            throw new CborException("another version of the format");
+            throw new CborException("unsupported format version");
         }
         long opened = fields.number(18);
         Request request = new Request(
@@ -144,7 +144,7 @@ public record Request(
 
     private static Quorum quorum(int field, CborValue.Dictionary groups) {
         if (groups.entries().isEmpty()) {
-            throw new CborException("field " + field + " is missing: a quorum of nobody");
+            throw new CborException("field " + field + " is missing: the quorum is empty");
         }
         SortedMap<String, Integer> counts = new TreeMap<>();
         groups.entries().forEach((key, value) -> {
@@ -152,7 +152,7 @@ public record Request(
                     || !(value instanceof CborValue.Unsigned count)
                     || count.value() < 1
                     || count.value() > Short.MAX_VALUE) {
-                throw new CborException("a quorum of other things than groups and numbers");
+                throw new CborException("a quorum must map groups to numbers");
             }
             counts.put(group.value(), (int) count.value());
         });

@@ -69,7 +69,7 @@ public record Subject(
         try {
             return GovernedOperation.valueOf(name);
         } catch (IllegalArgumentException e) {
-            throw new CborException("an operation that is not known: " + name);
+            throw new CborException("unknown operation: " + name);
         }
     }
 }

@@ -27,6 +27,6 @@ public enum Verdict {
         return Arrays.stream(values())
                 .filter(verdict -> verdict.code == code)
                 .findFirst()
-                .orElseThrow(() -> new CborException("a verdict with the number " + code));
+                .orElseThrow(() -> new CborException("unknown verdict: " + code));
     }
 }

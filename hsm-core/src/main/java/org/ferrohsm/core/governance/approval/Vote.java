@@ -63,7 +63,7 @@ public record Vote(byte[] request, Verdict verdict, byte[] key, long time, byte[
     public static Vote decode(byte[] bytes) {
         RecordFields fields = RecordFields.parse(bytes);
         if (fields.number(1) != FORMAT) {
-            throw new CborException("another version of the format");
+            throw new CborException("unsupported format version");
         }
         Vote vote = new Vote(
                 fields.bytes(2, Subject.HASH),

@@ -67,12 +67,12 @@ public final class Book {
         RecordFields fields = RecordFields.parse(plain);
         long format = fields.number(1);
         if (format != FORMAT && format != FIRST_FORMAT) {
-            throw new CborException("another version of the format");
+            throw new CborException("unsupported format version");
         }
         SortedMap<String, byte[]> rows = new TreeMap<>();
         fields.optionalDictionary(3).entries().forEach((key, value) -> {
             if (!(key instanceof CborValue.Text name) || !(value instanceof CborValue.Bytes mark)) {
-                throw new CborException("a row that is none");
+                throw new CborException("a row is malformed");
             }
             rows.put(name.value(), mark.value());
         });

@@ -47,7 +47,7 @@ public record Approver(String name, String person, byte[] key, Set<String> group
 
     static Approver decode(String name, CborValue value) {
         if (!(value instanceof CborValue.Dictionary dictionary)) {
-            throw new CborException("an approver that is no map");
+            throw new CborException("an approver must be a map");
         }
         RecordFields fields = RecordFields.of(dictionary);
         Approver approver = new Approver(
@@ -71,7 +71,7 @@ public record Approver(String name, String person, byte[] key, Set<String> group
         Set<String> texts = new TreeSet<>();
         set.entries().forEach((key, value) -> {
             if (!(key instanceof CborValue.Text text) || !value.equals(PRESENT)) {
-                throw new CborException("a set of other things than texts");
+                throw new CborException("a set must contain only strings");
             }
             texts.add(text.value());
         });

@@ -62,7 +62,7 @@ public final class ApproverKey {
             PrivateKey key = engines.keyFactory("Ed25519").generatePrivate(new PKCS8EncodedKeySpec(pkcs8));
             return new ApproverKey(engines, key, publicKey(file));
         } catch (GeneralSecurityException e) {
-            throw Fault.DATA_INVALID.because("this is no Ed25519 key", e);
+            throw Fault.DATA_INVALID.because("this is not an Ed25519 key", e);
         } finally {
             Arrays.fill(pkcs8, (byte) 0);
         }
@@ -77,7 +77,7 @@ public final class ApproverKey {
         byte[] spki = block(file, PUBLIC);
         if (spki.length != SPKI.length + Approver.KEY_LENGTH
                 || !Arrays.equals(Arrays.copyOf(spki, SPKI.length), SPKI)) {
-            throw Fault.DATA_INVALID.because("this is no Ed25519 public key");
+            throw Fault.DATA_INVALID.because("this is not an Ed25519 public key");
         }
         return Arrays.copyOfRange(spki, SPKI.length, spki.length);
     }

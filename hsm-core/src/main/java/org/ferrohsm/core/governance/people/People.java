@@ -67,7 +67,7 @@ public final class People {
         with(approver.key())
                 .filter(other -> !other.name().equals(approver.name()))
                 .ifPresent(other -> {
-                    throw Fault.ARGUMENTS_BAD.because("the key is " + other.name() + "'s already");
+                    throw Fault.ARGUMENTS_BAD.because("the key already belongs to " + other.name());
                 });
         SortedMap<String, Approver> more = new TreeMap<>(approvers);
         more.put(approver.name(), approver);
@@ -119,12 +119,12 @@ public final class People {
     public static People decode(byte[] bytes) {
         RecordFields fields = RecordFields.parse(bytes);
         if (fields.number(1) != FORMAT) {
-            throw new CborException("another version of the format");
+            throw new CborException("unsupported format version");
         }
         SortedMap<String, Approver> approvers = new TreeMap<>();
         fields.optionalDictionary(2).entries().forEach((key, value) -> {
             if (!(key instanceof CborValue.Text name)) {
-                throw new CborException("an approver without a name");
+                throw new CborException("an approver has no name");
             }
             approvers.put(name.value(), Approver.decode(name.value(), value));
         });
@@ -135,7 +135,7 @@ public final class People {
     private static void requireName(String name) {
         if (!PolicyTags.NAME.matcher(name).matches()) {
             throw Fault.ARGUMENTS_BAD.because(
-                    "\"" + name + "\" is no name: lower-case letters, digits, dot, dash and underscore");
+                    "\"" + name + "\" is not a valid name: use lower-case letters, digits, dot, dash and underscore");
         }
     }
 }

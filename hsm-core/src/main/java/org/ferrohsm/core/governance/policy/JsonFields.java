@@ -21,9 +21,22 @@ import org.jspecify.annotations.Nullable;
  * loads no more than that.
  */
 final class JsonFields {
+    private static final Map<Class<?>, String> TYPES = Map.of(
+            String.class,
+            "a string",
+            Long.class,
+            "a whole number without quotes",
+            List.class,
+            "a list",
+            JsonFields.class,
+            "an object");
+    /** Jackson ends some messages with a parser option, which the author of a policy cannot set. */
+    private static final String PARSER_ADVICE = " \\(not recognized as one.*|: enable `.*";
+
     private final int line;
     private final String what;
     private final Map<String, Object> fields = new HashMap<>();
+    private final Map<String, Integer> lines = new HashMap<>();
 
     private JsonFields(int line, String what) {
         this.line = line;
@@ -41,17 +54,17 @@ final class JsonFields {
                 .build();
         try (JsonParser parser = factory.createParser(json)) {
             if (parser.nextToken() != JsonToken.START_OBJECT) {
-                throw Fault.ARGUMENTS_BAD.because("the " + what + " is no JSON object");
+                throw Fault.ARGUMENTS_BAD.because("the " + what + " must be a JSON object");
             }
             JsonFields fields = object(parser, what);
             if (parser.nextToken() != null) {
-                throw Fault.ARGUMENTS_BAD.because("the " + what + " goes on after its end");
+                throw Fault.ARGUMENTS_BAD.because("the " + what + " has extra text after its closing brace");
             }
             return fields;
         } catch (JsonProcessingException e) {
             int line = e.getLocation() == null ? 0 : e.getLocation().getLineNr();
-            throw Fault.ARGUMENTS_BAD.because(
-                    "the " + what + " is not JSON: line " + line + ": " + e.getOriginalMessage());
+            throw Fault.ARGUMENTS_BAD.because("the " + what + " is not JSON: line " + line + ": "
+                    + e.getOriginalMessage().replaceFirst(PARSER_ADVICE, ""));
         } catch (IOException e) {
             throw Fault.ARGUMENTS_BAD.because("the " + what + " cannot be read: " + e.getMessage());
         }
@@ -61,6 +74,7 @@ final class JsonFields {
         JsonFields object = new JsonFields(parser.currentTokenLocation().getLineNr(), what);
         while (parser.nextToken() != JsonToken.END_OBJECT) {
             String name = parser.currentName();
+            object.lines.put(name, parser.currentTokenLocation().getLineNr());
             parser.nextToken();
             object.fields.put(name, value(parser, what));
         }
@@ -74,8 +88,8 @@ final class JsonFields {
             case VALUE_STRING -> parser.getText();
             case VALUE_NUMBER_INT -> parser.getLongValue();
             default ->
-                throw Fault.ARGUMENTS_BAD.because("the " + what + " is not right: line "
-                        + parser.currentTokenLocation().getLineNr() + ": " + parser.getText() + " has no meaning here");
+                throw Fault.ARGUMENTS_BAD.because("the " + what + " is invalid: line "
+                        + parser.currentTokenLocation().getLineNr() + ": " + parser.getText() + " is not allowed here");
         };
     }
 
@@ -130,13 +144,23 @@ final class JsonFields {
 
     void requireNoMore() {
         if (!fields.isEmpty()) {
-            throw wrong("it has no \"" + fields.keySet().iterator().next() + "\"");
+            String name = fields.keySet().iterator().next();
+            throw wrong(name, "unknown field \"" + name + "\"");
         }
     }
 
     /** A refusal that names the line. */
     HsmException wrong(String why) {
-        return Fault.ARGUMENTS_BAD.because("the " + what + " is not right: line " + line + ": " + why);
+        return wrongAt(line, why);
+    }
+
+    /** A refusal that names the line of one field. */
+    HsmException wrong(String field, String why) {
+        return wrongAt(lines.getOrDefault(field, line), why);
+    }
+
+    private HsmException wrongAt(int line, String why) {
+        return Fault.ARGUMENTS_BAD.because("the " + what + " is invalid: line " + line + ": " + why);
     }
 
     private <T> List<T> elements(String name, Class<T> type) {
@@ -144,7 +168,7 @@ final class JsonFields {
         List<T> elements = new ArrayList<>();
         for (Object element : list == null ? List.of() : list) {
             if (!type.isInstance(element)) {
-                throw wrong("\"" + name + "\" has an element of the wrong kind");
+                throw wrong(name, "each element of \"" + name + "\" must be " + TYPES.get(type));
             }
             elements.add(type.cast(element));
         }
@@ -157,7 +181,7 @@ final class JsonFields {
     private <T> @Nullable T take(String name, Class<T> type) {
         Object value = fields.remove(name);
         if (value != null && !type.isInstance(value)) {
-            throw wrong("\"" + name + "\" is of the wrong kind");
+            throw wrong(name, "\"" + name + "\" must be " + TYPES.get(type));
         }
         return type.cast(value);
     }

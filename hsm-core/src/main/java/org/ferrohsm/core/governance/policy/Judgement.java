@@ -70,7 +70,7 @@ final class Judgement {
 
     private Optional<String> uncovered(Ask ask) {
         if (ask.operation() == GovernedOperation.EXPORT && !ask.key().tags().isEmpty()) {
-            return Optional.of("a key with policy tags is wrapped only where a rule names \"export\"");
+            return Optional.of("a key with policy tags can only be wrapped if a rule names \"export\"");
         }
         return policy.allowsByDefault()
                 ? Optional.empty()

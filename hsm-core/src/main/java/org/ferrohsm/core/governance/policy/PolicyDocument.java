@@ -47,7 +47,7 @@ public record PolicyDocument(
             }
             Set<String> unknown = unknownTags(ask.key());
             if (!unknown.isEmpty()) {
-                return new Decision.Deny("no rule knows the key's tag " + String.join(", ", unknown));
+                return new Decision.Deny("no rule mentions the key's tag " + String.join(", ", unknown));
             }
         }
         return new Judgement(this, mechanism, account, now).of(asks);

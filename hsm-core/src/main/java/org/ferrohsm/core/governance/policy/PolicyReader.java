@@ -43,11 +43,11 @@ public final class PolicyReader {
         }
         JsonFields document = JsonFields.parse(json, WHAT);
         if (document.number("ferrohsm-policy") != FORMAT) {
-            throw document.wrong("\"ferrohsm-policy\" is not " + FORMAT);
+            throw document.wrong("\"ferrohsm-policy\" must be " + FORMAT);
         }
         long version = document.number("version");
         if (version < 1) {
-            throw document.wrong("\"version\" begins at 1");
+            throw document.wrong("version", "\"version\" must be 1 or higher");
         }
         document.optionalText("description");
         boolean allows = effect(document, "default", document.text("default"));
@@ -56,11 +56,11 @@ public final class PolicyReader {
         Set<GovernedOperation> administered = EnumSet.noneOf(GovernedOperation.class);
         for (String operation : own.texts("operations")) {
             administered.add(GovernedOperation.ofToken(operation)
-                    .orElseThrow(() -> own.wrong("administration does not know the operation \"" + operation + "\"")));
+                    .orElseThrow(() -> own.wrong("administration cannot govern the operation \"" + operation + "\"")));
         }
         own.requireNoMore();
         if (administration == null || administration.activationUses() != null || administration.breakGlass() != null) {
-            throw own.wrong("administration needs \"approvals\", each time");
+            throw own.wrong("administration needs \"approvals\", and cannot have \"activation\" or \"break-glass\"");
         }
         List<PolicyRule> rules = new ArrayList<>();
         Set<String> names = new HashSet<>();
@@ -84,7 +84,8 @@ public final class PolicyReader {
         Set<GovernedOperation> operations = EnumSet.noneOf(GovernedOperation.class);
         for (String operation : fields.texts("operations")) {
             operations.add(GovernedOperation.named(operation)
-                    .orElseThrow(() -> fields.wrong("there is no operation \"" + operation + "\" to have rules")));
+                    .orElseThrow(
+                            () -> fields.wrong("there is no operation \"" + operation + "\" that a rule can govern")));
         }
         if (operations.isEmpty()) {
             throw fields.wrong("\"operations\" is missing");
@@ -107,7 +108,7 @@ public final class PolicyReader {
 
     private static boolean effect(JsonFields fields, String field, String value) {
         if (!value.equals("allow") && !value.equals("deny")) {
-            throw fields.wrong("\"" + field + "\" is neither \"allow\" nor \"deny\"");
+            throw fields.wrong(field, "\"" + field + "\" must be \"allow\" or \"deny\"");
         }
         return value.equals("allow");
     }
@@ -116,7 +117,7 @@ public final class PolicyReader {
         Set<String> mechanisms = new TreeSet<>(fields.texts("mechanisms"));
         for (String mechanism : mechanisms) {
             if (!mechanism.matches("CKM_[A-Z0-9_]+")) {
-                throw fields.wrong("\"" + mechanism + "\" is no name of a mechanism");
+                throw fields.wrong("mechanisms", "\"" + mechanism + "\" is not a mechanism name such as CKM_ECDSA");
             }
         }
         return mechanisms;
@@ -127,7 +128,8 @@ public final class PolicyReader {
         for (JsonFields window : fields.objects("times")) {
             Set<DayOfWeek> days = EnumSet.noneOf(DayOfWeek.class);
             for (String day : window.texts("days")) {
-                days.add(value(window, day, () -> DayOfWeek.valueOf(day.toUpperCase(Locale.ROOT))));
+                days.add(value(
+                        window, day, "a day such as monday", () -> DayOfWeek.valueOf(day.toUpperCase(Locale.ROOT))));
             }
             if (days.isEmpty()) {
                 days.addAll(EnumSet.allOf(DayOfWeek.class));
@@ -137,11 +139,11 @@ public final class PolicyReader {
             String zone = window.text("zone");
             TimeWindow read = new TimeWindow(
                     days,
-                    value(window, from, () -> LocalTime.parse(from)),
-                    value(window, to, () -> LocalTime.parse(to)),
-                    value(window, zone, () -> ZoneId.of(zone)));
+                    value(window, from, "a time such as 09:00", () -> LocalTime.parse(from)),
+                    value(window, to, "a time such as 17:00", () -> LocalTime.parse(to)),
+                    value(window, zone, "a time zone such as Europe/Berlin", () -> ZoneId.of(zone)));
             if (!read.to().equals(LocalTime.MIDNIGHT) && !read.from().isBefore(read.to())) {
-                throw window.wrong("\"from\" is not before \"to\"; take two windows around midnight");
+                throw window.wrong("\"from\" is not before \"to\"; to span midnight, use two windows");
             }
             windows.add(read);
             window.requireNoMore();
@@ -159,7 +161,7 @@ public final class PolicyReader {
         Long total = fields.optionalNumber("total");
         if (total != null) {
             if (total < 1) {
-                throw fields.wrong("\"total\" is not positive");
+                throw fields.wrong("total", "\"total\" is not positive");
             }
             limits.add(new UseLimit(rule, total, null));
         }
@@ -179,13 +181,14 @@ public final class PolicyReader {
         BreakGlass glass = breakGlass(fields);
         if (counts.isEmpty()) {
             if (decide != null || use != null || activation != null || glass != null) {
-                throw fields.wrong("times of an approval and no \"approvals\"");
+                throw fields.wrong("approval settings need \"approvals\"");
             }
             return null;
         }
         Duration waits = decide == null ? ApprovalTerms.DECIDE_WITHIN : duration(fields, decide);
         if (glass != null && glass.after().compareTo(waits) >= 0) {
-            throw fields.wrong("\"break-glass\" comes only after the request has ended");
+            throw fields.wrong("\"break-glass\" would begin after the request expires: make \"after\" shorter than"
+                    + " \"decide-within\"");
         }
         return new ApprovalTerms(
                 new Quorum(counts), waits, use == null ? ApprovalTerms.USE_WITHIN : duration(fields, use), uses, glass);
@@ -227,7 +230,7 @@ public final class PolicyReader {
     }
 
     private static Duration duration(JsonFields fields, String text) {
-        Duration duration = value(fields, text, () -> Duration.parse(text));
+        Duration duration = value(fields, text, "a duration such as PT15M, PT2H or P1D", () -> Duration.parse(text));
         if (duration.compareTo(Duration.ofSeconds(1)) < 0 || duration.compareTo(Duration.ofDays(3660)) > 0) {
             throw fields.wrong("\"" + text + "\" is not between a second and ten years");
         }
@@ -243,23 +246,24 @@ public final class PolicyReader {
     private static Set<String> among(JsonFields fields, String list, Set<String> known) {
         Set<String> chosen = new TreeSet<>(fields.texts(list));
         if (!known.containsAll(chosen)) {
-            throw fields.wrong("\"" + list + "\" knows " + String.join(", ", new TreeSet<>(known)));
+            throw fields.wrong("\"" + list + "\" can only contain " + String.join(", ", new TreeSet<>(known)));
         }
         return chosen;
     }
 
     private static String name(JsonFields fields, String text) {
         if (!PolicyTags.NAME.matcher(text).matches()) {
-            throw fields.wrong("\"" + text + "\" is no name: lower-case letters, digits, dot, dash and underscore");
+            throw fields.wrong(
+                    "\"" + text + "\" is not a valid name: use lower-case letters, digits, dot, dash and underscore");
         }
         return text;
     }
 
-    private static <T> T value(JsonFields fields, String text, Supplier<T> parse) {
+    private static <T> T value(JsonFields fields, String text, String expected, Supplier<T> parse) {
         try {
             return parse.get();
         } catch (DateTimeException | IllegalArgumentException e) {
-            throw fields.wrong("\"" + text + "\" is not understood: " + e.getMessage());
+            throw fields.wrong("\"" + text + "\" is not " + expected);
         }
     }
 }

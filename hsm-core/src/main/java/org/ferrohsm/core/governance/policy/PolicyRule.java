@@ -63,7 +63,7 @@ public record PolicyRule(
             return Optional.of(account + " is not among " + String.join(", ", accounts));
         }
         if (!times.isEmpty() && times.stream().noneMatch(window -> window.contains(now))) {
-            return Optional.of("it is allowed at other times only");
+            return Optional.of("it is not allowed at this time");
         }
         return Optional.empty();
     }

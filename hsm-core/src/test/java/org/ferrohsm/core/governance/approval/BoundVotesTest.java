@@ -88,7 +88,7 @@ class BoundVotesTest {
                     assertThrows(HsmException.class, () -> ballot.cast(dossier, other, people, 1, false));
             assertTrue(
                     String.valueOf(refusal.getMessage())
-                            .matches("(?s).*(of another request|no approver's|signature is wrong).*"),
+                            .matches("(?s).*(for another request|not belong to an approver|signature is wrong).*"),
                     refusal.getMessage());
         }
     }
@@ -97,7 +97,7 @@ class BoundVotesTest {
     void fields_of_a_request_or_a_vote_that_are_gone_or_strange_are_refused_with_the_fields_number() {
         List<String> reasons = Changes.of(request.encode(), Request::decode).refused;
         assertTrue(reasons.contains("/3 taken away: field 3 is missing"), reasons::toString);
-        assertTrue(reasons.contains("/17 taken away: field 17 is missing: a quorum of nobody"), reasons::toString);
+        assertTrue(reasons.contains("/17 taken away: field 17 is missing: the quorum is empty"), reasons::toString);
         assertTrue(reasons.contains("/99 added: a field that the format does not know"), reasons::toString);
         List<String> ofVote = Changes.of(votes.get(0).encode(), Vote::decode).refused;
         assertTrue(ofVote.contains("/6 taken away: field 6 is missing"), ofVote::toString);

@@ -91,7 +91,7 @@ class ApproverKeyTest {
         assertFault(
                 Fault.ARGUMENTS_BAD,
                 () -> people.plus(new Approver("other", "other", key, approver.groups(), approver.accounts())),
-                "alice's already");
+                "already belongs to alice");
         assertFault(Fault.ARGUMENTS_BAD, () -> people.without(new UUID(0, 0).toString()), "no approver");
     }
 
