@@ -129,7 +129,7 @@ ferrohsm 0 key generate --type ec:P-256 --label release --tags release --pin env
 show
 ferrohsm 0 policy explain --label release sign --pin env:PIN
 show
-expect 'needs approval, by rule "release" (line 7)'
+expect 'needs approval. Reason: rule "release" (line 7)'
 
 step "3. The build server tries to sign. The token refuses, and opens a request."
 sign 1 app-1.0 app-1.0.sig

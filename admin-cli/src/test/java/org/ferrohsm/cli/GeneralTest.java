@@ -266,4 +266,13 @@ class GeneralTest extends CliTest {
         assertTrue(option.contains("'--typ'") && option.contains("--type"), option);
         assertTrue(operator.runs("key", "generat", "--type", "aes:256").err().contains("generate"));
     }
+
+    @Test
+    void a_missing_seal_key_has_the_exit_code_of_an_unusable_store() throws IOException {
+        operator.makesToken("demo");
+        Files.delete(folder.resolve("seal.key"));
+        Outcome outcome = operator.runs("token", "list");
+        assertEquals(13, outcome.code(), outcome.err());
+        assertTrue(outcome.err().contains("there is no seal key"), outcome.err());
+    }
 }

@@ -58,7 +58,7 @@ final class AboutFile {
         try (InputStream in = Files.newInputStream(file)) {
             return FileMatch.of(data, in, new Engines());
         } catch (IOException e) {
-            throw new CliException(ExitCode.NOT_FOUND, file + " cannot be read: check its path and mode");
+            throw new CliException(ExitCode.NOT_FOUND, file + " cannot be read: check its path and permissions");
         }
     }
 }

@@ -31,7 +31,8 @@ enum Armour {
         Matcher file = Pattern.compile(kind + " 1 ([0-9a-f-]{36})\n([A-Za-z0-9+/=]+)\n")
                 .matcher(text);
         if (!file.matches()) {
-            throw new CliException(ExitCode.INVALID, "this is no file that begins with \"" + kind + " 1\"");
+            throw new CliException(
+                    ExitCode.INVALID, "this is the wrong kind of file: it must begin with \"" + kind + " 1\"");
         }
         try {
             return new Content(file.group(1), Base64.getDecoder().decode(file.group(2)));

@@ -25,7 +25,7 @@ import picocli.CommandLine.Option;
         name = "verify",
         description = {
             "checks that the audit log has not been changed, and says what it was compared with",
-            "The exit code is 0, or 40 to 68 for the gravest finding (docs/spec/audit.md)."
+            "The exit code is 0, or 40 to 68 for the most serious finding (docs/spec/audit.md)."
         })
 public final class AuditVerify implements Callable<Integer> {
     private final Invocation invocation;

@@ -27,7 +27,7 @@ final class CertificateShelf {
     byte[] read(StoredKey certificate) {
         AttributeValue value = session.read(certificate.handle(), Cka.CKA_VALUE).get(Cka.CKA_VALUE);
         if (value == null) {
-            throw Fault.DATA_INVALID.because("the certificate has no value, only an address");
+            throw Fault.DATA_INVALID.because("the token stores only the certificate's URL");
         }
         return value.asBytes();
     }

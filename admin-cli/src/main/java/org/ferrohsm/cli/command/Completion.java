@@ -52,7 +52,7 @@ public final class Completion extends Verb {
                             default ->
                                 throw new CliException(
                                         ExitCode.USAGE,
-                                        "there is no completion for \"" + shell + "\": say bash, zsh or fish");
+                                        "there is no completion for \"" + shell + "\": use bash, zsh or fish");
                         });
         return ExitCode.OK;
     }

@@ -59,7 +59,7 @@ final class FileKeys {
         MessageParameters fresh = new MessageParameters(new byte[IV], 0, Ckg.CKG_GENERATE_RANDOM, NONE, TAG_BITS, -1);
         MessageOutcome outcome = session.encryptMessage(Ckm.CKM_AES_GCM, key.handle(), fresh, NONE, fileKey);
         if (outcome.nonce() == null || outcome.tag() == null) {
-            throw Fault.GENERAL_ERROR.because("the token gave no IV or no tag");
+            throw Fault.GENERAL_ERROR.because("the token returned no IV or no tag");
         }
         return joined(outcome.nonce(), outcome.output().require(), outcome.tag());
     }
@@ -72,7 +72,7 @@ final class FileKeys {
                     "the file was encrypted with another key, not " + key.described() + "; its method is " + method);
         }
         if (method.equals(AES) && guarded.length < IV) {
-            throw Fault.ENCRYPTED_DATA_INVALID.because("the file is damaged at its beginning");
+            throw Fault.ENCRYPTED_DATA_INVALID.because("the file's header is damaged");
         }
         MechanismCall call = method.equals(RSA)
                 ? OAEP

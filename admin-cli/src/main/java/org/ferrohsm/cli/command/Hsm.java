@@ -34,7 +34,12 @@ public final class Hsm implements AutoCloseable {
 
     /** Opens the store in this process. */
     static Hsm open(HsmConfig config) {
-        return new Hsm(new LocalCryptoki(config, actor()));
+        try {
+            return new Hsm(new LocalCryptoki(config, actor()));
+        } catch (HsmException e) {
+            // C_Initialize must report an unusable seal key as a general error. Its exit code would mean a bug.
+            throw e.fault() == Fault.GENERAL_ERROR ? Fault.DEVICE_ERROR.because(String.valueOf(e.getMessage()), e) : e;
+        }
     }
 
     /** What audit records call this run of the command. */

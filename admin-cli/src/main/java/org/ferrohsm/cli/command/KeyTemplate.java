@@ -53,7 +53,7 @@ public final class KeyTemplate extends Verb {
             StoredKey one = key.one(hsm, session, Cko.CKO_PRIVATE_KEY, Cko.CKO_SECRET_KEY);
             String names = templates.keySet().stream().map(Cka::name).collect(Collectors.joining(" and "));
             confirmation.require(
-                    invocation.terminal(), "give " + one.described() + " and its copies a " + names + ", which stays");
+                    invocation.terminal(), "permanently give " + one.described() + " and its copies a " + names);
             templates.forEach((attribute, template) ->
                     hsm.admin().keys().impose(session.handle(), one.uniqueId(), attribute, template));
             invocation

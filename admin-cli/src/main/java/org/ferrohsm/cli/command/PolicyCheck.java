@@ -25,8 +25,8 @@ public final class PolicyCheck extends Verb {
             invocation
                     .output()
                     .statement(
-                            policy.file + " is a policy: version " + read.version() + ", "
-                                    + read.rules().size() + " rules; what no rule covers is "
+                            policy.file + " is a valid policy: version " + read.version() + ", "
+                                    + Plural.of(read.rules().size(), "rule") + "; operations that no rule covers are "
                                     + (read.allowsByDefault() ? "allowed" : "denied") + ".",
                             Map.of(
                                     "version",

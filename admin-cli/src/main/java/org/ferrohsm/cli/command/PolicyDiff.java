@@ -36,7 +36,13 @@ public final class PolicyDiff extends Verb {
                             "change", difference.change(), "what", difference.what(), "line", difference.line())));
             invocation.output().table(List.of("change", "what", "line"), rows);
             if (rows.isEmpty()) {
-                invocation.remark("Nothing would change.");
+                invocation.remark(
+                        before.version() == after.version()
+                                ? "Nothing would change."
+                                : "Only the version would change, from " + before.version() + " to " + after.version()
+                                        + ".");
+            } else {
+                invocation.remark("To compare the texts, run `ferrohsm policy show | diff -u - " + policy.file + "`.");
             }
         }
         return ExitCode.OK;

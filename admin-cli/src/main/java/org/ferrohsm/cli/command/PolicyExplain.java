@@ -54,7 +54,7 @@ public final class PolicyExplain extends Verb {
                 .findFirst()
                 .orElseThrow(() -> new CliException(
                         ExitCode.USAGE,
-                        "there is no operation " + operation + ": take "
+                        "there is no operation " + operation + ": use one of "
                                 + Arrays.stream(GovernedOperation.values())
                                         .map(GovernedOperation::toString)
                                         .collect(Collectors.joining(", "))));
@@ -73,8 +73,8 @@ public final class PolicyExplain extends Verb {
             Map<String, Object> fields = new LinkedHashMap<>();
             fields.put("decision", verdict);
             fields.put("reason", decision.reason());
-            String text =
-                    "To " + asked + " with " + chosen.described() + ": " + verdict + ", by " + decision.reason() + ".";
+            String text = "To " + asked + " with " + chosen.described() + ": " + verdict + ". Reason: "
+                    + decision.reason() + ".";
             if (decision.quorum().isPresent()) {
                 fields.put("quorum", decision.quorum().get());
                 text += " It takes " + decision.quorum().get() + ".";

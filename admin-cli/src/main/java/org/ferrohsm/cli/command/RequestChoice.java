@@ -11,7 +11,7 @@ import picocli.CommandLine.Parameters;
 
 /** The argument that says which request. */
 final class RequestChoice {
-    @Parameters(paramLabel = "REQUEST", description = "the request's id; for an open request, its beginning is enough")
+    @Parameters(paramLabel = "REQUEST", description = "the request's id; for an open request, a prefix is enough")
     String id = "";
 
     Dossier in(Requests requests) {

@@ -20,7 +20,8 @@ import picocli.CommandLine.Parameters;
 /** {@code shell}. */
 @Command(
         name = "shell",
-        description = "runs many commands, one a line and without `ferrohsm`; starts once, and asks for each PIN once")
+        description =
+                "runs many commands, one per line and without `ferrohsm`; starts once, and asks for each" + " PIN once")
 public final class Shell extends Verb {
     private static final List<String> LEAVE = List.of("exit", "quit");
 

@@ -24,7 +24,7 @@ final class SigningOptions {
     /** Writes certificates and requests signed by this key, which know no PSS here. */
     CertificateWriter certificates(Session session, StoredKey key) {
         if (pss) {
-            throw new CliException(ExitCode.USAGE, "certificates are signed without --pss");
+            throw new CliException(ExitCode.USAGE, "--pss is not supported for certificates");
         }
         SigningMethod method = of(key);
         return new CertificateWriter(key.publicKeyInfo(), method, new DataSigner(session, key, method)::sign);
