@@ -19,6 +19,7 @@ ferrohsm shell - >/dev/null <<END
 token init --label large --so-pin env:SO_PIN --pin env:PIN
 key generate --type ec:P-256 --label signer --pin env:PIN
 key generate --type aes:256 --label data --pin env:PIN
+key generate --type ed25519 --label edwards --pin env:PIN
 key export signer --out signer.pem
 END
 truncate -s "$size" file
@@ -29,3 +30,6 @@ key verify signer --in file --signature file.sig
 openssl dgst -sha256 -verify signer.pem -signature file.sig file
 key encrypt data --in file | key decrypt data | cmp - file
 echo "The decrypted data matches the file."
+
+# Ed25519 cannot stream. It must say so before it runs out of memory.
+(ferrohsm key sign edwards --in /dev/zero --pin env:PIN 2>&1 || true) | grep 'keeps the whole message'

@@ -47,7 +47,7 @@ class ReadmeIT {
         Outcome operator =
                 Page.follow(home, block("sh", "From the command line")).succeeded();
         operator.says("private  ec:P-256  signer   01").says("KEY_GENERATE").says("OK: the audit log");
-        operator.says("actor=pkcs11 pkcs11-tool").says("actor=java Program");
+        operator.says("\"pkcs11 pkcs11-tool\"").says("\"java Program\"");
     }
 
     @Test

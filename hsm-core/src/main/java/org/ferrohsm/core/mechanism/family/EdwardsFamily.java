@@ -87,11 +87,13 @@ final class EdwardsFamily implements MechanismFamily {
         EdwardsKeys.Private prepared = EdwardsKeys.privateKey(key, engines);
         return EngineCall.orFault(Fault.FUNCTION_FAILED, "signing failed", () -> {
             if (isPure(parameters)) {
-                return new Running(prepared.curve(), prepared.signatures().take(), prepared.signatures());
+                return new Running(
+                        prepared.curve(), prepared.signatures().take(), prepared.signatures(), new Message(false));
             }
             Signature signature = variant(parameters);
             signature.initSign(prepared.key());
-            return new Running(prepared.curve(), signature, new Spare<>(() -> signature));
+            return new Running(
+                    prepared.curve(), signature, new Spare<>(() -> signature), new Message(isPrehash(parameters)));
         });
     }
 
@@ -101,7 +103,7 @@ final class EdwardsFamily implements MechanismFamily {
             Signature signature =
                     isPure(parameters) ? engines.signature(prepared.curve().jcaName()) : variant(parameters);
             signature.initVerify(prepared.key());
-            return new Checking(prepared.curve(), signature);
+            return new Checking(prepared.curve(), signature, new Message(isPrehash(parameters)));
         });
     }
 
@@ -127,15 +129,37 @@ final class EdwardsFamily implements MechanismFamily {
         });
     }
 
-    private static void update(Signature signature, byte[] data, int offset, int length) {
-        EngineCall.orFault(Fault.FUNCTION_FAILED, "the engine rejected the data", () -> {
-            signature.update(data, offset, length);
-            return signature;
-        });
+    private static boolean isPrehash(MechanismParameters parameters) {
+        return parameters instanceof EddsaParameters eddsa && eddsa.prehash();
     }
 
-    /** A running signature; the engine keeps the message, which EdDSA reads twice. */
-    private record Running(EdwardsCurve curve, Signature signature, Spare<Signature> spare) implements Signer {
+    /** Without prehash EdDSA reads the message twice, so the engine keeps it, in a buffer that doubles as it grows. */
+    private static final class Message {
+        private static final long MAX_KEPT =
+                Math.min(1 << 30, Runtime.getRuntime().maxMemory() / 6);
+
+        private long room;
+
+        Message(boolean prehash) {
+            room = prehash ? Long.MAX_VALUE : MAX_KEPT;
+        }
+
+        void update(Signature signature, byte[] data, int offset, int length) {
+            room -= length;
+            if (room < 0) {
+                throw Fault.DATA_LEN_RANGE.because("EdDSA keeps the whole message in memory, at most "
+                        + (MAX_KEPT >> 20) + " MiB here: use an EC or RSA key, or sign a checksum");
+            }
+            EngineCall.orFault(Fault.FUNCTION_FAILED, "the engine rejected the data", () -> {
+                signature.update(data, offset, length);
+                return signature;
+            });
+        }
+    }
+
+    /** A running signature. */
+    private record Running(EdwardsCurve curve, Signature signature, Spare<Signature> spare, Message message)
+            implements Signer {
         @Override
         public boolean keepsInput() {
             return true;
@@ -143,7 +167,7 @@ final class EdwardsFamily implements MechanismFamily {
 
         @Override
         public void update(byte[] data, int offset, int length) {
-            EdwardsFamily.update(signature, data, offset, length);
+            message.update(signature, data, offset, length);
         }
 
         @Override
@@ -160,7 +184,7 @@ final class EdwardsFamily implements MechanismFamily {
     }
 
     /** A running verification. */
-    private record Checking(EdwardsCurve curve, Signature engine) implements Verifier {
+    private record Checking(EdwardsCurve curve, Signature engine, Message message) implements Verifier {
         @Override
         public boolean keepsInput() {
             return true;
@@ -168,7 +192,7 @@ final class EdwardsFamily implements MechanismFamily {
 
         @Override
         public void update(byte[] data, int offset, int length) {
-            EdwardsFamily.update(engine, data, offset, length);
+            message.update(engine, data, offset, length);
         }
 
         @Override
