@@ -65,7 +65,7 @@ class OneChainIT {
         Outcome log = home.ferrohsm("audit", "show").succeeded();
         for (String part : new String[] {
             "pkcs11-tool",
-            "actor=cli ",
+            "\"cli ",
             "a Java program",
             "CKM_ECDSA_SHA256",
             "CKM_EC_KEY_PAIR_GEN",

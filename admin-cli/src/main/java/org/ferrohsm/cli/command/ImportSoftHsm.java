@@ -35,7 +35,7 @@ public final class ImportSoftHsm extends Verb {
     @Parameters(paramLabel = "FOLDER", description = "the token's folder, or directories.tokendir if it has one token")
     Path folder = Path.of("");
 
-    @Option(names = "--pin", paramLabel = "SOURCE", description = "the user PIN: env:NAME or file:PATH (default: ask)")
+    @Option(names = "--pin", paramLabel = "SOURCE", description = "the user PIN: env:NAME or file:PATH (default: prompt)")
     @Nullable
     String pin;
 
@@ -43,7 +43,7 @@ public final class ImportSoftHsm extends Verb {
     @Nullable
     String sourcePin;
 
-    @Option(names = "--so-pin", paramLabel = "SOURCE", description = "the SO PIN for a new token (default: ask)")
+    @Option(names = "--so-pin", paramLabel = "SOURCE", description = "the SO PIN for a new token (default: prompt)")
     @Nullable
     String soPin;
 

@@ -108,10 +108,11 @@ public final class Anchors {
         String keyId = Setting.value(properties.getProperty("access-key-id", ""));
         String secret = Setting.value(properties.getProperty("secret-access-key", ""));
         if (keyId.isEmpty() || secret.isEmpty()) {
-            throw Fault.ARGUMENTS_BAD.because(file + " must have the lines access-key-id = ID and secret-access-key = KEY");
+            throw Fault.ARGUMENTS_BAD.because(
+                    file + " must have the lines access-key-id = ID and secret-access-key = KEY");
         }
-        RequestSigner signer = new RequestSigner(
-                keyId, SecretBytes.adopt(("AWS4" + secret).getBytes(UTF_8)), settings.s3Region());
+        RequestSigner signer =
+                new RequestSigner(keyId, SecretBytes.adopt(("AWS4" + secret).getBytes(UTF_8)), settings.s3Region());
         return new ObjectStoreAnchor(name, bucket, settings.s3Days(), signer, settings.engines(), settings.clock());
     }
 
