@@ -28,16 +28,16 @@ public final class Stores {
             return new MemoryStore();
         }
         if (!url.startsWith(SQLITE)) {
-            throw new IllegalArgumentException("No kind of store is called \"" + url + "\"; " + SUPPORTED + ".");
+            throw new IllegalArgumentException("Unknown store type \"" + url + "\"; " + SUPPORTED + ".");
         }
         String path = url.substring(SQLITE.length());
         if (path.isEmpty()) {
-            throw new IllegalArgumentException("\"" + url + "\" names no file; " + SUPPORTED + ".");
+            throw new IllegalArgumentException("\"" + url + "\" has no path; " + SUPPORTED + ".");
         }
         try {
             return SqliteStore.open(Path.of(path));
         } catch (InvalidPathException e) {
-            throw new IllegalArgumentException("\"" + url + "\" names no possible file; " + SUPPORTED + ".", e);
+            throw new IllegalArgumentException("\"" + url + "\" has an invalid path; " + SUPPORTED + ".", e);
         }
     }
 }

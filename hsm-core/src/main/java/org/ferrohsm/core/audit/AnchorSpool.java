@@ -62,7 +62,7 @@ final class AnchorSpool {
                                 new Frontier(fields.number(4), fields.anyBytes(5)),
                                 fields.number(6));
                     } catch (CborException | IllegalArgumentException e) {
-                        throw Fault.DEVICE_ERROR.because("what the store knows of anchor " + name + " is damaged", e);
+                        throw Fault.DEVICE_ERROR.because("the stored status of anchor " + name + " is damaged", e);
                     }
                 })
                 .orElse(State.NEW);

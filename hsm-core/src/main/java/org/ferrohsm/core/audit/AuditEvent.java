@@ -206,7 +206,7 @@ public record AuditEvent(
 
         private Builder put(String name, Object value) {
             if (!AuditRecord.isDetailName(name)) {
-                throw new IllegalArgumentException("no name of a detail: " + name);
+                throw new IllegalArgumentException("invalid detail name: " + name);
             }
             detail.put(name, value);
             if (detail.size() > MAX_DETAILS) {

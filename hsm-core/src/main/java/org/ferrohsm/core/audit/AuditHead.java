@@ -35,7 +35,7 @@ record AuditHead(UUID log, long count, byte[] last, byte[] mac) {
     static AuditHead parse(byte[] bytes) {
         RecordFields fields = RecordFields.parse(bytes);
         if (fields.number(1) != VERSION) {
-            throw new CborException("another version of the format");
+            throw new CborException("unsupported format version");
         }
         AuditHead head = new AuditHead(
                 fields.uuid(2), fields.number(3), fields.bytes(4, TreeHash.LENGTH), fields.bytes(5, TreeHash.LENGTH));

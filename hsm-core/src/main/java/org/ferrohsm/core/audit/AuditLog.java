@@ -366,7 +366,7 @@ public final class AuditLog implements AutoCloseable {
             return;
         }
         if (tx.lastAudit().isPresent()) {
-            throw Fault.DEVICE_ERROR.because("the store holds audit records and no head of their log");
+            throw Fault.DEVICE_ERROR.because("the store has audit records, but the log's head is missing");
         }
         byte[] id = new byte[16];
         settings.random().nextBytes(id);

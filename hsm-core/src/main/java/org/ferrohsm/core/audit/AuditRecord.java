@@ -95,7 +95,7 @@ public record AuditRecord(
         RecordFields fields = RecordFields.parse(bytes);
         long version = fields.number(1);
         if (version != VERSION && version != WITH_CALLER) {
-            throw new CborException("another version of the format");
+            throw new CborException("unsupported format version");
         }
         AuditRecord record = new AuditRecord(
                 fields.uuid(2),
@@ -115,7 +115,7 @@ public record AuditRecord(
         String result = fields.text(17);
         if (!NAME.matcher(operation).matches()
                 || !(result.equals(AuditEvent.OK) || NAME.matcher(result).matches())) {
-            throw new CborException("an operation or a result that is no name");
+            throw new CborException("the operation or the result is not a valid name");
         }
         return new AuditEvent(
                 operation,

@@ -111,7 +111,7 @@ final class ChainState implements AutoCloseable {
             AuditHead head = AuditHead.parse(headEntry);
             RecordFields fields = RecordFields.parse(keyEntry);
             if (fields.number(1) != VERSION) {
-                throw Fault.DEVICE_ERROR.because("the audit log's key is of another version");
+                throw Fault.DEVICE_ERROR.because("the audit log's key has an unsupported version");
             }
             long epoch = fields.number(2);
             byte[] opened =

@@ -190,7 +190,8 @@ public final class Checkpoints {
             page = tx.audit(state.size(), PAGE);
         }
         if (state.size() != head.count() || !Arrays.equals(state.last(), head.last())) {
-            throw Fault.DEVICE_ERROR.because("the audit log's records do not lead to its head: verify the log");
+            throw Fault.DEVICE_ERROR.because(
+                    "the audit log's records do not match its head: run `ferrohsm audit verify`");
         }
         long now = settings.clock().millis();
         SignedNote note = keys.sign(state.size(), state.frontier().root(), now / 1000);

@@ -59,7 +59,7 @@ public final class RecordFields {
         } else if (value instanceof CborValue encoded) {
             fields.put(key(field), encoded);
         } else if (value != null) {
-            throw new IllegalArgumentException("no field's value: " + value.getClass());
+            throw new IllegalArgumentException("unsupported field type: " + value.getClass());
         }
     }
 
@@ -104,7 +104,7 @@ public final class RecordFields {
             return null;
         }
         if (value.value().length != length) {
-            throw new CborException("field " + field + " is not of " + length + " bytes");
+            throw new CborException("field " + field + " does not have " + length + " bytes");
         }
         return value.value();
     }
@@ -132,7 +132,7 @@ public final class RecordFields {
 
     public void requireNoMore() {
         if (!fields.isEmpty()) {
-            throw new CborException("a field that the format does not know");
+            throw new CborException("an unknown field");
         }
     }
 
@@ -146,7 +146,7 @@ public final class RecordFields {
     private <T extends CborValue> @Nullable T take(int field, Class<T> kind) {
         CborValue value = fields.remove(key(field));
         if (value != null && !kind.isInstance(value)) {
-            throw new CborException("field " + field + " is of another type");
+            throw new CborException("field " + field + " has the wrong type");
         }
         return kind.cast(value);
     }

@@ -81,7 +81,7 @@ final class RequestHistory {
     @Nullable
     String objection(Step step, AuditEvent event) {
         if (!Arrays.equals(subject, event.requestHash()) || !Arrays.equals(digest, event.approvalHash())) {
-            return "its digests are not those that it was opened with";
+            return "its digests have changed since it was opened";
         }
         boolean inTurn = switch (step) {
             case APPROVE, DENY -> state == State.PENDING;
@@ -89,7 +89,7 @@ final class RequestHistory {
             default -> state != State.OVER;
         };
         if (!inTurn) {
-            return step + " does not follow what came before";
+            return step + " is not possible in its current state";
         }
         return step == Step.APPROVE ? quorum(event) : step == Step.USE ? use(event) : null;
     }
@@ -101,7 +101,7 @@ final class RequestHistory {
                         || all.size() >= needed
                         || event.text("break-glass").isPresent()
                 ? null
-                : "it takes " + needed + " persons, not " + all.size();
+                : "it needs " + needed + " persons, not " + all.size();
     }
 
     private static boolean isFinal(AuditEvent event) {
@@ -110,7 +110,7 @@ final class RequestHistory {
 
     private @Nullable String use(AuditEvent event) {
         if (!isDone) {
-            return "its approval is spent on nothing";
+            return "its approval was used, but no operation is recorded";
         }
         long left = event.number("uses-left").orElse(Long.MAX_VALUE);
         return left < usesLeft && (usesLeft == Long.MAX_VALUE || left == usesLeft - 1)

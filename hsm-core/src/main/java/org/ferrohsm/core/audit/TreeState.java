@@ -75,7 +75,7 @@ final class TreeState {
     }
 
     private RuntimeException damaged(@Nullable Throwable cause) {
-        String what = "record " + size() + " of the audit log is not as it was written: verify the log";
+        String what = "record " + size() + " of the audit log has been changed: run `ferrohsm audit verify`";
         return cause == null ? Fault.DEVICE_ERROR.because(what) : Fault.DEVICE_ERROR.because(what, cause);
     }
 

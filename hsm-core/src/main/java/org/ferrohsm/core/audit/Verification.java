@@ -125,7 +125,7 @@ final class Verification {
         try {
             record = AuditRecord.parse(row.record());
         } catch (CborException e) {
-            return finding(kind(e), next, "its bytes are not those of a record: " + e.getMessage());
+            return finding(kind(e), next, "it is not a valid record: " + e.getMessage());
         }
         byte[] leaf = TreeHash.leaf(row.record());
         boolean linked = Arrays.equals(record.previous(), last);
@@ -185,19 +185,19 @@ final class Verification {
         }
         if (record.seq() > next) {
             if (laterHas(next)) {
-                return finding(Damage.REORDERED, next, "it stands after record " + record.seq());
+                return finding(Damage.REORDERED, next, "it comes after record " + record.seq());
             }
             return next == 0
                     ? finding(Damage.BEGINNING_MISSING, 0, "the log begins with record " + record.seq())
-                    : finding(Damage.MISSING, next, "record " + record.seq() + " stands in its place");
+                    : finding(Damage.MISSING, next, "record " + record.seq() + " is in its place");
         }
         if (record.seq() < next - 1 || Arrays.equals(leaf, last)) {
-            return finding(Damage.DUPLICATE, next, "record " + record.seq() + " stands again in its place");
+            return finding(Damage.DUPLICATE, next, "record " + record.seq() + " is repeated in its place");
         }
         if (!macs.covers(record.seq())) {
-            return finding(Damage.FORKED, record.seq(), "there are two records of this number");
+            return finding(Damage.FORKED, record.seq(), "there are two records with this number");
         }
-        return finding(Damage.INSERTED, next, "a second record " + record.seq() + " stands in its place");
+        return finding(Damage.INSERTED, next, "a second record " + record.seq() + " is in its place");
     }
 
     /** The record does not name the one before it: one of the two is not what was written. */
@@ -205,15 +205,15 @@ final class Verification {
         boolean beforeIsSure = next == 0 || macs.covers(next - 1);
         if (macs.covers(next)) {
             if (!macs.isRight(row, next, leaf)) {
-                return finding(Damage.EDITED, next, "neither its link nor its MAC is right");
+                return finding(Damage.EDITED, next, "both its link and its MAC are wrong");
             }
             return beforeIsSure
-                    ? finding(Damage.FORKED, next, "it is genuine and follows another record than the one before it")
-                    : finding(Damage.EDITED, next - 1, "the record after it is genuine and names another");
+                    ? finding(Damage.FORKED, next, "it is genuine, but does not link to the record before it")
+                    : finding(Damage.EDITED, next - 1, "the next record is genuine, and does not link to it");
         }
         return beforeIsSure || !isNamedByWhatFollows(leaf)
                 ? finding(Damage.EDITED, next, "it does not follow the record before it")
-                : finding(Damage.EDITED, next - 1, "the record after it names another");
+                : finding(Damage.EDITED, next - 1, "the next record does not link to it");
     }
 
     /** The record stands rightly in the chain as far as that goes, but its MAC is wrong. */
@@ -221,10 +221,10 @@ final class Verification {
         AuditRow following = source.next();
         AuditRecord followingRecord = following == null ? null : parse(following);
         if (followingRecord != null && followingRecord.seq() == next) {
-            return finding(Damage.INSERTED, next, "its MAC is wrong, and another record of this number follows");
+            return finding(Damage.INSERTED, next, "its MAC is wrong, and another record with this number follows");
         }
         if (next == 0 && isAlsoWrong(following, followingRecord, leaf)) {
-            return finding(Damage.GENESIS_REKEYED, 0, "it and the record after it have MACs by another key");
+            return finding(Damage.GENESIS_REKEYED, 0, "it and the record after it have MACs from a different key");
         }
         boolean named = followingRecord != null
                 ? Arrays.equals(followingRecord.previous(), leaf)
@@ -235,7 +235,7 @@ final class Verification {
         }
         return named
                 ? finding(Damage.MAC_INVALID, next, "its MAC is wrong")
-                : finding(Damage.EDITED, next, "its MAC is wrong, and what follows names another record");
+                : finding(Damage.EDITED, next, "its MAC is wrong, and nothing links to it");
     }
 
     /** Whether record 1 follows record 0, and its MAC is not the key's either. */
@@ -253,27 +253,27 @@ final class Verification {
             if (next == 0) {
                 return hasKey ? finding(Damage.TRUNCATED, 0, "the whole log is gone") : null;
             }
-            return finding(Damage.HEAD_MISSING, next, "nothing tells that this is the end");
+            return finding(Damage.HEAD_MISSING, next, "there is no head to confirm that the log ends here");
         }
         if (head == null) {
-            return finding(Damage.HEAD_INVALID, next, "the head's bytes are not those of a head");
+            return finding(Damage.HEAD_INVALID, next, "the head is malformed");
         }
         if (log != null && !head.log().equals(log)) {
             return finding(Damage.FOREIGN_LOG, next, "the head belongs to log " + head.log());
         }
         if (head.count() > next) {
-            return finding(Damage.TRUNCATED, next, "the head tells of " + head.count() + " records");
+            return finding(Damage.TRUNCATED, next, "the head counts " + head.count() + " records");
         }
         if (head.count() < next) {
-            return finding(Damage.BEYOND_HEAD, head.count(), "the head tells of " + head.count() + " records");
+            return finding(Damage.BEYOND_HEAD, head.count(), "the head counts " + head.count() + " records");
         }
         if (macs.covers(next) && !macs.isRight(head)) {
             return finding(Damage.HEAD_INVALID, next, "the head's MAC is wrong");
         }
         if (!Arrays.equals(head.last(), last)) {
             return next > 0 && !macs.covers(next - 1)
-                    ? finding(Damage.EDITED, next - 1, "the head names another record as the last")
-                    : finding(Damage.FORKED, next, "the head names another record as the last");
+                    ? finding(Damage.EDITED, next - 1, "the head does not match the last record")
+                    : finding(Damage.FORKED, next, "the head does not match the last record");
         }
         return null;
     }

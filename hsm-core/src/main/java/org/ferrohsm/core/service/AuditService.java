@@ -111,7 +111,7 @@ public final class AuditService {
         try {
             return AuditExport.last(pieces.get(pieces.size() - 1));
         } catch (IOException e) {
-            throw Fault.ARGUMENTS_BAD.because("cannot read " + pieces + ": check paths and modes", e);
+            throw Fault.ARGUMENTS_BAD.because("cannot read " + pieces + ": check the paths and permissions", e);
         }
     }
 

@@ -74,13 +74,13 @@ public final class ProofService {
             InclusionProof proof = new InclusionProof(leaves.wanted(), seq, hashes, note);
             if (!proof.isRight()) {
                 throw Fault.ARGUMENTS_BAD.because(
-                        "the checkpoint tells of another log, or the log is damaged: run `ferrohsm audit verify`");
+                        "the checkpoint belongs to another log, or the log is damaged: run `ferrohsm audit verify`");
             }
             return proof;
         } catch (NoteException e) {
-            throw Fault.ARGUMENTS_BAD.because("that is no checkpoint: " + e.getMessage(), e);
+            throw Fault.ARGUMENTS_BAD.because("that is not a checkpoint: " + e.getMessage(), e);
         } catch (IllegalArgumentException e) {
-            throw Fault.ARGUMENTS_BAD.because("the log has fewer records than the checkpoint tells of", e);
+            throw Fault.ARGUMENTS_BAD.because("the log has fewer records than the checkpoint covers", e);
         }
     }
 
@@ -92,10 +92,10 @@ public final class ProofService {
             Checkpoint head = read.checkpoint().verify(new NoteVerifier(new Engines()), keys);
             if (!read.isRight()) {
                 return new Result(
-                        Verdict.NOT_INCLUDED, record, "the record is not in the tree that the checkpoint tells of");
+                        Verdict.NOT_INCLUDED, record, "the record is not in the tree that the checkpoint covers");
             }
             if (record == null || record.seq() != read.index() || !head.origin().endsWith("/" + record.log())) {
-                return new Result(Verdict.NOT_INCLUDED, record, "what was proven is no record of this log");
+                return new Result(Verdict.NOT_INCLUDED, record, "what was proven is not a record of this log");
             }
             return new Result(Verdict.RIGHT, record, "");
         } catch (NoteException e) {

@@ -28,7 +28,7 @@ public record Checkpoint(String origin, long size, byte[] root) {
     public static Checkpoint parse(String text) throws NoteException {
         Matcher matcher = TEXT.matcher(text);
         if (!matcher.matches()) {
-            throw new NoteException("it is no checkpoint of origin, size and root");
+            throw new NoteException("it does not consist of an origin, a size and a root");
         }
         Checkpoint checkpoint = new Checkpoint(
                 matcher.group(1),

@@ -42,7 +42,7 @@ public record InclusionProof(byte[] leaf, long index, List<byte[]> hashes, Signe
     public static InclusionProof parse(String text) throws NoteException {
         Matcher header = HEADER.matcher(text);
         if (text.length() > MAX_LENGTH || !header.lookingAt()) {
-            throw new NoteException("it is no tlog-proof with the record in it");
+            throw new NoteException("it is not a tlog-proof that contains its record");
         }
         try {
             List<byte[]> hashes = new ArrayList<>();
@@ -57,11 +57,11 @@ public record InclusionProof(byte[] leaf, long index, List<byte[]> hashes, Signe
                     hashes,
                     SignedNote.parse(text.substring(header.end())));
             if (!proof.format().equals(text)) {
-                throw new NoteException("a proof that is not written the one way there is");
+                throw new NoteException("the proof is not in canonical form");
             }
             return proof;
         } catch (IllegalArgumentException e) {
-            throw new NoteException("a proof that is not base64");
+            throw new NoteException("the proof is not valid base64");
         }
     }
 

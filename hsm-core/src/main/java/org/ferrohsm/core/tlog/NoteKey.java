@@ -48,18 +48,18 @@ public record NoteKey(String name, NoteAlgorithm algorithm, byte[] publicKey) {
     public static NoteKey parse(String text) throws NoteException {
         Matcher matcher = TEXT.matcher(text);
         if (!matcher.matches()) {
-            throw new NoteException("it is no verifier key");
+            throw new NoteException("it is not a verifier key");
         }
         try {
             byte[] typed = Base64.getDecoder().decode(matcher.group(3).getBytes(US_ASCII));
             NoteAlgorithm algorithm = NoteAlgorithm.of(typed[0]);
             NoteKey key = new NoteKey(matcher.group(1), algorithm, Arrays.copyOfRange(typed, 1, typed.length));
             if (key.publicKey.length != algorithm.keyLength() || !key.text().equals(text)) {
-                throw new NoteException("a verifier key whose id or length is wrong");
+                throw new NoteException("the verifier key has the wrong id or length");
             }
             return key;
         } catch (IllegalArgumentException e) {
-            throw new NoteException("a verifier key that is not base64");
+            throw new NoteException("the verifier key is not valid base64");
         }
     }
 }

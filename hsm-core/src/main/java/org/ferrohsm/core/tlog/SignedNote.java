@@ -44,23 +44,23 @@ public record SignedNote(String text, List<Line> signatures) {
         public static Line parse(String line) throws NoteException {
             Matcher matcher = LINE.matcher(line);
             if (!matcher.matches()) {
-                throw new NoteException("a line that is no signature");
+                throw new NoteException("a signature line is malformed");
             }
             try {
                 byte[] all = Base64.getDecoder().decode(matcher.group(2).getBytes(US_ASCII));
                 if (all.length < NoteKey.ID_LENGTH + 1) {
-                    throw new NoteException("a signature without a key's id");
+                    throw new NoteException("a signature has no key id");
                 }
                 Line signature = new Line(
                         matcher.group(1),
                         Arrays.copyOf(all, NoteKey.ID_LENGTH),
                         Arrays.copyOfRange(all, NoteKey.ID_LENGTH, all.length));
                 if (!signature.format().equals(line)) {
-                    throw new NoteException("a signature that is not in canonical base64");
+                    throw new NoteException("a signature is not in canonical base64");
                 }
                 return signature;
             } catch (IllegalArgumentException e) {
-                throw new NoteException("a signature that is not base64");
+                throw new NoteException("a signature is not base64");
             }
         }
     }
@@ -93,7 +93,7 @@ public record SignedNote(String text, List<Line> signatures) {
     public static SignedNote parse(String note) throws NoteException {
         int end = note.lastIndexOf("\n\n");
         if (note.length() > MAX_LENGTH || end < 0 || !note.endsWith("\n") || note.length() == end + 2) {
-            throw new NoteException("it is no signed note");
+            throw new NoteException("it is not a signed note");
         }
         List<Line> lines = new ArrayList<>();
         for (String line : note.substring(end + 2, note.length() - 1).split("\n", -1)) {

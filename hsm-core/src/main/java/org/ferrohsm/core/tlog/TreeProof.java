@@ -46,7 +46,7 @@ public final class TreeProof {
      */
     public static List<byte[]> consistency(Frontier old, long size, Iterator<byte[]> leaves) {
         if (size < old.size()) {
-            throw new IllegalArgumentException("a tree of " + size + " leaves is none that follows " + old.size());
+            throw new IllegalArgumentException("a tree of " + size + " leaves cannot extend one of " + old.size());
         }
         List<Range> ranges = new ArrayList<>();
         if (old.size() > 0) {

@@ -6,12 +6,15 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.ferrohsm.core.audit.NoteScanner;
 import org.ferrohsm.core.engine.Engines;
 import org.ferrohsm.core.fault.Corpus;
+import org.ferrohsm.core.text.TextLines;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -45,8 +48,15 @@ class NoteFuzzTest {
     }
 
     /** What Jazzer calls. */
-    public static void fuzzerTestOneInput(byte[] input) {
+    public static void fuzzerTestOneInput(byte[] input) throws IOException {
         String text = new String(input, UTF_8);
+        try (TextLines lines = TextLines.openDamaged(
+                "input", new ByteArrayInputStream(("\n\n" + text).getBytes(UTF_8)), SignedNote.MAX_LENGTH)) {
+            NoteScanner notes = new NoteScanner(lines);
+            for (SignedNote note = notes.next(); note != null; note = notes.next()) {
+                assertEquals(3, note.text().lines().count());
+            }
+        }
         for (Reader reader : READERS) {
             try {
                 reader.read(text);

@@ -49,7 +49,8 @@ final class BellTower {
             }
             throw new StoreException(
                     Kind.BUSY,
-                    "The file " + file + " is lost and other processes still use the store; end them and try again",
+                    "The file " + file
+                            + " is missing or damaged, and other processes still use the store; stop them and try again",
                     e);
         } catch (IOException e) {
             throw SqliteFaults.of(file, e);

@@ -152,7 +152,7 @@ final class Database {
             if (!journal.equals("wal") || synchronous != FULL) {
                 throw new StoreException(
                         Kind.INACCESSIBLE,
-                        "The store " + file + " cannot be kept durable (journal_mode " + journal + ", synchronous "
+                        "The store " + file + " cannot be written durably (journal_mode " + journal + ", synchronous "
                                 + synchronous + " instead of wal, " + FULL + "); move it to a local volume",
                         null);
             }

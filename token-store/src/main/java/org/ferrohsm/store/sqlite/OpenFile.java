@@ -35,7 +35,7 @@ record OpenFile(Path file, @Nullable Object key) {
             throw new StoreException(
                     Kind.INACCESSIBLE,
                     "The store's file " + file + " was " + (present == null ? "deleted or moved away" : "replaced")
-                            + " while it was in use, and nothing more is written: put the store in its place and start this"
+                            + " while it was in use, so it cannot be written: move it back and start this"
                             + " program (or the daemon) again",
                     null);
         }

@@ -58,7 +58,8 @@ final class SqliteFaults {
     static StoreException readOnly(Path file, @Nullable Exception fault) {
         return new StoreException(
                 Kind.INACCESSIBLE,
-                "The store " + file + " is on a read-only file system, and every use of a key is written down; make the"
+                "The store " + file
+                        + " is on a read-only file system, but every use of a key must be recorded; make the"
                         + " volume writable again",
                 fault);
     }

@@ -231,7 +231,7 @@ public final class SqliteStore implements TokenStore {
         return new StoreException(
                 Kind.INACCESSIBLE,
                 "The file " + database.file()
-                        + "-rev is removed or overwritten as soon as it is made; see what does so",
+                        + "-rev is removed or overwritten as soon as it is created; stop the program that does this",
                 null);
     }
 }

@@ -51,14 +51,15 @@ final class StoreFiles {
             }
             throw new StoreException(
                     Kind.INACCESSIBLE,
-                    "The store " + file + " or its folder may not be read and written by this user; change their owner"
+                    "The store " + file
+                            + " or its folder is not readable and writable for this user; change their owner"
                             + " or permissions",
                     null);
         }
         if (Files.size(file) == 0) {
             throw new StoreException(
                     Kind.DAMAGED,
-                    "The store " + file + " is empty; restore it from a backup, or remove it to begin a new one",
+                    "The store " + file + " is empty; restore it from a backup, or remove it to start a new one",
                     null);
         }
     }

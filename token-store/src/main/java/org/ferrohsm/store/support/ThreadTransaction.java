@@ -27,7 +27,8 @@ public final class ThreadTransaction {
      */
     public void refuseInside(String what) {
         if (current.get() != null) {
-            throw new IllegalStateException(what + " was asked for inside a transaction of the same thread and store.");
+            throw new IllegalStateException(
+                    what + " is not allowed inside a transaction of the same thread and store.");
         }
     }
 

@@ -61,7 +61,7 @@ public final class CborReader {
 
     private CborValue dictionary(long size, int depth) {
         if (depth == MAX_DEPTH) {
-            throw new CborException("more than " + MAX_DEPTH + " maps inside one another");
+            throw new CborException("more than " + MAX_DEPTH + " nested maps");
         }
         SortedMap<CborValue.Key, CborValue> entries = new TreeMap<>();
         CborValue.@Nullable Key previous = null;
@@ -71,7 +71,7 @@ public final class CborReader {
             }
             int order = previous == null ? -1 : previous.compareTo(key);
             if (order == 0) {
-                throw new CborException(CborException.Kind.DUPLICATE_KEY, "a key that stands twice");
+                throw new CborException(CborException.Kind.DUPLICATE_KEY, "a duplicate key");
             }
             if (order > 0) {
                 throw new CborException("a key that is out of order");

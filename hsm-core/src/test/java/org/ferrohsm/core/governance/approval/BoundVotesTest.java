@@ -98,7 +98,7 @@ class BoundVotesTest {
         List<String> reasons = Changes.of(request.encode(), Request::decode).refused;
         assertTrue(reasons.contains("/3 taken away: field 3 is missing"), reasons::toString);
         assertTrue(reasons.contains("/17 taken away: field 17 is missing: the quorum is empty"), reasons::toString);
-        assertTrue(reasons.contains("/99 added: a field that the format does not know"), reasons::toString);
+        assertTrue(reasons.contains("/99 added: an unknown field"), reasons::toString);
         List<String> ofVote = Changes.of(votes.get(0).encode(), Vote::decode).refused;
         assertTrue(ofVote.contains("/6 taken away: field 6 is missing"), ofVote::toString);
     }
