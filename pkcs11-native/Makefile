@@ -14,7 +14,8 @@ PRODUCT_VERSION := $(shell sed -n 's/^  <version>\([0-9]*\)\.\([0-9]*\)\..*/\1, 
 
 WARNINGS := -Wall -Wextra -Werror -Wshadow -Wconversion -Wstrict-prototypes -Wmissing-prototypes -Wvla -Wundef
 HARDENING := -fstack-protector-strong -D_FORTIFY_SOURCE=2
-CFLAGS_ALL := -std=c11 -D_GNU_SOURCE -O2 -g -fPIC -fvisibility=hidden $(WARNINGS) \
+# The prefix map keeps the build folder out of the libraries, so that builds are reproducible.
+CFLAGS_ALL := -std=c11 -D_GNU_SOURCE -O2 -g "-ffile-prefix-map=$$(pwd)=." -fPIC -fvisibility=hidden $(WARNINGS) \
 	"-DPRODUCT_VERSION=$(PRODUCT_VERSION)" -I$(OUT)/generated -Isrc -isystem $(JAVA_HOME)/include -isystem $(JAVA_HOME)/include/linux $(CFLAGS)
 LDFLAGS_ALL := -pthread -Wl,-z,relro,-z,now,-z,noexecstack $(LDFLAGS)
 # The JVM cannot be unloaded, so neither can we: dlclose leaves the library where it is.
