@@ -43,8 +43,8 @@ class UserTest extends CliTest {
     @Test
     void a_second_one_of_a_name_and_a_name_that_is_none_are_refused_with_words() {
         adds("alice");
-        assertTrue(adds("alice").err().contains("the user alice is there already"));
-        assertTrue(adds("Alice Smith").err().contains("is no user name"));
+        assertTrue(adds("alice").err().contains("the user alice already exists"));
+        assertTrue(adds("Alice Smith").err().contains("is not a valid user name"));
         assertTrue(operator.runs("user", "remove", "bob", "--so-pin", "env:SO_PIN")
                 .err()
                 .contains("does not know the user bob"));

@@ -69,7 +69,7 @@ public final class Bridge {
                 admission.accept(call == null ? Call.ERROR : call);
             }
             if (call == null) {
-                throw Fault.FUNCTION_NOT_SUPPORTED.because("no call has this id");
+                throw Fault.FUNCTION_NOT_SUPPORTED.because("unknown call id");
             }
             in.request(call);
             WireWriter out = WireWriter.answer(buffer, call, in.givesBack());

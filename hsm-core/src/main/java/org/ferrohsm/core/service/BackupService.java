@@ -158,8 +158,8 @@ public final class BackupService {
         if (!keys.isEmpty()) {
             ProofService.Result signed = ProofService.check(manifest.proof(), keys);
             if (signed.verdict() != ProofService.Verdict.RIGHT) {
-                throw Fault.DATA_INVALID.because(
-                        "the backup " + file + " was not made by the store whose keys these are: " + signed.detail());
+                throw Fault.DATA_INVALID.because("the backup " + file
+                        + " was not made by the store that these keys belong to: " + signed.detail());
             }
             unsigned = null;
         }
@@ -176,7 +176,7 @@ public final class BackupService {
                 counter.records++;
             }
             if (!counter.contents().equals(manifest.contents())) {
-                throw Fault.DATA_INVALID.because("the backup " + file + " does not hold what its manifest says");
+                throw Fault.DATA_INVALID.because("the backup " + file + " does not match its manifest");
             }
             return null;
         } catch (HsmException e) {

@@ -82,7 +82,7 @@ public final class GovernanceService {
 
     private static void requireOfficer(Session session) {
         if (session.access().role() != Role.SO) {
-            throw Fault.USER_NOT_LOGGED_IN.because("the SO proposes policies and approvers: log in as SO");
+            throw Fault.USER_NOT_LOGGED_IN.because("only the SO can propose policies and approvers: log in as SO");
         }
     }
 

@@ -170,7 +170,7 @@ public final class MessageSigningService {
     /** No mechanism of this token has parameters of its own for each message to sign. */
     private static void refuseParameters(MechanismParameters given) {
         if (!(given instanceof NoParameters)) {
-            throw Fault.MECHANISM_PARAM_INVALID.because("a message to sign takes no parameter");
+            throw Fault.MECHANISM_PARAM_INVALID.because("message-based signatures take no parameter");
         }
     }
 }

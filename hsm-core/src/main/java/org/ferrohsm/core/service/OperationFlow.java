@@ -159,7 +159,7 @@ final class OperationFlow {
             throw Fault.OPERATION_NOT_INITIALIZED.because("the active operation was started by another Init function");
         }
         if (operation.isAwaiting()) {
-            throw Fault.OPERATION_ACTIVE.because("the operation is complete and waits for approval");
+            throw Fault.OPERATION_ACTIVE.because("the operation is complete and is waiting for approval");
         }
         return type.cast(operation);
     }

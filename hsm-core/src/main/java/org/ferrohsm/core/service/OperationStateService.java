@@ -66,7 +66,7 @@ public final class OperationStateService {
                         "this application did not save this state for a session of this kind");
             }
             if (encryptionKey != 0 || authenticationKey != 0) {
-                throw Fault.KEY_NOT_NEEDED.because("a digest has no key");
+                throw Fault.KEY_NOT_NEEDED.because("restoring a digest takes no key");
             }
             DigestOperation digest = saved.digest().copy();
             session.abortAll();

@@ -92,7 +92,8 @@ public final class SavedCalls {
                 .kept(token, id)
                 .filter(each -> each.use().function().equals(function)
                         && each.use().account().equals(Gate.asker(session).account()))
-                .orElseThrow(() -> Fault.SAVED_STATE_INVALID.because("no call of this account has this identifier"));
+                .orElseThrow(
+                        () -> Fault.SAVED_STATE_INVALID.because("this account has no saved call with that identifier"));
         SavedUse use = kept.use();
         HsmObject key = key(session, use)
                 .orElseThrow(() -> Fault.SAVED_STATE_INVALID.because("the call's key has changed or cannot be seen"));

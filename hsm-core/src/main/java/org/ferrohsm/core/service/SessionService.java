@@ -211,10 +211,10 @@ public final class SessionService {
         try (SecretBytes tokenKey = officersKey(session)) {
             Map<Holder, PinState> present = users(session);
             if (present.containsKey(holder)) {
-                throw Fault.ARGUMENTS_BAD.because(holder + " is there already");
+                throw Fault.ARGUMENTS_BAD.because(holder + " already exists");
             }
             if (present.size() >= MAX_USERS) {
-                throw Fault.ARGUMENTS_BAD.because("a token has at most " + MAX_USERS + " users with a name");
+                throw Fault.ARGUMENTS_BAD.because("a token can have at most " + MAX_USERS + " named users");
             }
             try (PinClaim claim = admin.claim(token, holder, pin)) {
                 setPin(session, token, claim, tokenKey, AuditAction.PIN_INIT);
@@ -251,7 +251,7 @@ public final class SessionService {
     private static SecretBytes officersKey(Session session) {
         TokenAccess access = session.access();
         if (access.role() != Role.SO) {
-            throw Fault.USER_NOT_LOGGED_IN.because("only the SO decides who has a PIN");
+            throw Fault.USER_NOT_LOGGED_IN.because("only the SO can set or remove other people's PINs: log in as SO");
         }
         return access.keys()
                 .tokenKey()
@@ -262,7 +262,7 @@ public final class SessionService {
     /** Changes the PIN of who is logged in, the user's if nobody is (section 5.5.9). */
     public void setPin(Session session, SecretBytes oldPin, SecretBytes newPin) {
         if (!session.readWrite()) {
-            throw Fault.SESSION_READ_ONLY.because("a PIN is changed in a read-write session");
+            throw Fault.SESSION_READ_ONLY.because("changing a PIN needs a read-write session");
         }
         Holder present = session.access().holder();
         TokenDescription token = token(session);
@@ -271,7 +271,7 @@ public final class SessionService {
                 PinClaim after = admin.claim(token, before.holder(), newPin)) {
             TokenAdmin.requireLength(after.pin());
             if (!after.holder().equals(before.holder())) {
-                throw Fault.PIN_INVALID.because("the new PIN begins like that of " + after.holder());
+                throw Fault.PIN_INVALID.because("the new PIN would be read as the PIN of " + after.holder());
             }
             try (SecretBytes tokenKey = admin.unlock(
                     actor(session), quota(session), token, before.holder(), before.pin(), AuditAction.PIN_SET)) {
@@ -321,6 +321,6 @@ public final class SessionService {
     private TokenDescription token(Session session) {
         return slots.token(session.slot())
                 .filter(token -> token.id().equals(session.access().token()))
-                .orElseThrow(() -> Fault.TOKEN_NOT_PRESENT.because("the token is gone"));
+                .orElseThrow(() -> Fault.TOKEN_NOT_PRESENT.because("the token no longer exists"));
     }
 }

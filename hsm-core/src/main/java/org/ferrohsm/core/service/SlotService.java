@@ -192,8 +192,8 @@ public final class SlotService {
             throw Fault.SESSION_EXISTS.because("the token has open sessions");
         }
         Asker asker = Gate.asker(application);
-        String what = "destroy everything in the token and begin anew with the label \"" + label + "\" and the profile "
-                + profile;
+        String what = "destroy everything in the token and initialise it again with the label \"" + label
+                + "\" and the profile " + profile;
         admin.initialise(
                 application.caller().actor(),
                 application.quota(),

@@ -134,7 +134,7 @@ public final class Session {
     public void refuseSecond(OperationKind kind) {
         requireOpen();
         if (operations.containsKey(kind)) {
-            throw Fault.OPERATION_ACTIVE.because("the session has a running operation: " + kind);
+            throw Fault.OPERATION_ACTIVE.because("the session already has an active operation: " + kind);
         }
     }
 
@@ -148,7 +148,8 @@ public final class Session {
         requireOpen();
         Operation operation = operations.get(kind);
         if (operation == null) {
-            throw Fault.OPERATION_NOT_INITIALIZED.because("the session has no running operation: " + kind);
+            throw Fault.OPERATION_NOT_INITIALIZED.because(
+                    "call the Init function first; the session has no active operation: " + kind);
         }
         return operation;
     }
@@ -186,7 +187,7 @@ public final class Session {
     public void refuseSecondFind() {
         requireOpen();
         if (find != null) {
-            throw Fault.OPERATION_ACTIVE.because("the session has a running search");
+            throw Fault.OPERATION_ACTIVE.because("a search is already active: call C_FindObjectsFinal first");
         }
     }
 
@@ -204,7 +205,7 @@ public final class Session {
     public FindCursor find() {
         requireOpen();
         if (find == null) {
-            throw Fault.OPERATION_NOT_INITIALIZED.because("the session has no running search");
+            throw Fault.OPERATION_NOT_INITIALIZED.because("no search is active: call C_FindObjectsInit first");
         }
         return find;
     }

@@ -20,7 +20,7 @@ final class CodecSource {
         long value = 0;
         for (int shift = 0; shift < 64; shift += 7) {
             if (position == bytes.length) {
-                throw malformed("it ends early");
+                throw malformed("the data is truncated");
             }
             byte next = bytes[position++];
             long bits = next & 0x7f;
@@ -38,7 +38,7 @@ final class CodecSource {
     /** The next {@code length} bytes, which must all be there. */
     byte[] bytes(long length) {
         if (length < 0 || length > bytes.length - position) {
-            throw malformed("it ends early");
+            throw malformed("the data is truncated");
         }
         byte[] part = Arrays.copyOfRange(bytes, position, position + (int) length);
         position += (int) length;

@@ -34,8 +34,8 @@ public record Holder(Role role, String name) implements Comparable<Holder> {
      */
     public static Holder named(Role role, String name) {
         if (!PolicyTags.NAME.matcher(name).matches()) {
-            throw Fault.ARGUMENTS_BAD.because(
-                    "\"" + name + "\" is no user name: lower-case letters, digits, dot, dash and underscore");
+            throw Fault.ARGUMENTS_BAD.because("\"" + name
+                    + "\" is not a valid user name: use lower-case letters, digits, dot, dash and underscore");
         }
         return new Holder(role, name);
     }

@@ -68,7 +68,7 @@ public final class LastRows {
         }
         if (!Arrays.equals(tail.of(tx, token).stateRoot(), stateRoot.current(tx, token))) {
             throw Fault.DEVICE_ERROR.because("the objects of token " + token
-                    + " are not those that the audit log tells of: an earlier state has been put back; restore the store"
+                    + " do not match the audit log: an earlier state has been put back; restore the store"
                     + " from a backup");
         }
         return true;

@@ -178,6 +178,6 @@ public final class ObjectWriter {
 
     private static ObjectRow row(StoreWriter tx, TokenKeys keys, UUID object) {
         return tx.object(keys.token(), object)
-                .orElseThrow(() -> Fault.OBJECT_HANDLE_INVALID.because("the object is gone"));
+                .orElseThrow(() -> Fault.OBJECT_HANDLE_INVALID.because("the object no longer exists"));
     }
 }

@@ -78,7 +78,7 @@ final class PinRow {
                         Arrays.copyOfRange(bytes, body, bytes.length), code(key, token, Arrays.copyOf(bytes, body)))
                 || (bytes[0] != ROLES_ALONE && bytes[0] != WITH_NAMES)) {
             throw Fault.DEVICE_ERROR.because("the PINs of token " + token
-                    + " are not what they were: the store has been changed or damaged; restore it from a backup");
+                    + " failed their integrity check: the store has been changed or damaged; restore it from a backup");
         }
         ByteBuffer in = ByteBuffer.wrap(bytes, 1, body - 1);
         PinRow row = empty();

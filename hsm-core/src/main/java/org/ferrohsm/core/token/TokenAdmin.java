@@ -79,7 +79,7 @@ public final class TokenAdmin {
             Profile profile,
             Function<TokenDescription, Carrier> carriers) {
         if (label.getBytes(StandardCharsets.UTF_8).length > LABEL_BYTES) {
-            throw Fault.ARGUMENTS_BAD.because("a label has at most " + LABEL_BYTES + " bytes");
+            throw Fault.ARGUMENTS_BAD.because("a label can have at most " + LABEL_BYTES + " bytes");
         }
         Optional<TokenDescription> present = slots.token(slot);
         if (present.isEmpty()) {
@@ -265,7 +265,7 @@ public final class TokenAdmin {
         requireLength(pin);
         if (pin.beginsWith(character -> NAME_LETTERS.indexOf(character) >= 0, ':')) {
             throw Fault.PIN_INVALID.because(
-                    "a PIN that begins with a name and a colon is that of a user by name (alice:PIN): choose another");
+                    "a PIN that begins with a name and a colon would be read as a named user's PIN (alice:PIN): choose another");
         }
     }
 
@@ -276,7 +276,7 @@ public final class TokenAdmin {
      */
     public static void requireLength(SecretBytes pin) {
         if (pin.length() < MIN_PIN || pin.length() > MAX_PIN) {
-            throw Fault.PIN_LEN_RANGE.because("a PIN has " + MIN_PIN + " to " + MAX_PIN + " bytes");
+            throw Fault.PIN_LEN_RANGE.because("a PIN must have " + MIN_PIN + " to " + MAX_PIN + " bytes");
         }
     }
 }

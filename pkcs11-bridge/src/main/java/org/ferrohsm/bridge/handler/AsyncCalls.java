@@ -55,7 +55,7 @@ final class AsyncCalls {
     private static Session session(Library library, long handle, String name) {
         Session session = library.session(handle);
         if (!name.startsWith(FUNCTION)) {
-            throw Fault.ARGUMENTS_BAD.because("no name of a function");
+            throw Fault.ARGUMENTS_BAD.because("the function name is invalid");
         }
         return session;
     }

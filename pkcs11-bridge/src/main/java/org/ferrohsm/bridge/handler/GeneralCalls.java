@@ -34,7 +34,7 @@ final class GeneralCalls {
         byte[] reserved = in.bytes();
         in.end();
         if (!Arrays.equals(handshake, HANDSHAKE)) {
-            throw Fault.GENERAL_ERROR.because("another protocol");
+            throw Fault.GENERAL_ERROR.because("the client uses an unsupported protocol");
         }
         library.open(Introduction.of(hasReserved ? reserved : new byte[0]));
     }

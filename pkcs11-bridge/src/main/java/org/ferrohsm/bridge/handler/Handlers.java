@@ -59,7 +59,7 @@ public final class Handlers {
     private static void addNotSupported(Map<Call, Handler> table) {
         for (Call call : NOT_SUPPORTED) {
             table.put(call, (library, in, out) -> {
-                throw Fault.FUNCTION_NOT_SUPPORTED.because("not part of this library");
+                throw Fault.FUNCTION_NOT_SUPPORTED.because("this function is not supported");
             });
         }
     }

@@ -49,7 +49,7 @@ public final class Library {
      */
     synchronized void open(Introduction who) {
         if (running != null) {
-            throw Fault.CRYPTOKI_ALREADY_INITIALIZED.because("C_Initialize a second time");
+            throw Fault.CRYPTOKI_ALREADY_INITIALIZED.because("C_Initialize has already been called");
         }
         running = applications.attach(who);
     }
@@ -116,7 +116,7 @@ public final class Library {
             Thread.currentThread().interrupt();
             throw Fault.FUNCTION_FAILED.because("the waiting thread was interrupted", e);
         }
-        throw Fault.CRYPTOKI_NOT_INITIALIZED.because("C_Finalize came while the call was waiting");
+        throw Fault.CRYPTOKI_NOT_INITIALIZED.because("C_Finalize was called while this call was waiting");
     }
 
     Application application() {
@@ -199,7 +199,7 @@ public final class Library {
     private Attachment running() {
         Attachment now = running;
         if (now == null) {
-            throw Fault.CRYPTOKI_NOT_INITIALIZED.because("the call comes before C_Initialize or after C_Finalize");
+            throw Fault.CRYPTOKI_NOT_INITIALIZED.because("the library is not initialised: call C_Initialize first");
         }
         return now;
     }

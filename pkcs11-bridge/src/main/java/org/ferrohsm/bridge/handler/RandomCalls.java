@@ -38,7 +38,8 @@ final class RandomCalls {
         in.end();
         Session session = library.session(handle);
         if (length > MOST) {
-            throw Fault.ARGUMENTS_BAD.because(length + " random bytes, more than " + MOST + " at once");
+            throw Fault.ARGUMENTS_BAD.because(
+                    length + " random bytes were requested: ask for at most " + MOST + " at once");
         }
         out.octet(1);
         out.u32(length);

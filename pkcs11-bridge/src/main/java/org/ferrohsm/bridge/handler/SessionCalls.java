@@ -101,7 +101,7 @@ final class SessionCalls {
         in.end();
         Session restored = library.session(session);
         if (state.length == 0) {
-            throw Fault.ARGUMENTS_BAD.because("no state to restore");
+            throw Fault.ARGUMENTS_BAD.because("there is no state to restore");
         }
         library.states().restore(restored, state, encryptionKey, authenticationKey);
     }

@@ -26,8 +26,8 @@ public final class Hardening {
         List<String> refused = new ArrayList<>();
         lockMemory(refused);
         note(refused, libc.hideFromDumps(), "cannot leave keys out of core files");
-        note(refused, libc.forbidCoreFiles(), "cannot forbid core files");
-        note(refused, libc.forbidDebuggers(), "cannot forbid debuggers");
+        note(refused, libc.forbidCoreFiles(), "cannot disable core files");
+        note(refused, libc.forbidDebuggers(), "cannot block debuggers");
         return refused;
     }
 

@@ -46,7 +46,7 @@ public final class ServiceManager {
         ByteBuffer message = ByteBuffer.allocateDirect(text.length).put(text);
         int fd = libc.check(libc.connect(LibC.bytes(name), true), "cannot reach the service manager at " + name);
         try {
-            libc.check(libc.send(fd, message, 0, text.length), "cannot tell the service manager");
+            libc.check(libc.send(fd, message, 0, text.length), "cannot notify the service manager");
         } finally {
             libc.close(fd);
         }

@@ -26,12 +26,12 @@ public final class UnixListener implements AutoCloseable {
         this.libc = libc;
         this.fd = fd;
         this.own = own;
-        this.wake = libc.check(libc.bell(), "cannot make an eventfd");
+        this.wake = libc.check(libc.bell(), "cannot create an eventfd");
     }
 
     /** The listening socket that this process was started with as descriptor {@code fd}. */
     public static UnixListener inherited(LibC libc, int fd) throws IOException {
-        libc.check(libc.listenAgain(fd), "cannot listen at the socket that it was given");
+        libc.check(libc.listenAgain(fd), "cannot listen at the inherited socket");
         return new UnixListener(libc, fd, null);
     }
 
@@ -78,7 +78,7 @@ public final class UnixListener implements AutoCloseable {
     /** Where it is, for people. */
     @Override
     public String toString() {
-        return own == null ? "the socket that it was given" : own.toString();
+        return own == null ? "the inherited socket" : own.toString();
     }
 
     /** Removes the socket from the file system if it was made here. */
@@ -104,8 +104,9 @@ public final class UnixListener implements AutoCloseable {
             Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString(FOLDER_MODE));
         }
         if (Files.getPosixFilePermissions(folder).contains(PosixFilePermission.OTHERS_WRITE)) {
-            throw new IOException("everybody may write to " + folder
-                    + ", and could put another socket there: name a folder of the daemon's own with daemon.socket");
+            throw new IOException(
+                    "everybody may write to " + folder
+                            + ", and could put another socket there: set daemon.socket to a path in a folder that only the daemon can write to");
         }
     }
 

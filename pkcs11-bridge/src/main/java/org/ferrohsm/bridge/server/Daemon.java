@@ -78,7 +78,10 @@ public final class Daemon {
             } else if (variable != null && i + 1 < arguments.length) {
                 environment.put(variable, arguments[++i]);
             } else {
-                end(USAGE, System.err, "not understood: " + arguments[i] + "; see `ferrohsm daemon --help`");
+                end(
+                        USAGE,
+                        System.err,
+                        "unknown or incomplete option: " + arguments[i] + "; see `ferrohsm daemon --help`");
             }
         }
         try {
@@ -133,7 +136,7 @@ public final class Daemon {
             refused.forEach(log::say);
             log.say("serving " + config.store() + " at " + listener);
             if (!reloads) {
-                log.say("this Java cannot tell of SIGHUP: restart the daemon to change its configuration");
+                log.say("this Java runtime cannot handle SIGHUP: restart the daemon to change its configuration");
             }
             manager.notify("READY=1");
             server.run();

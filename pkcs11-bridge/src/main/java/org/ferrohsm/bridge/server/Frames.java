@@ -101,7 +101,7 @@ final class Frames {
         int options = frame.getInt(4);
         length = frame.getInt(8);
         if (options < 0 || options > MOST_OPTIONS || length < 0 || length > LONGEST) {
-            throw new IOException("a frame of %s bytes with %s of options"
+            throw new IOException("the frame is too long: %s bytes, and %s bytes of options"
                     .formatted(Integer.toUnsignedString(length), Integer.toUnsignedString(options)));
         }
         frame.clear().limit(options);
@@ -217,7 +217,7 @@ final class Frames {
     private void fill(long start) throws IOException {
         while (frame.hasRemaining()) {
             if (stream.receive(frame) == UnixStream.END) {
-                throw new IOException("a client that ended within a frame");
+                throw new IOException("the client disconnected in the middle of a frame");
             }
             hurry(start, "sends");
         }
@@ -233,7 +233,7 @@ final class Frames {
 
     private void hurry(long start, String does) throws IOException {
         if (frame.hasRemaining() && nanoTime.getAsLong() - start > patience) {
-            throw new IOException("a client that " + does + " too slowly");
+            throw new IOException("the client " + does + " too slowly");
         }
     }
 

@@ -115,7 +115,7 @@ final class SharedApplications {
         @Override
         public Application application() {
             if (shared.ended) {
-                throw Fault.CRYPTOKI_NOT_INITIALIZED.because("another connection has ended the application");
+                throw Fault.CRYPTOKI_NOT_INITIALIZED.because("another thread has called C_Finalize");
             }
             return shared.application;
         }
