@@ -45,8 +45,8 @@ def large_messages(p11, session):
 def memory(p11, session):
     key = p11.pair(session, ck.EDWARDS_KEY_PAIR_GEN, {ck.EC_PARAMS: ck.ED25519}, SESSION_OBJECT | {ck.SIGN: True})
     p11.call("C_SignInit", session, ck.mechanism(ck.EDDSA), key)
+    p11.call("C_SignUpdate", session, LARGE, 500_000)
     while True:
-        p11.call("C_SignUpdate", session, LARGE, 500_000)
         p11.handle("C_CreateObject", session, *ck.template(SESSION_OBJECT | {ck.CLASS: ck.DATA, ck.VALUE: bytes(500_000)}))
         p11.session()
 

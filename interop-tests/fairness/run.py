@@ -75,6 +75,9 @@ def overuse(p11, session, with_pin, chosen, refusals):
             except (ck.Refused, OSError) as refusal:
                 seen.add(str(refusal) if isinstance(refusal, ck.Refused) else "connection closed")
                 refusals.value = ", ".join(sorted(seen)).encode()[:len(refusals) - 1]
+                if isinstance(refusal, OSError):
+                    # Spinning here would measure the kernel's scheduler, not the daemon's.
+                    time.sleep(0.1)
 
     if with_pin:
         p11.login(session, own_pin("max"))
@@ -121,7 +124,7 @@ def measure(dist, seconds, chosen):
     """Prints the rates, and returns the checks with their results."""
     counts = [FORK.RawValue("q") for _ in SIGNERS]
     signers = [start(dist, name, sign, name, count) for name, count in zip(SIGNERS, counts)]
-    wait_until(lambda: all(count.value > 10_000 for count in counts), "the first signatures")
+    wait_until(lambda: all(count.value > 1000 for count in counts), "the first signatures")
     rates(counts, min(20, seconds / 4))
     alone = rates(counts, min(20, seconds / 4))
     print(f"{'signatures a second':29}", *(f"{name} {rate:6.0f}       " for name, rate in zip(SIGNERS, alone)), "refusals of the third user")

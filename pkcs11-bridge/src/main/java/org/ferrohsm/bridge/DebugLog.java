@@ -52,7 +52,9 @@ public final class DebugLog {
     }
 
     private static boolean isOfStore(Throwable reason) {
+        // A malformed message has the same code, and a client could fill the log with different ones.
         return reason instanceof HsmException failed
+                && !String.valueOf(failed.getMessage()).startsWith("malformed message")
                 && (failed.fault() == Fault.DEVICE_ERROR || failed.fault() == Fault.DEVICE_MEMORY);
     }
 

@@ -10,10 +10,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongSupplier;
+import org.ferrohsm.bridge.platform.ThreadClocks;
 
 /**
  * Divides processor time among users, however many threads each has. A user may use what the others leave, less room for them to double,
- * and always an equal share. One share is left for the clients themselves and for Java's collector.
+ * and always an equal share. One share is left for the clients themselves and for Java's collector. On a busy machine the daemon
+ * gets fewer cores than there are, so only those that it really gets are divided.
  *
  * <p>Whichever calling thread finds a sample due takes it, so an idle daemon does nothing and no call waits for a lock.
  */
@@ -26,13 +28,17 @@ final class ProcessorShares {
     /** Bounds the pause after a long call. */
     private static final double MOST_DEBT = 20 * SECOND;
     /** The part of a core from which a user counts as busy. */
-    private static final double BUSY = 0.02;
+    private static final double BUSY = 0.01;
 
     private final int cores;
     private final LongSupplier nanoTime;
     private final List<Share> shares = new CopyOnWriteArrayList<>();
     private final ReentrantLock sampling = new ReentrantLock();
+    private final AtomicLong queued = new AtomicLong();
     private volatile long sampledAt;
+
+    /** The cores that calls would have used on an idle machine, averaged like each user's load. */
+    private double demand;
 
     ProcessorShares(int cores, LongSupplier nanoTime) {
         this.cores = cores;
@@ -65,16 +71,25 @@ final class ProcessorShares {
     private void sample(long now, long elapsed) {
         double load = 0;
         int busy = 0;
+        long wanted = queued.getAndSet(0);
         for (Share share : shares) {
             share.sample(now, elapsed);
             load += share.load;
+            wanted += share.used;
             busy += share.load > BUSY ? 1 : 0;
         }
+        demand = average(demand, Math.min(wanted, cores * elapsed), elapsed);
+        double capacity = demand > load ? cores * load / demand : cores;
         for (Share share : shares) {
             int others = busy - (share.load > BUSY ? 1 : 0);
-            double allowed = Math.max(cores / (others + 2.0), cores - 2 * (load - share.load));
+            double equal = Math.min(cores / (others + 2.0), capacity / (others + 1));
+            double allowed = Math.max(equal, capacity - 2 * (load - share.load));
             share.balance = Math.max(-MOST_DEBT, Math.min(MOST_CREDIT, share.balance + allowed * elapsed - share.used));
         }
+    }
+
+    private static double average(double before, long nanos, long elapsed) {
+        return before + ((double) nanos / elapsed - before) * Math.min(1, elapsed / SECOND);
     }
 
     /** One user's processor time. */
@@ -94,8 +109,8 @@ final class ProcessorShares {
         }
 
         /** Counts a thread's time for this user until the meter is closed. */
-        Meter meter(LongSupplier threadTime) {
-            Meter meter = new Meter(this, threadTime);
+        Meter meter(ThreadClocks clocks) {
+            Meter meter = new Meter(this, clocks);
             meters.add(meter);
             return meter;
         }
@@ -108,21 +123,24 @@ final class ProcessorShares {
                 }
             }
             used = unsampled.getAndSet(0);
-            load += ((double) used / elapsed - load) * Math.min(1, elapsed / SECOND);
+            load = average(load, used, elapsed);
         }
     }
 
     /** One thread's processor time. */
     final class Meter {
         private final Share share;
-        private final LongSupplier threadTime;
+        private final ThreadClocks clocks;
         private long seen;
+        private long seenQueued;
+        private long sinceQueued;
         private volatile long activeAt = nanoTime.getAsLong();
 
-        private Meter(Share share, LongSupplier threadTime) {
+        private Meter(Share share, ThreadClocks clocks) {
             this.share = share;
-            this.threadTime = threadTime;
-            this.seen = threadTime.getAsLong();
+            this.clocks = clocks;
+            this.seen = clocks.running().getAsLong();
+            this.seenQueued = clocks.queued().getAsLong();
         }
 
         /** Notes that the thread has work, and says whether its user has time left for it. */
@@ -134,9 +152,17 @@ final class ProcessorShares {
         }
 
         private synchronized boolean read() {
-            long more = Math.max(0, threadTime.getAsLong() - seen);
+            long more = Math.max(0, clocks.running().getAsLong() - seen);
             seen += more;
             share.unsampled.addAndGet(more);
+            sinceQueued += more;
+            // This clock is a file, so it is read only after a millisecond of work.
+            if (sinceQueued > SECOND / 1000) {
+                long waited = Math.max(0, clocks.queued().getAsLong() - seenQueued);
+                seenQueued += waited;
+                queued.addAndGet(waited);
+                sinceQueued = 0;
+            }
             return more > 0;
         }
 

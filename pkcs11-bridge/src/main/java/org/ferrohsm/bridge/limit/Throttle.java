@@ -8,6 +8,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.ferrohsm.bridge.platform.LibC;
+import org.ferrohsm.bridge.platform.ThreadClocks;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.quota.RunningCall;
@@ -89,7 +90,7 @@ public final class Throttle implements RunningCall.Scheduler, AutoCloseable {
     /** The owner's time is measured, so that others leave room for it, but never limited. */
     private boolean mayRun() {
         if (meter == null && share.isContended()) {
-            meter = share.meter(LibC.load().threadTime());
+            meter = share.meter(ThreadClocks.current(LibC.load()));
         }
         return meter == null || meter.mayRun() || !user.quota().isLimited();
     }

@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.function.LongSupplier;
 
 /**
  * The daemon's system calls, in {@code libferrohsm-platform.so} (pkcs11-native/src/platform.c). A result below 0 is the
@@ -49,15 +48,9 @@ public final class LibC {
         return path.toString().getBytes(StandardCharsets.UTF_8);
     }
 
-    /** The calling thread's processor time in nanoseconds, which any thread can read. */
-    public LongSupplier threadTime() {
-        int clock = threadClock();
-        return () -> clockNanos(clock);
-    }
+    native int threadClock();
 
-    private native int threadClock();
-
-    private native long clockNanos(int clock);
+    native long clockNanos(int clock);
 
     native int listen(byte[] path, int mode);
 
