@@ -80,12 +80,12 @@ class ObjectCodecTest {
 
     @ParameterizedTest
     @CsvSource({
-        "'', it ends early",
+        "'', the data is truncated",
         "02, its format is not known",
         "010000ff, it has trailing data",
-        "01, it ends early",
-        "0101, it ends early",
-        "0100, it ends early",
+        "01, the data is truncated",
+        "0101, the data is truncated",
+        "0100, the data is truncated",
         "018000, a number is malformed",
         "01ffffffffffffffffff7f, a number is malformed",
         "01ffffffffffffffffff8001, a number is too long",
