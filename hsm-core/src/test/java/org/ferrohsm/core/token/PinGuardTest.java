@@ -129,7 +129,7 @@ class PinGuardTest {
             guard.remove(tx, SealedStore.TOKEN, ALICE);
             return true;
         });
-        assertUnlockFails(Fault.USER_PIN_NOT_INITIALIZED, ALICE, RIGHT);
+        assertUnlockFails(Fault.PIN_INCORRECT, ALICE, RIGHT);
         assertEquals(new PinState(false, 0, 3), guard.status(SealedStore.TOKEN, ALICE));
         assertEquals(
                 Set.of(Holder.SO, Holder.USER, OLGA),

@@ -24,7 +24,7 @@ final class ProcessorShares {
 
     private static final double SECOND = 1e9;
     /** What a user can save up for a burst. */
-    private static final double MOST_CREDIT = SECOND / 2;
+    private static final double MOST_CREDIT = SECOND / 4;
     /** Bounds the pause after a long call. */
     private static final double MOST_DEBT = 20 * SECOND;
     /** The part of a core from which a user counts as busy. */
@@ -34,7 +34,7 @@ final class ProcessorShares {
     private final LongSupplier nanoTime;
     private final List<Share> shares = new CopyOnWriteArrayList<>();
     private final ReentrantLock sampling = new ReentrantLock();
-    private final AtomicLong queued = new AtomicLong();
+
     private volatile long sampledAt;
 
     /** The cores that calls would have used on an idle machine, averaged like each user's load. */
@@ -71,20 +71,23 @@ final class ProcessorShares {
     private void sample(long now, long elapsed) {
         double load = 0;
         int busy = 0;
-        long wanted = queued.getAndSet(0);
+        long wanted = 0;
+        double demands = 0;
         for (Share share : shares) {
             share.sample(now, elapsed);
             load += share.load;
-            wanted += share.used;
-            busy += share.load > BUSY ? 1 : 0;
+            wanted += share.wanted;
+            demands += share.demand;
+            busy += share.demand > BUSY ? 1 : 0;
         }
         demand = average(demand, Math.min(wanted, cores * elapsed), elapsed);
         double capacity = demand > load ? cores * load / demand : cores;
         for (Share share : shares) {
-            int others = busy - (share.load > BUSY ? 1 : 0);
+            int others = busy - (share.demand > BUSY ? 1 : 0);
             double equal = Math.min(cores / (others + 2.0), capacity / (others + 1));
-            double allowed = Math.max(equal, capacity - 2 * (load - share.load));
-            share.balance = Math.max(-MOST_DEBT, Math.min(MOST_CREDIT, share.balance + allowed * elapsed - share.used));
+            double allowed = Math.max(equal, capacity - 2 * (demands - share.demand));
+            long cost = share.used + share.surcharges.getAndSet(0);
+            share.balance = Math.max(-MOST_DEBT, Math.min(MOST_CREDIT, share.balance + allowed * elapsed - cost));
         }
     }
 
@@ -96,12 +99,23 @@ final class ProcessorShares {
     final class Share {
         private final Set<Meter> meters = ConcurrentHashMap.newKeySet();
         private final AtomicLong unsampled = new AtomicLong();
+        private final AtomicLong queued = new AtomicLong();
+        private final AtomicLong surcharges = new AtomicLong();
         /** Nanoseconds in the last sample. */
         private long used;
+        /** The same, plus the time spent waiting for a processor. */
+        private long wanted;
         /** Cores in use, averaged over about a second. */
         private double load;
+        /** The same for {@link #wanted}. */
+        private double demand;
 
         private volatile double balance = MOST_CREDIT;
+
+        /** Charges time that no clock of the user's threads shows. */
+        void surcharge(long nanos) {
+            surcharges.addAndGet(nanos);
+        }
 
         /** Whether there is another user. */
         boolean isContended() {
@@ -118,12 +132,14 @@ final class ProcessorShares {
         private void sample(long now, long elapsed) {
             for (Meter meter : meters) {
                 // Reading a clock is a system call, and most connections are idle.
-                if (now - elapsed - meter.activeAt < SECOND && meter.read()) {
+                if (now - elapsed - meter.activeAt < SECOND / 5 && meter.read()) {
                     meter.activeAt = now;
                 }
             }
             used = unsampled.getAndSet(0);
+            wanted = used + queued.getAndSet(0);
             load = average(load, used, elapsed);
+            demand = average(demand, wanted, elapsed);
         }
     }
 
@@ -156,11 +172,11 @@ final class ProcessorShares {
             seen += more;
             share.unsampled.addAndGet(more);
             sinceQueued += more;
-            // This clock is a file, so it is read only after a millisecond of work.
-            if (sinceQueued > SECOND / 1000) {
+            // This clock is a file, so it is read only after half a millisecond of work.
+            if (sinceQueued > SECOND / 2000) {
                 long waited = Math.max(0, clocks.queued().getAsLong() - seenQueued);
                 seenQueued += waited;
-                queued.addAndGet(waited);
+                share.queued.addAndGet(waited);
                 sinceQueued = 0;
             }
             return more > 0;

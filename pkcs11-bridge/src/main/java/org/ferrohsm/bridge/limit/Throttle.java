@@ -18,8 +18,12 @@ import org.jspecify.annotations.Nullable;
 /** Decides when the calls of one connection run. Used by that connection's thread alone. */
 public final class Throttle implements RunningCall.Scheduler, AutoCloseable {
     private static final long LONGEST_WAIT = TimeUnit.MINUTES.toNanos(5);
-    /** Longer than a call's pause, since many more connections than calls can be waiting. */
-    private static final long CONNECTION_PAUSE = TimeUnit.MILLISECONDS.toNanos(500);
+    /** For accepting a connection and making its thread. */
+    private static final long CONNECTION_COST = TimeUnit.MILLISECONDS.toNanos(1);
+    /** Slows down a program that keeps running into a limit. */
+    private static final long REFUSAL_COST = TimeUnit.MILLISECONDS.toNanos(50);
+    /** How long a closed connection still counts if its user is out of time, so that reconnecting is slowed down too. */
+    private static final long LINGER = TimeUnit.SECONDS.toNanos(2);
 
     private final User user;
     private final ProcessorShares.Share share;
@@ -36,26 +40,27 @@ public final class Throttle implements RunningCall.Scheduler, AutoCloseable {
         this.share = share;
         this.gone = gone;
         this.nanoTime = nanoTime;
-    }
-
-    /** Delays a new connection once if its user is out of time, since setting it up takes time too. */
-    public void connected() {
-        if (!mayRun()) {
-            LockSupport.parkNanos(CONNECTION_PAUSE);
-        }
+        share.surcharge(CONNECTION_COST);
+        startMeter();
     }
 
     /**
      * Waits until a call may run, which it does until {@link #suspend}.
      *
+     * @param fitted whether its message fitted into the user's memory
      * @throws HsmException DEVICE_MEMORY if the user has reached a limit, FUNCTION_CANCELED if the client has gone, FUNCTION_FAILED if the
      *     wait was too long
      */
-    public void admit(Call next) {
+    public void admit(Call next, boolean fitted) {
         call = next;
         awaitTurn();
         if (user.quota().isLimited()) {
-            user.requireRoom(next);
+            try {
+                user.requireRoom(next, fitted);
+            } catch (HsmException e) {
+                share.surcharge(REFUSAL_COST);
+                throw e;
+            }
         }
     }
 
@@ -89,10 +94,14 @@ public final class Throttle implements RunningCall.Scheduler, AutoCloseable {
 
     /** The owner's time is measured, so that others leave room for it, but never limited. */
     private boolean mayRun() {
+        startMeter();
+        return meter == null || meter.mayRun() || !user.quota().isLimited();
+    }
+
+    private void startMeter() {
         if (meter == null && share.isContended()) {
             meter = share.meter(ThreadClocks.current(LibC.load()));
         }
-        return meter == null || meter.mayRun() || !user.quota().isLimited();
     }
 
     private void enter(Semaphore queue) {
@@ -125,6 +134,9 @@ public final class Throttle implements RunningCall.Scheduler, AutoCloseable {
     public void close() {
         RunningCall.unbind();
         suspend();
+        if (!mayRun()) {
+            LockSupport.parkNanos(LINGER);
+        }
         if (meter != null) {
             meter.close();
         }

@@ -102,7 +102,7 @@ public final class User {
     }
 
     /** Throws DEVICE_MEMORY if the user has reached a limit that concerns this call. */
-    void requireRoom(Call call) {
+    void requireRoom(Call call, boolean fitted) {
         if (call == Call.C_Initialize && connections.get() > limits.connections()) {
             throw Fault.DEVICE_MEMORY.because(quota.account() + " has reached its limit of " + limits.connections()
                     + " connections: end some programs, or raise daemon.user.connections");
@@ -112,7 +112,7 @@ public final class User {
                     quota.account() + " has reached its limit of " + limits.recordsPerDay()
                             + " audit records a day: slow down, keep sessions open longer, or raise daemon.user.records-per-day");
         }
-        if (quota.exceedsMemory() && !CLOSING.contains(call) && !FREEING.contains(call)) {
+        if (!fitted || (quota.exceedsMemory() && !CLOSING.contains(call) && !FREEING.contains(call))) {
             throw quota.outOfMemory();
         }
     }

@@ -69,7 +69,7 @@ final class Connection implements Runnable {
     @Override
     public void run() {
         try (Throttle throttle = user.throttle(stream::hasEnded)) {
-            throttle.connected();
+
             serve(throttle);
         } catch (IOException | HsmException e) {
             around.log().detail("ended a connection: " + e.getMessage());
@@ -107,12 +107,7 @@ final class Connection implements Runnable {
         try {
             Protocol protocol = frames.greet();
             Bridge bridge = new Bridge(library, around.handlers(), protocol, around.debug());
-            Consumer<Call> admission = call -> {
-                throttle.admit(call);
-                if (frames.skipped()) {
-                    throw user.quota().outOfMemory();
-                }
-            };
+            Consumer<Call> admission = call -> throttle.admit(call, !frames.skipped());
             while (frames.next(library.isOpen() ? idleSeconds : PATIENCE_SECONDS)) {
                 calling = true;
                 called = true;

@@ -86,7 +86,7 @@ class UserLimitsTest {
         Client second = connect(uid);
         long session = first.session();
         Reply last = create(first, session, 1).ok();
-        for (int bytes = 0; bytes < MEMORY_MIB << 20; bytes += 10_000) {
+        for (int bytes = 0; bytes < MEMORY_MIB << 20 && last.returnValue().equals("CKR_OK"); bytes += 10_000) {
             last = create(first, session, 10_000);
         }
         assertRefused(first, last, "daemon.user.memory-mib");
