@@ -69,7 +69,7 @@ class AwaitedCallsTest {
         UUID request = pending(() -> sign("app-1.0", Output.UNLIMITED));
         assertEquals(request, pending(() -> complete(session, 64)));
         assertFault(Fault.OPERATION_ACTIVE, () -> hsm().crypto().signInit(session, ECDSA, key), "SIGN");
-        assertFault(Fault.OPERATION_ACTIVE, () -> run("app-evil", Output.UNLIMITED), "waits");
+        assertFault(Fault.OPERATION_ACTIVE, () -> run("app-evil", Output.UNLIMITED), "waiting");
         approve(request);
         assertEquals(64, complete(session, 64).output().require().length);
         assertEquals(RequestState.CONSUMED, governed.request(request).state());
@@ -131,7 +131,7 @@ class AwaitedCallsTest {
         open(3600, SYNCHRONOUS);
         CompletableFuture<Output> call = CompletableFuture.supplyAsync(() -> sign("app-1.0", Output.UNLIMITED));
         UUID request = waiting();
-        assertFault(Fault.OPERATION_ACTIVE, () -> run("app-evil", Output.UNLIMITED), "waits");
+        assertFault(Fault.OPERATION_ACTIVE, () -> run("app-evil", Output.UNLIMITED), "waiting");
         approve(request);
         assertEquals(64, call.join().require().length);
         assertEquals(RequestState.CONSUMED, governed.request(request).state());
