@@ -4,9 +4,12 @@ package org.ferrohsm.core.mechanism;
 
 import java.util.Collection;
 import java.util.Collections;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.NavigableSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Supplier;
 import org.ferrohsm.core.ck.Ckk;
 import org.ferrohsm.core.ck.Ckm;
@@ -41,7 +44,7 @@ public final class MechanismTable {
 
     /** Types in ascending order. */
     public NavigableSet<Long> types() {
-        return Collections.unmodifiableNavigableSet(rows().mechanisms.navigableKeySet());
+        return Collections.unmodifiableNavigableSet(rows().types);
     }
 
     /**
@@ -73,7 +76,8 @@ public final class MechanismTable {
     }
 
     private static final class Rows {
-        private final NavigableMap<Long, Mechanism> mechanisms = new TreeMap<>(Long::compareUnsigned);
+        private final Map<Long, Mechanism> mechanisms = new HashMap<>();
+        private final NavigableSet<Long> types = new TreeSet<>(Long::compareUnsigned);
         private final NavigableMap<Long, KeyCodec> codecs = new TreeMap<>(Long::compareUnsigned);
         private String absence = "";
 
@@ -83,6 +87,7 @@ public final class MechanismTable {
                     absence = ": " + family.absence();
                 }
                 for (Mechanism mechanism : family.mechanisms()) {
+                    types.add(mechanism.type());
                     if (mechanisms.put(mechanism.type(), mechanism) != null) {
                         throw new IllegalStateException("two rows for " + mechanism.name());
                     }

@@ -24,9 +24,11 @@ public final class SignOperation extends Operation {
 
     /** The signature over all parts and {@code last}. */
     public Output finish(byte[] last, int room) {
+        // What was approved is what is signed, whatever the caller does to its array in between.
+        byte[] data = withholds() ? last.clone() : last;
         return leave(produce(room, signer.signatureLength(), true, () -> {
-            bind(last);
-            signer.update(last, 0, last.length);
+            bind(data);
+            signer.update(data, 0, data.length);
             return signer.sign();
         }));
     }

@@ -75,7 +75,7 @@ final class Message {
         HeldSession held = stream;
         try {
             if (held == null) {
-                byte[] data = Arrays.copyOf(collected, length);
+                byte[] data = length == collected.length ? collected : Arrays.copyOf(collected, length);
                 return token.call(session -> {
                     start.accept(session);
                     return whole.end(session, data);
