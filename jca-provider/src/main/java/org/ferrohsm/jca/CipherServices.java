@@ -8,9 +8,11 @@ import java.util.Set;
 import java.util.function.Supplier;
 import org.ferrohsm.core.ck.Ckm;
 import org.ferrohsm.jca.engine.AesWrapCipher;
+import org.ferrohsm.jca.engine.BlockPadding;
 import org.ferrohsm.jca.engine.CipherMode;
 import org.ferrohsm.jca.engine.HashAlgorithm;
 import org.ferrohsm.jca.engine.OpaqueCipher;
+import org.ferrohsm.jca.engine.PaddedCipher;
 import org.ferrohsm.jca.engine.RsaCipher;
 import org.ferrohsm.jca.engine.RsaPadding;
 import org.ferrohsm.jca.engine.SecretKeyCipher;
@@ -49,6 +51,14 @@ final class CipherServices {
         aes("AES/ECB/NoPadding", Ckm.CKM_AES_ECB, CipherMode.ECB);
         aes("AES/CBC/NoPadding", Ckm.CKM_AES_CBC, CipherMode.CBC);
         aes("AES/CBC/PKCS5Padding", Ckm.CKM_AES_CBC_PAD, CipherMode.CBC_PADDED);
+        aes("AES/CBC/ISO10126Padding", Ckm.CKM_AES_CBC, () -> new PaddedCipher(CipherMode.CBC, BlockPadding.ISO10126));
+        rows.add(ServiceRow.keyed(
+                "Cipher",
+                "AES/ECB/PKCS5Padding",
+                List.of(Ckm.CKM_AES_ECB),
+                List.of("AES", "2.16.840.1.101.3.4.1", "OID.2.16.840.1.101.3.4.1"),
+                OpaqueSecretKey.class,
+                source -> new PaddedCipher(CipherMode.ECB, BlockPadding.PKCS5)));
         aes("AES/CTR/NoPadding", Ckm.CKM_AES_CTR, CipherMode.CTR);
         aes("AES/CFB/NoPadding", Ckm.CKM_AES_CFB128, CipherMode.CFB);
         aes("AES/CFB8/NoPadding", Ckm.CKM_AES_CFB8, CipherMode.CFB8);

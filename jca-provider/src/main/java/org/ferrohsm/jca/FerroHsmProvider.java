@@ -120,8 +120,8 @@ public final class FerroHsmProvider extends AuthProvider implements AutoCloseabl
             CallbackHandler set = source.callbackHandler();
             CallbackHandler asked = set != null ? set : defaultHandler();
             if (asked == null) {
-                throw new LoginException("there is nobody to ask for the PIN: set a callback handler, or name the place"
-                        + " of the PIN in the configuration (pin = env:NAME or file:PATH)");
+                throw new LoginException(
+                        "no PIN is available: set a callback handler, or configure pin = env:NAME or pin = file:PATH");
             }
             logins.loginProvider(asked);
         } catch (HsmException e) {
@@ -167,7 +167,7 @@ public final class FerroHsmProvider extends AuthProvider implements AutoCloseabl
                     .getDeclaredConstructor()
                     .newInstance();
         } catch (ReflectiveOperationException e) {
-            LoginException failure = new LoginException("the default callback handler cannot be made: " + e);
+            LoginException failure = new LoginException("cannot create the default callback handler: " + e);
             failure.initCause(e);
             throw failure;
         }

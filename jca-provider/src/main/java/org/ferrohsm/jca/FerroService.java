@@ -29,7 +29,7 @@ final class FerroService extends Provider.Service {
     @Override
     public Object newInstance(@Nullable Object parameter) throws NoSuchAlgorithmException {
         if (parameter != null) {
-            throw new NoSuchAlgorithmException(row.type() + " " + row.algorithm() + " takes no parameter to construct");
+            throw new NoSuchAlgorithmException(row.type() + " " + row.algorithm() + " takes no constructor parameter");
         }
         return row.constructor().apply(source);
     }

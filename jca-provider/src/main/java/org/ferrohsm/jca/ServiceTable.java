@@ -241,6 +241,7 @@ final class ServiceTable {
                 NO_ALIASES,
                 DhOpaqueKey.class,
                 source -> FerroKeyAgreement.dh()));
+        rows.addAll(KdfAgreementServices.rows());
         agreement("ECDH", EcOpaqueKey.class, FerroKeyAgreement::ecdh);
         agreement("XDH", MontgomeryOpaqueKey.class, () -> FerroKeyAgreement.xdh(null));
         agreement("X25519", MontgomeryOpaqueKey.class, () -> FerroKeyAgreement.xdh(OctetCurve.X25519));

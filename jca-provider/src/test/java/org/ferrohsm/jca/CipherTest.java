@@ -85,6 +85,9 @@ class CipherTest {
         "AES/GCM/NoPadding, 77",
         "AES/GCM/NoPadding, 100000",
         "AES/ECB/NoPadding, 16000",
+        "AES/ECB/PKCS5Padding, 0",
+        "AES/ECB/PKCS5Padding, 33",
+        "AES/ECB/PKCS5Padding, 16000",
         "ChaCha20-Poly1305, 0",
         "ChaCha20-Poly1305, 100000"
     })
@@ -111,6 +114,57 @@ class CipherTest {
     void a_cipher_named_by_the_identifier_of_aes_128_refuses_longer_keys() throws Exception {
         Cipher cipher = Cipher.getInstance("2.16.840.1.101.3.4.1.6", provider);
         assertThrows(InvalidKeyException.class, () -> cipher.init(Cipher.ENCRYPT_MODE, opaque));
+    }
+
+    @Test
+    void iso_10126_padding_of_every_length_is_exchanged_with_the_platform() throws Exception {
+        Cipher software = Cipher.getInstance("AES/CBC/ISO10126Padding", "SunJCE");
+        Cipher token = Cipher.getInstance("AES/CBC/ISO10126Padding", provider);
+        for (int length = 0; length <= 33; length++) {
+            byte[] data = Arrays.copyOf(DATA, length);
+            software.init(Cipher.ENCRYPT_MODE, new SecretKeySpec(KEY, "AES"));
+            token.init(Cipher.DECRYPT_MODE, opaque, software.getParameters());
+            assertArrayEquals(data, inParts(token, software.doFinal(data)));
+            token.init(Cipher.ENCRYPT_MODE, opaque);
+            software.init(Cipher.DECRYPT_MODE, new SecretKeySpec(KEY, "AES"), token.getParameters());
+            assertArrayEquals(data, software.doFinal(inParts(token, data)));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(bytes = {0, 2, 16, 17, -1})
+    void zeros_followed_by_any_byte_but_one_are_no_pkcs5_padding(byte last) throws Exception {
+        byte[] block = new byte[16];
+        block[15] = last;
+        Cipher raw = Cipher.getInstance("AES/ECB/NoPadding", provider);
+        raw.init(Cipher.ENCRYPT_MODE, opaque);
+        byte[] encrypted = raw.doFinal(block);
+        Cipher padded = Cipher.getInstance("AES", provider);
+        padded.init(Cipher.DECRYPT_MODE, opaque);
+        assertThrows(BadPaddingException.class, () -> padded.doFinal(encrypted));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"AES/GCM/NoPadding", "AES/CCM/NoPadding"})
+    void a_short_buffer_loses_neither_the_iv_nor_the_additional_data(String transformation) throws Exception {
+        Cipher cipher = Cipher.getInstance(transformation, provider);
+        cipher.init(Cipher.ENCRYPT_MODE, opaque);
+        cipher.updateAAD(IV);
+        assertThrows(ShortBufferException.class, () -> cipher.doFinal(KEY, 0, 32, new byte[47]));
+        byte[] encrypted = cipher.doFinal(KEY);
+        cipher.init(Cipher.DECRYPT_MODE, opaque, cipher.getParameters());
+        cipher.updateAAD(IV);
+        assertThrows(ShortBufferException.class, () -> cipher.doFinal(encrypted, 0, 48, new byte[31]));
+        assertArrayEquals(KEY, cipher.doFinal(encrypted));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"CCM, 64", "CCM, 80", "CCM, 104", "GCM, 64", "GCM, 136"})
+    void a_tag_length_that_the_token_refuses_fails_at_init(String mode, int bits) throws Exception {
+        Cipher cipher = Cipher.getInstance("AES/" + mode + "/NoPadding", provider);
+        assertThrows(
+                InvalidAlgorithmParameterException.class,
+                () -> cipher.init(Cipher.ENCRYPT_MODE, opaque, new GCMParameterSpec(bits, IV, 0, 12)));
     }
 
     @Test
@@ -239,7 +293,7 @@ class CipherTest {
     @Test
     void a_parameter_that_the_token_refuses_is_no_raw_runtime_exception() throws Exception {
         Cipher cipher = Cipher.getInstance("AES/GCM/NoPadding", provider);
-        cipher.init(Cipher.ENCRYPT_MODE, opaque, new GCMParameterSpec(32, new byte[12]));
+        cipher.init(Cipher.ENCRYPT_MODE, opaque, new GCMParameterSpec(128, new byte[0]));
         assertThrows(IllegalBlockSizeException.class, () -> cipher.doFinal(DATA));
     }
 

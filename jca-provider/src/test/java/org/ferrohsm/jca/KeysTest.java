@@ -26,6 +26,7 @@ import java.security.KeyPairGenerator;
 import java.security.KeyStore;
 import java.security.PrivateKey;
 import java.security.Provider;
+import java.security.Security;
 import java.security.Signature;
 import java.security.interfaces.ECKey;
 import java.security.interfaces.ECPrivateKey;
@@ -213,7 +214,13 @@ class KeysTest {
         assertThrows(InvalidKeyException.class, () -> mine.init(software));
         Mac bound = Mac.getInstance(algorithm, provider);
         assertEquals(theirs.getMacLength(), bound.getMacLength());
-        bound.init(software);
+        assertThrows(InvalidKeyException.class, () -> bound.init(software), "the caller has named the provider");
+        Security.insertProviderAt(provider, 1);
+        try {
+            bound.init(software);
+        } finally {
+            Security.removeProvider(FerroHsmProvider.NAME);
+        }
         assertArrayEquals(theirs.doFinal(DATA), bound.doFinal(DATA), "a caller that asks for the length first");
         SecretKey aes = KeyGenerator.getInstance("AES", provider).generateKey();
         assertThrows(InvalidKeyException.class, () -> mine.init(aes));

@@ -134,6 +134,21 @@ class PqcTest {
         assertThrows(InvalidKeySpecException.class, () -> another.generatePrivate(new PKCS8EncodedKeySpec(seed)));
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"ML-DSA-44", "ML-DSA-65", "ML-DSA-87"})
+    void an_expanded_key_with_a_coefficient_out_of_range_is_refused(String set) throws Exception {
+        MLDSAPrivateKey software = (MLDSAPrivateKey) KeyPairGenerator.getInstance(set, BOUNCY_CASTLE)
+                .generateKeyPair()
+                .getPrivate();
+        byte[] encoded = software.getPrivateKey(false).getEncoded();
+        KeyFactory factory = KeyFactory.getInstance(set, provider);
+        factory.generatePrivate(new PKCS8EncodedKeySpec(encoded));
+        // The last coefficient of s2, just before t0. So small a change almost never alters the public key.
+        int rows = set.charAt("ML-DSA-".length()) - '0';
+        encoded[encoded.length - rows * 416 - 1] |= (byte) 0xe0;
+        assertThrows(InvalidKeySpecException.class, () -> factory.generatePrivate(new PKCS8EncodedKeySpec(encoded)));
+    }
+
     private static int form(byte[] privateInfo) {
         return PrivateKeyInfo.getInstance(privateInfo).getPrivateKey().getOctets()[0] & 0xff;
     }

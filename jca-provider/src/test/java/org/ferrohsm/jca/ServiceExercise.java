@@ -36,6 +36,8 @@ import javax.crypto.SecretKeyFactory;
 import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.IvParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
+import org.bouncycastle.jcajce.spec.UserKeyingMaterialSpec;
+import org.bouncycastle.jce.provider.BouncyCastleProvider;
 import org.ferrohsm.jca.key.OpaqueKey;
 import org.ferrohsm.jca.spec.FerroKeySpec;
 import org.ferrohsm.jca.spec.KeyUsage;
@@ -45,6 +47,8 @@ import org.jspecify.annotations.Nullable;
 final class ServiceExercise {
     private static final byte[] DATA = Arrays.copyOf(new byte[] {1, 2, 3}, 32);
 
+    private static final Provider BOUNCY_CASTLE = new BouncyCastleProvider();
+    private static final String AES_192_WRAP = "2.16.840.1.101.3.4.1.25";
     private static final int KEY_SIZE = 256;
 
     /** Seconds each: once is enough, when the provider has been found. */
@@ -135,7 +139,7 @@ final class ServiceExercise {
             }
             case "KeyAgreement" -> {
                 KeyAgreement agreement = KeyAgreement.getInstance(name, provider);
-                KeyPair foreign = pairs.software(name.equals("ECDH") ? "EC" : name);
+                KeyPair foreign = pairs.software(kindOfAgreement(name));
                 assertThrows(InvalidKeyException.class, () -> agreement.init(foreign.getPrivate()));
             }
             case "KEM" -> new KemExercise(provider, pairs).offerForeignKey(name);
@@ -229,17 +233,31 @@ final class ServiceExercise {
     }
 
     private void agreement(String name) throws GeneralSecurityException {
-        String kind = name.equals("ECDH") ? "EC" : name;
+        String kind = kindOfAgreement(name);
         KeyAgreement agreement = named ? KeyAgreement.getInstance(name, provider) : KeyAgreement.getInstance(name);
         KeyPair theirs = pairs.software(kind);
         KeyPair mine = pairs.opaque(kind);
         agreement.init(mine.getPrivate());
         assertSame(provider, agreement.getProvider());
         agreement.doPhase(theirs.getPublic(), true);
+        if (name.endsWith("KDF")) {
+            UserKeyingMaterialSpec info = new UserKeyingMaterialSpec(DATA);
+            agreement.init(mine.getPrivate(), info);
+            agreement.doPhase(theirs.getPublic(), true);
+            KeyAgreement sender = KeyAgreement.getInstance(name, BOUNCY_CASTLE);
+            sender.init(theirs.getPrivate(), info);
+            sender.doPhase(mine.getPublic(), true);
+            assertEquals(sender.generateSecret(AES_192_WRAP), agreement.generateSecret(AES_192_WRAP));
+            return;
+        }
         KeyAgreement other = KeyAgreement.getInstance(name, name.equals("DH") ? "SunJCE" : "SunEC");
         other.init(theirs.getPrivate());
         other.doPhase(mine.getPublic(), true);
         assertArrayEquals(other.generateSecret(), agreement.generateSecret());
+    }
+
+    private static String kindOfAgreement(String name) {
+        return name.startsWith("EC") ? "EC" : name.replaceFirst("with.*", "");
     }
 
     private void keyFactory(String name) throws GeneralSecurityException {

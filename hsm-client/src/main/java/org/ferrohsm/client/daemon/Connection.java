@@ -99,7 +99,7 @@ final class Connection {
         try {
             channel.close();
         } catch (IOException e) {
-            throw Fault.GENERAL_ERROR.because("a connection to the daemon cannot be closed", e);
+            throw Fault.GENERAL_ERROR.because("cannot close a connection to the daemon", e);
         }
     }
 
@@ -127,7 +127,7 @@ final class Connection {
                 return new Answer<>(null, returnValue);
             }
             if (id != call.id()) {
-                throw Fault.DEVICE_ERROR.because("an answer to another call");
+                throw Fault.DEVICE_ERROR.because("the reply belongs to a different call");
             }
             in.signature(call.response());
             T result = answer.apply(in);
@@ -135,8 +135,7 @@ final class Connection {
             return new Answer<>(result, 0);
         } catch (HsmException e) {
             close();
-            throw Fault.DEVICE_ERROR.because(
-                    "the daemon's answer to " + call + " is not understood: " + e.getMessage(), e);
+            throw Fault.DEVICE_ERROR.because("the daemon's answer to " + call + " is malformed: " + e.getMessage(), e);
         }
     }
 
@@ -155,7 +154,7 @@ final class Connection {
         try {
             return UUID.fromString(text);
         } catch (IllegalArgumentException e) {
-            throw Fault.DEVICE_ERROR.because("a request without an id", e);
+            throw Fault.DEVICE_ERROR.because("the approval request has no id", e);
         }
     }
 

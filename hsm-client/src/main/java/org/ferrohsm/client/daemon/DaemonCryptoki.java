@@ -175,7 +175,7 @@ public final class DaemonCryptoki implements Cryptoki {
                 watch = next;
             } catch (IOException e) {
                 next.close();
-                throw Fault.DEVICE_REMOVED.because("the daemon has ended", e);
+                throw Fault.DEVICE_REMOVED.because("the daemon has stopped", e);
             }
         }
         return generation;
@@ -201,7 +201,8 @@ public final class DaemonCryptoki implements Cryptoki {
             }
             return call(mine, connect(mine), call, request, answer);
         } catch (IOException e) {
-            throw Fault.DEVICE_REMOVED.because("the daemon ended during " + call + ": what came of it is unknown", e);
+            throw Fault.DEVICE_REMOVED.because(
+                    "the daemon stopped during " + call + "; the call may or may not have taken effect", e);
         } finally {
             places.release();
         }
@@ -246,7 +247,7 @@ public final class DaemonCryptoki implements Cryptoki {
             }
         }
         HsmException away = Fault.DEVICE_REMOVED.because(
-                "no daemon answers at " + sockets + ": start it (ferrohsm daemon), name its socket by daemon.socket or"
+                "no daemon answers at " + sockets + ": start it (ferrohsm daemon), set its socket with daemon.socket or"
                         + " FERROHSM_SOCKET, or set mode = embedded");
         failures.forEach(away::addSuppressed);
         throw away;

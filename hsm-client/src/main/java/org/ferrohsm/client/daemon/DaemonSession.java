@@ -108,7 +108,8 @@ final class DaemonSession implements Session {
                     out.u32(types.length);
                     for (long type : types) {
                         if (AttributeKind.of(type) == AttributeKind.ATTRIBUTE_ARRAY) {
-                            throw Fault.FUNCTION_NOT_SUPPORTED.because("templates of a key are not read");
+                            throw Fault.FUNCTION_NOT_SUPPORTED.because(
+                                    "reading a key's template attributes is not supported");
                         }
                         out.u32((int) type);
                         out.u32(Output.UNLIMITED);
@@ -378,7 +379,7 @@ final class DaemonSession implements Session {
         byte[] bytes = calls.call(Call.C_GenerateRandom, out -> out.u32(length), WireReader::output)
                 .bytes();
         if (bytes == null || bytes.length != length) {
-            throw Fault.DEVICE_ERROR.because("the daemon gives other than " + length + " random bytes");
+            throw Fault.DEVICE_ERROR.because("the daemon did not return the requested " + length + " random bytes");
         }
         return bytes;
     }

@@ -84,8 +84,8 @@ final class Frames {
         int length = out.end();
         byte[] overflow = out.overflow(length);
         if (length > LONGEST_REQUEST) {
-            throw Fault.DATA_LEN_RANGE.because("a request of " + length + " bytes; the daemon takes " + LONGEST_REQUEST
-                    + ", and more data in parts");
+            throw Fault.DATA_LEN_RANGE.because("the request has " + length + " bytes, but the daemon's limit is "
+                    + LONGEST_REQUEST + "; send the data in parts");
         }
         used = HEADER + length;
         if (overflow != null) {
@@ -117,8 +117,8 @@ final class Frames {
         fill();
         int length = frame.getInt(8);
         if (frame.getInt(0) != number || frame.getInt(4) != 0 || length < 0 || length > LONGEST_ANSWER) {
-            throw new IOException("the other end does not speak as the daemon does: a frame number " + frame.getInt(0)
-                    + " of " + Integer.toUnsignedString(length) + " bytes");
+            throw new IOException("the other end is not a FerroHSM daemon: it sent frame " + frame.getInt(0) + " of "
+                    + Integer.toUnsignedString(length) + " bytes");
         }
         frame.clear();
         int got = 0;
@@ -162,7 +162,7 @@ final class Frames {
     private void fill() throws IOException {
         while (frame.hasRemaining()) {
             if (channel.read(frame) < 0) {
-                throw new EOFException("the daemon has ended the connection");
+                throw new EOFException("the daemon closed the connection");
             }
         }
     }

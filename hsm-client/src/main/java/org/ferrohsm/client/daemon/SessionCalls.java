@@ -55,7 +55,7 @@ final class SessionCalls {
     byte[] output(Call call, Consumer<WireWriter> request) {
         byte[] bytes = output(call, request, Output.UNLIMITED).bytes();
         if (bytes == null) {
-            throw Fault.DEVICE_ERROR.because("the daemon gives only the length of its answer to " + call);
+            throw Fault.DEVICE_ERROR.because("the daemon returned only the length of its answer to " + call);
         }
         return bytes;
     }
@@ -70,7 +70,7 @@ final class SessionCalls {
                 },
                 WireReader::output);
         if (output.bytes() != null && output.length() > room) {
-            throw Fault.DEVICE_ERROR.because("the daemon gives more than there is room for");
+            throw Fault.DEVICE_ERROR.because("the daemon returned more data than requested");
         }
         return output;
     }

@@ -31,13 +31,13 @@ public final class AesWrapCipher extends OpaqueCipher {
     void init(int mode, Key given, @Nullable AlgorithmParameterSpec parameters)
             throws InvalidKeyException, InvalidAlgorithmParameterException {
         if (parameters != null) {
-            throw new InvalidAlgorithmParameterException("the IV is the standard's");
+            throw new InvalidAlgorithmParameterException("AES key wrap uses the standard IV and takes no parameters");
         }
         if (mode != Cipher.WRAP_MODE && mode != Cipher.UNWRAP_MODE) {
             throw new UnsupportedOperationException("the cipher wraps and unwraps keys only");
         }
         if (!(given instanceof OpaqueSecretKey secret) || secret.keyType() != KeyKind.AES.keyType()) {
-            throw new InvalidKeyException("the cipher needs an AES key of FerroHSM");
+            throw new InvalidKeyException("the cipher needs a FerroHSM AES key");
         }
         secret.require(mode == Cipher.WRAP_MODE ? KeyUsage.WRAP : KeyUsage.UNWRAP);
         key = secret.reference();
@@ -57,7 +57,7 @@ public final class AesWrapCipher extends OpaqueCipher {
     @Override
     ObjectReference key() {
         if (key == null) {
-            throw new IllegalStateException("the cipher has no key yet");
+            throw new IllegalStateException("the cipher is not initialised");
         }
         return key;
     }
@@ -73,7 +73,7 @@ public final class AesWrapCipher extends OpaqueCipher {
     }
 
     @Override
-    boolean isUnderWay() {
+    boolean needsFullRoom() {
         return false;
     }
 

@@ -14,6 +14,9 @@ import org.ferrohsm.core.mechanism.parameter.CtrParameters;
 import org.ferrohsm.core.mechanism.parameter.GcmParameters;
 import org.ferrohsm.core.mechanism.parameter.RawParameters;
 import org.ferrohsm.jca.key.KeyKind;
+import org.ferrohsm.jca.token.Faults;
+import org.ferrohsm.jca.token.Token;
+import org.ferrohsm.jca.token.TokenProfile;
 import org.jspecify.annotations.Nullable;
 
 /** The modes of AES, and ChaCha20-Poly1305: their parameters in the JCA and in the token, and how their output grows. */
@@ -60,7 +63,8 @@ public enum CipherMode {
             return new MechanismCall(Ckm.CKM_AES_OFB, new RawParameters(iv));
         }
     },
-    CCM("CCM", 12, 0, GCMParameterSpec.class) {
+    /** Its parameters have the same encoding as GCM's (RFC 5084). */
+    CCM("GCM", 12, 0, GCMParameterSpec.class) {
         @Override
         MechanismCall call(byte[] iv, byte[] aad, int tagBits, int length) {
             return new MechanismCall(Ckm.CKM_AES_CCM, new CcmParameters(length, iv, aad, tagBits / 8));
@@ -85,8 +89,10 @@ public enum CipherMode {
     /** In bits. */
     static final int FULL_TAG = 128;
 
-    /** In bits: what the token takes, which is more than NIST SP 800-38C asks. */
-    private static final int CCM_SHORTEST_TAG = 64;
+    /** In bits: the least that the profiles default and strict allow. */
+    private static final int SHORTEST_TAG = 96;
+
+    private static final int SHORTEST_COMPAT_TAG = 32;
 
     private final String parametersName;
     private final int ivLength;
@@ -151,21 +157,32 @@ public enum CipherMode {
         return parameterKind;
     }
 
+    /** Refuses at init a tag length that the token would only refuse at doFinal. */
+    void checkTag(int bits, Token token) throws InvalidAlgorithmParameterException {
+        int shortest = bits < SHORTEST_TAG && Faults.plain(token::profile) == TokenProfile.COMPAT
+                ? SHORTEST_COMPAT_TAG
+                : SHORTEST_TAG;
+        int step = this == CCM ? 16 : 8;
+        if (bits < shortest || bits > FULL_TAG || bits % step != 0) {
+            throw new InvalidAlgorithmParameterException("the tag has " + bits
+                    + " bits; this token needs a multiple of " + step + " from " + shortest + " to " + FULL_TAG);
+        }
+    }
+
     /** The IV in parameters of this mode. */
     byte[] iv(AlgorithmParameterSpec spec) throws InvalidAlgorithmParameterException {
         if (parameterKind == GCMParameterSpec.class && spec instanceof GCMParameterSpec gcm) {
-            if (this == CCM && (gcm.getTLen() < CCM_SHORTEST_TAG || gcm.getTLen() % 16 != 0)) {
-                throw new InvalidAlgorithmParameterException("a tag of " + gcm.getTLen() + " bits");
-            }
+
             return gcm.getIV();
         }
         if (parameterKind == IvParameterSpec.class && spec instanceof IvParameterSpec iv) {
             if (iv.getIV().length != ivLength) {
-                throw new InvalidAlgorithmParameterException("an IV of " + iv.getIV().length + " bytes");
+                throw new InvalidAlgorithmParameterException(
+                        "the IV must have " + ivLength + " bytes, not " + iv.getIV().length);
             }
             return iv.getIV();
         }
-        throw new InvalidAlgorithmParameterException("parameters that the mode does not have: " + spec.getClass());
+        throw new InvalidAlgorithmParameterException("unsupported parameters for this mode: " + spec.getClass());
     }
 
     /** Parameters that say this IV and tag length; null if the mode has none. */

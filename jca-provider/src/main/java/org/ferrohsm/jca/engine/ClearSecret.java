@@ -2,6 +2,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.jca.engine;
 
+import java.util.Arrays;
+import javax.crypto.SecretKey;
+import javax.crypto.spec.SecretKeySpec;
 import org.ferrohsm.client.Session;
 import org.ferrohsm.core.attribute.Template;
 import org.ferrohsm.core.ck.Cka;
@@ -31,5 +34,12 @@ final class ClearSecret {
         byte[] value = ObjectAttributes.read(session, handle, Cka.CKA_VALUE).bytes(Cka.CKA_VALUE);
         session.destroy(handle);
         return value;
+    }
+
+    /** A software key of {@code value}, which is wiped. */
+    static SecretKey key(byte[] value, String algorithm) {
+        SecretKey key = new SecretKeySpec(value, algorithm);
+        Arrays.fill(value, (byte) 0);
+        return key;
     }
 }

@@ -23,7 +23,7 @@ public record DsaScheme(KeyKind kind, long mechanism, boolean der) implements Si
     public @Nullable AlgorithmParameterSpec check(@Nullable AlgorithmParameterSpec given)
             throws InvalidAlgorithmParameterException {
         if (given != null && !(kind == KeyKind.EC && given instanceof ECParameterSpec)) {
-            throw new InvalidAlgorithmParameterException("the algorithm has no parameters but the key's group");
+            throw new InvalidAlgorithmParameterException("the only parameters allowed are those of the key");
         }
         return null;
     }

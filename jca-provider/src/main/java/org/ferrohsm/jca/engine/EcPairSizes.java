@@ -20,13 +20,14 @@ public record EcPairSizes() implements PairSizes {
     @Override
     public PairSize ofBits(int bits) throws InvalidAlgorithmParameterException {
         return ec(NamedCurve.ofSize(bits)
-                .orElseThrow(() -> new InvalidAlgorithmParameterException("no curve of " + bits + " bits")));
+                .orElseThrow(() -> new InvalidAlgorithmParameterException("no supported curve has " + bits + " bits")));
     }
 
     @Override
     public PairSize of(AlgorithmParameterSpec spec) throws InvalidAlgorithmParameterException {
         return ec(NamedCurve.of(spec)
-                .orElseThrow(() -> new InvalidAlgorithmParameterException("the token does not have that curve")));
+                .orElseThrow(() -> new InvalidAlgorithmParameterException(
+                        "unsupported curve; use a NIST or brainpool curve, or secp256k1")));
     }
 
     private static PairSize ec(NamedCurve curve) {

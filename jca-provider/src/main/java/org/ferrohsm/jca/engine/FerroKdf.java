@@ -117,8 +117,7 @@ public final class FerroKdf extends KDFSpi {
 
     private static OpaqueSecretKey base(SecretKey key) throws InvalidAlgorithmParameterException {
         if (!(key instanceof OpaqueSecretKey base)) {
-            throw new InvalidAlgorithmParameterException(
-                    "no key of FerroHSM; import it, or leave it to another provider");
+            throw new InvalidAlgorithmParameterException("not a FerroHSM key; import it, or use another provider");
         }
         try {
             base.require(KeyUsage.DERIVE);
@@ -140,7 +139,7 @@ public final class FerroKdf extends KDFSpi {
         for (SecretKey part : parts) {
             byte[] bytes = part.getEncoded();
             if (bytes == null) {
-                throw new InvalidAlgorithmParameterException("a salt that does not show itself");
+                throw new InvalidAlgorithmParameterException("the salt must be a key whose bytes can be read");
             }
             salt.writeBytes(bytes);
         }

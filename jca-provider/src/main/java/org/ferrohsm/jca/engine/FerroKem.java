@@ -84,7 +84,7 @@ public final class FerroKem implements KEMSpi {
                 return key.decapsulate(encapsulation, form(from, to, algorithm));
             } catch (HsmException e) {
                 if (e.fault() == Fault.WRAPPED_KEY_LEN_RANGE) {
-                    throw new DecapsulateException("the encapsulation has another length", e);
+                    throw new DecapsulateException("the encapsulation has the wrong length for this key", e);
                 }
                 throw Faults.unchecked(e);
             }

@@ -34,6 +34,7 @@ public final class FerroKemKeyGenerator extends KeyGeneratorSpi {
     @Override
     protected void engineInit(@Nullable AlgorithmParameterSpec given, SecureRandom random)
             throws InvalidAlgorithmParameterException {
+        ForeignSpecs.refuse(given, InvalidAlgorithmParameterException::new);
         FerroKeySpec keeping = given instanceof FerroKeySpec ferro ? ferro : KeyMaker.sessionKey();
         AlgorithmParameterSpec what =
                 given instanceof FerroKeySpec ferro ? ferro.parameters().orElse(null) : given;
@@ -46,7 +47,7 @@ public final class FerroKemKeyGenerator extends KeyGeneratorSpi {
                 KemKey key = KemKey.of(spec.key(), fixed);
                 SecretForm form = form(keeping, spec.algorithm());
                 if (spec.encapsulation().length != key.encapsulationSize()) {
-                    throw new InvalidAlgorithmParameterException("the encapsulation has another length");
+                    throw new InvalidAlgorithmParameterException("the encapsulation has the wrong length for this key");
                 }
                 generation = () -> key.decapsulate(spec.encapsulation(), form);
             } else {
@@ -61,14 +62,15 @@ public final class FerroKemKeyGenerator extends KeyGeneratorSpi {
     private static SecretForm form(FerroKeySpec keeping, String algorithm) throws InvalidAlgorithmParameterException {
         int length = keeping.keySize().map(bits -> bits / 8).orElse(KemKey.SECRET_SIZE);
         if (length <= 0 || length > KemKey.SECRET_SIZE) {
-            throw new InvalidAlgorithmParameterException("a key of " + 8 * length + " bits, of a secret of 256");
+            throw new InvalidAlgorithmParameterException(
+                    "cannot make a key of " + 8 * length + " bits from a 256-bit secret");
         }
         return SecretForm.of(keeping, algorithm, 0, length);
     }
 
     @Override
     protected void engineInit(SecureRandom random) {
-        throw new InvalidParameterException("the key is made of another: give an EncapsulateSpec or a DecapsulateSpec");
+        throw new InvalidParameterException("initialise this generator with an EncapsulateSpec or a DecapsulateSpec");
     }
 
     @Override

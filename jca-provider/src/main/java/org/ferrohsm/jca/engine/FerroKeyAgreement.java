@@ -10,6 +10,7 @@ import java.security.PublicKey;
 import java.security.SecureRandom;
 import java.security.spec.AlgorithmParameterSpec;
 import java.util.Arrays;
+import java.util.function.Supplier;
 import javax.crypto.KeyAgreementSpi;
 import javax.crypto.SecretKey;
 import javax.crypto.ShortBufferException;
@@ -74,10 +75,10 @@ public final class FerroKeyAgreement extends KeyAgreementSpi {
     protected void engineInit(Key given, SecureRandom random) throws InvalidKeyException {
         if (!(given instanceof OpaquePrivateKey mine) || mine.keyType() != kind.keyType()) {
             throw new InvalidKeyException(
-                    "no " + kind.algorithm() + " key of FerroHSM; import it, or leave it to another provider");
+                    "not a FerroHSM " + kind.algorithm() + " key; import it, or use another provider");
         }
         if (fixed != null && OctetCurve.of(mine).filter(fixed::equals).isEmpty()) {
-            throw new InvalidKeyException("a key on another curve than " + fixed);
+            throw new InvalidKeyException("the key is not on the curve " + fixed);
         }
         mine.require(KeyUsage.DERIVE);
         key = mine;
@@ -88,7 +89,7 @@ public final class FerroKeyAgreement extends KeyAgreementSpi {
     protected void engineInit(Key given, @Nullable AlgorithmParameterSpec parameters, SecureRandom random)
             throws InvalidKeyException, InvalidAlgorithmParameterException {
         if (parameters != null) {
-            throw new InvalidAlgorithmParameterException("the agreement has no parameters but those of its keys");
+            throw new InvalidAlgorithmParameterException("this key agreement takes no parameters");
         }
         engineInit(given, random);
     }
@@ -97,7 +98,7 @@ public final class FerroKeyAgreement extends KeyAgreementSpi {
     protected @Nullable Key engineDoPhase(Key given, boolean lastPhase) throws InvalidKeyException {
         OpaquePrivateKey mine = initialised();
         if (!lastPhase) {
-            throw new IllegalStateException("an agreement of two has one phase");
+            throw new IllegalStateException("only two parties are supported, so lastPhase must be true");
         }
         if (!(given instanceof PublicKey theirs)) {
             throw new InvalidKeyException("the other party's key must be a public key");
@@ -109,12 +110,19 @@ public final class FerroKeyAgreement extends KeyAgreementSpi {
     /** The shared secret in clear, as the method promises: it leaves the token. */
     @Override
     protected byte[] engineGenerateSecret() {
+        return take(call(), ClearSecret.template());
+    }
+
+    /** The first {@code length} bytes that the function CKD_* derives from the shared secret. */
+    byte[] deriveBytes(long kdf, byte[] sharedInfo, int length) {
+        return take(ecdhCall(kdf, sharedInfo), ClearSecret.template().put(Cka.CKA_VALUE_LEN, length));
+    }
+
+    private byte[] take(MechanismCall call, Template.Builder template) {
         OpaquePrivateKey mine = initialised();
         Token token = mine.reference().token();
-        MechanismCall call = call();
         byte[] secret = Faults.plain(() -> token.call(session -> {
-            long derived = derive(
-                    mine.reference(), session, call, ClearSecret.template().build());
+            long derived = derive(mine.reference(), session, call, template.build());
             return ClearSecret.take(session, derived);
         }));
         theirValue = null;
@@ -123,11 +131,15 @@ public final class FerroKeyAgreement extends KeyAgreementSpi {
 
     @Override
     protected int engineGenerateSecret(byte[] output, int offset) throws ShortBufferException {
-        int length = width(initialised());
+        return copySecret(this::engineGenerateSecret, output, offset);
+    }
+
+    int copySecret(Supplier<byte[]> generate, byte[] output, int offset) throws ShortBufferException {
+        int length = width();
         if (output.length - offset < length) {
             throw new ShortBufferException("the secret has " + length + " bytes");
         }
-        byte[] secret = engineGenerateSecret();
+        byte[] secret = generate.get();
         System.arraycopy(secret, 0, output, offset, secret.length);
         Arrays.fill(secret, (byte) 0);
         return secret.length;
@@ -172,7 +184,9 @@ public final class FerroKeyAgreement extends KeyAgreementSpi {
         return premaster;
     }
 
-    private static int width(OpaquePrivateKey mine) {
+    /** The length of the shared secret in bytes. */
+    int width() {
+        OpaquePrivateKey mine = initialised();
         if (mine instanceof DhOpaqueKey dh) {
             return (dh.getParams().getP().bitLength() + 7) / 8;
         }
@@ -181,14 +195,22 @@ public final class FerroKeyAgreement extends KeyAgreementSpi {
                 : OctetCurve.of(mine).map(OctetCurve::width).orElseThrow();
     }
 
-    private MechanismCall call() {
+    private byte[] theirs() {
         byte[] theirs = theirValue;
         if (theirs == null) {
-            throw new IllegalStateException("the other party's key has not been given yet");
+            throw new IllegalStateException("call doPhase with the other party's key first");
         }
+        return theirs;
+    }
+
+    private MechanismCall call() {
         return kind == KeyKind.DH
-                ? new MechanismCall(Ckm.CKM_DH_PKCS_DERIVE, new RawParameters(theirs))
-                : new MechanismCall(Ckm.CKM_ECDH1_DERIVE, new EcdhParameters(Ckd.CKD_NULL, NO_SHARED_DATA, theirs));
+                ? new MechanismCall(Ckm.CKM_DH_PKCS_DERIVE, new RawParameters(theirs()))
+                : ecdhCall(Ckd.CKD_NULL, NO_SHARED_DATA);
+    }
+
+    private MechanismCall ecdhCall(long kdf, byte[] sharedInfo) {
+        return new MechanismCall(Ckm.CKM_ECDH1_DERIVE, new EcdhParameters(kdf, sharedInfo, theirs()));
     }
 
     private static long derive(ObjectReference base, Session session, MechanismCall call, Template template) {
@@ -197,7 +219,7 @@ public final class FerroKeyAgreement extends KeyAgreementSpi {
 
     private OpaquePrivateKey initialised() {
         if (key == null) {
-            throw new IllegalStateException("the agreement has no key yet");
+            throw new IllegalStateException("the agreement is not initialised");
         }
         return key;
     }

@@ -36,15 +36,17 @@ public final class FerroKeyFactory extends KeyFactorySpi {
         try {
             return Platform.keyFactory(algorithm).generatePublic(spec);
         } catch (RuntimeException e) {
-            throw new InvalidKeySpecException("the platform does not take the public key", e);
+            throw new InvalidKeySpecException("the JDK rejects the public key", e);
         }
     }
 
     @Override
     protected PrivateKey engineGeneratePrivate(KeySpec given) throws InvalidKeySpecException {
+        ForeignSpecs.refuse(given, InvalidKeySpecException::new);
         FerroKeySpec keeping = given instanceof FerroKeySpec ferro ? ferro : KeyMaker.sessionKey();
         KeySpec spec = given instanceof FerroKeySpec ferro
-                ? ferro.key().orElseThrow(() -> new InvalidKeySpecException("the specification holds no key to import"))
+                ? ferro.key()
+                        .orElseThrow(() -> new InvalidKeySpecException("the FerroKeySpec contains no key to import"))
                 : given;
         try {
             return imported(Platform.keyFactory(algorithm).generatePrivate(spec), keeping);
@@ -56,7 +58,7 @@ public final class FerroKeyFactory extends KeyFactorySpi {
     @Override
     protected <T extends KeySpec> T engineGetKeySpec(Key key, Class<T> wanted) throws InvalidKeySpecException {
         if (key instanceof OpaqueKey) {
-            throw new InvalidKeySpecException("the key stays in its token");
+            throw new InvalidKeySpecException("the key cannot be exported from its token");
         }
         return Platform.keyFactory(algorithm).getKeySpec(key, wanted);
     }

@@ -60,12 +60,13 @@ public final class FerroKeyGenerator extends KeyGeneratorSpi {
     @Override
     protected void engineInit(@Nullable AlgorithmParameterSpec given, SecureRandom random)
             throws InvalidAlgorithmParameterException {
+        ForeignSpecs.refuse(given, InvalidAlgorithmParameterException::new);
         if (!(given instanceof FerroKeySpec ferro) || ferro.parameters().isPresent()) {
             throw new InvalidAlgorithmParameterException("secret keys take a FerroKeySpec without further parameters");
         }
         int wanted = ferro.keySize().orElse(defaultBits);
         if (!isSize(wanted)) {
-            throw new InvalidAlgorithmParameterException("a key of " + wanted + " bits");
+            throw new InvalidAlgorithmParameterException("unsupported key size: " + wanted + " bits");
         }
         bits = wanted;
         spec = ferro;
@@ -74,7 +75,7 @@ public final class FerroKeyGenerator extends KeyGeneratorSpi {
     @Override
     protected void engineInit(int wanted, SecureRandom random) {
         if (!isSize(wanted)) {
-            throw new InvalidParameterException("a key of " + wanted + " bits");
+            throw new InvalidParameterException("unsupported key size: " + wanted + " bits");
         }
         bits = wanted;
         spec = KeyMaker.sessionKey();

@@ -43,6 +43,7 @@ public final class FerroKeyPairGenerator extends KeyPairGeneratorSpi {
     @Override
     public void initialize(@Nullable AlgorithmParameterSpec given, SecureRandom random)
             throws InvalidAlgorithmParameterException {
+        ForeignSpecs.refuse(given, InvalidAlgorithmParameterException::new);
         if (!(given instanceof FerroKeySpec ferro)) {
             size = given == null ? sizes.byDefault() : sizes.of(given);
             spec = KeyMaker.sessionKey();

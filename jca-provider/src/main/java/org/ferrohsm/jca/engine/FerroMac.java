@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * work.
  */
 public final class FerroMac extends MacSpi {
-    /** The provider's name; the provider itself stands above this package. */
+
     private final MacAlgorithm algorithm;
 
     private final MechanismCall call;
@@ -60,7 +60,7 @@ public final class FerroMac extends MacSpi {
             return;
         }
         if (!algorithm.keyTypes().contains(secret.keyType())) {
-            throw new InvalidKeyException("a key of " + secret.getAlgorithm() + " is not for this MAC");
+            throw new InvalidKeyException("this MAC cannot use " + secret.getAlgorithm() + " keys");
         }
         secret.require(KeyUsage.SIGN);
         message.reset();
@@ -105,13 +105,16 @@ public final class FerroMac extends MacSpi {
     }
 
     private Mac ofOthers(Key given) throws InvalidKeyException {
-        Optional<Provider> other = selected ? Platform.others("Mac", algorithm.name()) : Optional.empty();
-        if (other.isPresent()) {
-            Mac mac = open(algorithm.name(), other.get());
-            mac.init(given);
-            return mac;
+        // Unless this provider comes first, the caller has asked for it by name.
+        Optional<Provider> other = selected && Platform.comesFirst("Mac", algorithm.name())
+                ? Platform.others("Mac", algorithm.name())
+                : Optional.empty();
+        if (other.isEmpty()) {
+            throw new InvalidKeyException("not a FerroHSM key; import it, or use another provider");
         }
-        throw new InvalidKeyException("no key of FerroHSM; import it, or leave it to another provider");
+        Mac mac = open(algorithm.name(), other.get());
+        mac.init(given);
+        return mac;
     }
 
     private static Mac open(String name, Provider provider) {
@@ -131,7 +134,7 @@ public final class FerroMac extends MacSpi {
 
     private ObjectReference initialised() {
         if (key == null) {
-            throw new IllegalStateException("the MAC has no key yet");
+            throw new IllegalStateException("the MAC is not initialised");
         }
         return key;
     }

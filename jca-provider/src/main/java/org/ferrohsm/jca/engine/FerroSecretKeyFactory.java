@@ -29,12 +29,14 @@ public final class FerroSecretKeyFactory extends SecretKeyFactorySpi {
 
     @Override
     protected SecretKey engineGenerateSecret(KeySpec given) throws InvalidKeySpecException {
+        ForeignSpecs.refuse(given, InvalidKeySpecException::new);
         FerroKeySpec keeping = given instanceof FerroKeySpec ferro ? ferro : KeyMaker.sessionKey();
         KeySpec spec = given instanceof FerroKeySpec ferro
-                ? ferro.key().orElseThrow(() -> new InvalidKeySpecException("the specification holds no key to import"))
+                ? ferro.key()
+                        .orElseThrow(() -> new InvalidKeySpecException("the FerroKeySpec contains no key to import"))
                 : given;
         if (!(spec instanceof SecretKeySpec software)) {
-            throw new InvalidKeySpecException("a secret key is imported from a SecretKeySpec");
+            throw new InvalidKeySpecException("use a SecretKeySpec to import a secret key");
         }
         try {
             return imported(software, keeping);
@@ -45,7 +47,7 @@ public final class FerroSecretKeyFactory extends SecretKeyFactorySpi {
 
     @Override
     protected KeySpec engineGetKeySpec(SecretKey key, Class<?> wanted) throws InvalidKeySpecException {
-        throw new InvalidKeySpecException("the key stays in its token");
+        throw new InvalidKeySpecException("the key cannot be exported from its token");
     }
 
     @Override
@@ -56,7 +58,7 @@ public final class FerroSecretKeyFactory extends SecretKeyFactorySpi {
     private SecretKey imported(SecretKey software, FerroKeySpec keeping) throws InvalidKeyException {
         byte[] value = software.getEncoded();
         if (value == null) {
-            throw new InvalidKeyException("the key does not show itself, so that it cannot be imported");
+            throw new InvalidKeyException("the key has no encoding, so it cannot be imported");
         }
         try {
             return new KeyMaker(source.token(), keeping).importSecret(kind, value);

@@ -50,11 +50,11 @@ public final class FerroSignature extends SignatureSpi {
     @Override
     protected void engineInitSign(PrivateKey privateKey) throws InvalidKeyException {
         if (!(privateKey instanceof OpaquePrivateKey opaque)) {
-            throw new InvalidKeyException("no key of FerroHSM; import it, or leave it to another provider");
+            throw new InvalidKeyException("not a FerroHSM key; import it, or use another provider");
         }
         if (opaque.keyType() != scheme.kind().keyType() || !scheme.takes(opaque)) {
             throw new InvalidKeyException(
-                    "the algorithm needs a key of " + scheme.kind().algorithm());
+                    "the algorithm needs a key of type " + scheme.kind().algorithm());
         }
         opaque.require(KeyUsage.SIGN);
         reset();
@@ -68,7 +68,7 @@ public final class FerroSignature extends SignatureSpi {
                 || KeyKind.of(publicKey).keyType() != scheme.kind().keyType()
                 || !scheme.takes(publicKey)) {
             throw new InvalidKeyException(
-                    "the algorithm needs a key of " + scheme.kind().algorithm());
+                    "the algorithm needs a key of type " + scheme.kind().algorithm());
         }
         reset();
         key = PublicKeys.open(Faults.keyed(source::publicToken), publicKey);
@@ -176,13 +176,13 @@ public final class FerroSignature extends SignatureSpi {
     @Override
     @Deprecated
     protected void engineSetParameter(String name, Object value) {
-        throw new InvalidParameterException("parameters are set by an AlgorithmParameterSpec");
+        throw new InvalidParameterException("use setParameter(AlgorithmParameterSpec) instead");
     }
 
     @Override
     @Deprecated
     protected Object engineGetParameter(String name) {
-        throw new InvalidParameterException("parameters are asked for by getParameters()");
+        throw new InvalidParameterException("use getParameters() instead");
     }
 
     private static void startSign(ObjectReference key, MechanismCall call, Session session) {
@@ -201,7 +201,7 @@ public final class FerroSignature extends SignatureSpi {
 
     private ObjectReference initialised() throws SignatureException {
         if (key == null) {
-            throw new SignatureException("the signature has no key yet");
+            throw new SignatureException("the signature is not initialised");
         }
         return key;
     }

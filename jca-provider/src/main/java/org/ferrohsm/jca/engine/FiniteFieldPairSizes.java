@@ -26,7 +26,7 @@ public record FiniteFieldPairSizes(KeyKind kind, long mechanism, Set<Integer> si
     @Override
     public PairSize ofBits(int bits) throws InvalidAlgorithmParameterException {
         if (!sizes.contains(bits)) {
-            throw new InvalidAlgorithmParameterException("no group of " + bits + " bits, only of " + sizes);
+            throw new InvalidAlgorithmParameterException("unsupported group size " + bits + "; use one of " + sizes);
         }
         return ofPlatform(bits);
     }
@@ -34,7 +34,7 @@ public record FiniteFieldPairSizes(KeyKind kind, long mechanism, Set<Integer> si
     @Override
     public PairSize of(AlgorithmParameterSpec spec) throws InvalidAlgorithmParameterException {
         if (FiniteFields.group(spec).isEmpty()) {
-            throw new InvalidAlgorithmParameterException("no group of " + kind.algorithm());
+            throw new InvalidAlgorithmParameterException("these are not group parameters for " + kind.algorithm());
         }
         return in(() -> spec);
     }

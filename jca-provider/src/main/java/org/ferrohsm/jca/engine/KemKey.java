@@ -36,7 +36,7 @@ record KemKey(ObjectReference reference, int encapsulationSize) {
     static KemKey of(@Nullable PublicKey key, @Nullable ParameterSet fixed, TokenSource source)
             throws InvalidKeyException {
         if (key == null) {
-            throw new InvalidKeyException("no public key");
+            throw new InvalidKeyException("a public key is required");
         }
         ParameterSet set = checked(key, fixed);
         return new KemKey(PublicKeys.open(Faults.keyed(source::token), key), size(set));
@@ -45,7 +45,7 @@ record KemKey(ObjectReference reference, int encapsulationSize) {
     /** The token's private key, of set {@code fixed} unless that is null. */
     static KemKey of(@Nullable PrivateKey key, @Nullable ParameterSet fixed) throws InvalidKeyException {
         if (!(key instanceof PqcOpaqueKey opaque)) {
-            throw new InvalidKeyException("no key of FerroHSM; import it, or leave it to another provider");
+            throw new InvalidKeyException("not a FerroHSM key; import it, or use another provider");
         }
         ParameterSet set = checked(opaque, fixed);
         opaque.require(KeyUsage.DECAPSULATE);
@@ -56,7 +56,7 @@ record KemKey(ObjectReference reference, int encapsulationSize) {
         ParameterSet set = ParameterSet.of(key).orElse(null);
         if (set == null || set.kind() != KeyKind.ML_KEM || (fixed != null && set != fixed)) {
             throw new InvalidKeyException(
-                    "the algorithm needs a key of " + (fixed == null ? "ML-KEM" : fixed.jcaName()));
+                    "the algorithm needs a key of type " + (fixed == null ? "ML-KEM" : fixed.jcaName()));
         }
         return set;
     }

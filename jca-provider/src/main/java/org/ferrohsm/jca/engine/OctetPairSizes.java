@@ -31,14 +31,15 @@ public record OctetPairSizes(OctetCurve first, @Nullable OctetCurve second) impl
         if (second != null && second.bits() == bits) {
             return size(second);
         }
-        throw new InvalidAlgorithmParameterException("no curve of " + bits + " bits");
+        throw new InvalidAlgorithmParameterException("no supported curve has " + bits + " bits");
     }
 
     @Override
     public PairSize of(AlgorithmParameterSpec spec) throws InvalidAlgorithmParameterException {
         return size(OctetCurve.of(spec)
                 .filter(curve -> curve == first || curve == second)
-                .orElseThrow(() -> new InvalidAlgorithmParameterException("no curve of the algorithm")));
+                .orElseThrow(
+                        () -> new InvalidAlgorithmParameterException("this algorithm does not support that curve")));
     }
 
     private static PairSize size(OctetCurve curve) {

@@ -108,7 +108,7 @@ public abstract class OpaqueCipher extends CipherSpi {
         try {
             return parameters.getParameterSpec(kind);
         } catch (InvalidParameterSpecException e) {
-            throw new InvalidAlgorithmParameterException("parameters of another algorithm", e);
+            throw new InvalidAlgorithmParameterException("the parameters belong to a different algorithm", e);
         }
     }
 
@@ -146,14 +146,17 @@ public abstract class OpaqueCipher extends CipherSpi {
     @Override
     protected final int engineDoFinal(byte @Nullable [] input, int offset, int length, byte[] output, int outputOffset)
             throws ShortBufferException, IllegalBlockSizeException, BadPaddingException {
-        if (isUnderWay() && output.length - outputOffset < engineGetOutputSize(length)) {
+        if (needsFullRoom() && output.length - outputOffset < engineGetOutputSize(length)) {
             throw new ShortBufferException("the output needs " + engineGetOutputSize(length) + " bytes");
         }
         return put(engineDoFinal(input, offset, length), output, outputOffset);
     }
 
-    /** Whether data have been taken in that a final call cannot be given again. */
-    abstract boolean isUnderWay();
+    /**
+     * Whether a buffer shorter than the output size is refused before any work is done. Otherwise the result may still fit, and
+     * the call can be repeated if it does not.
+     */
+    abstract boolean needsFullRoom();
 
     private static int put(byte[] result, byte[] output, int offset) throws ShortBufferException {
         if (result.length > output.length - offset) {
@@ -176,7 +179,7 @@ public abstract class OpaqueCipher extends CipherSpi {
             }
         }
         if (inner.reference().token() != token) {
-            throw new InvalidKeyException("a key of another token");
+            throw new InvalidKeyException("the key belongs to another token or login");
         }
         return Faults.keyed(() -> token.call(session -> key().with(
                         session,
@@ -209,8 +212,8 @@ public abstract class OpaqueCipher extends CipherSpi {
         }
         if (type == Cipher.PRIVATE_KEY) {
             return KeyKind.ofPair(algorithm)
-                    .orElseThrow(() -> new NoSuchAlgorithmException("the token has no keys of " + algorithm));
+                    .orElseThrow(() -> new NoSuchAlgorithmException("unsupported key algorithm: " + algorithm));
         }
-        throw new NoSuchAlgorithmException("a public key needs no unwrapping");
+        throw new NoSuchAlgorithmException("only private and secret keys can be unwrapped");
     }
 }

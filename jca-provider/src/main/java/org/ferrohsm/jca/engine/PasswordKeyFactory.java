@@ -46,13 +46,14 @@ public final class PasswordKeyFactory extends SecretKeyFactorySpi {
 
     @Override
     protected SecretKey engineGenerateSecret(KeySpec given) throws InvalidKeySpecException {
+        ForeignSpecs.refuse(given, InvalidKeySpecException::new);
         if (!(given instanceof FerroKeySpec keeping)
                 || !(keeping.key().orElse(null) instanceof PBEKeySpec spec)
                 || spec.getSalt() == null
                 || spec.getKeyLength() <= 0
                 || spec.getKeyLength() % 8 != 0) {
             throw new InvalidKeySpecException(
-                    "a key from a password takes a FerroKeySpec around a PBEKeySpec with salt, iterations and length");
+                    "pass a FerroKeySpec that contains a PBEKeySpec with salt, iterations and length");
         }
         KeyKind kind = KeyKind.ofSecret(keeping.algorithm().orElse(KeyKind.GENERIC.algorithm()));
         byte[] password = Pins.utf8(spec.getPassword());
@@ -76,7 +77,7 @@ public final class PasswordKeyFactory extends SecretKeyFactorySpi {
 
     @Override
     protected KeySpec engineGetKeySpec(SecretKey key, Class<?> wanted) throws InvalidKeySpecException {
-        throw new InvalidKeySpecException("the key stays in its token");
+        throw new InvalidKeySpecException("the key cannot be exported from its token");
     }
 
     @Override
@@ -84,6 +85,6 @@ public final class PasswordKeyFactory extends SecretKeyFactorySpi {
         if (key instanceof OpaqueSecretKey) {
             return key;
         }
-        throw new InvalidKeyException("no key of FerroHSM; import it by the SecretKeyFactory of its algorithm");
+        throw new InvalidKeyException("not a FerroHSM key; import it with the SecretKeyFactory of its algorithm");
     }
 }

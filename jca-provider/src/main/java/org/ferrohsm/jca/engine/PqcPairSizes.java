@@ -24,14 +24,14 @@ public record PqcPairSizes(long mechanism, ParameterSet byDefaultSet, boolean fi
     @Override
     public PairSize ofBits(int bits) throws InvalidAlgorithmParameterException {
         throw new InvalidAlgorithmParameterException(
-                "the size of the key is that of its parameter set: give a NamedParameterSpec");
+                "the parameter set determines the key size; pass a NamedParameterSpec");
     }
 
     @Override
     public PairSize of(AlgorithmParameterSpec spec) throws InvalidAlgorithmParameterException {
         return size(ParameterSet.of(spec)
                 .filter(set -> fixed ? set == byDefaultSet : set.kind() == byDefaultSet.kind())
-                .orElseThrow(() -> new InvalidAlgorithmParameterException("no parameter set of the algorithm")));
+                .orElseThrow(() -> new InvalidAlgorithmParameterException("unknown parameter set for this algorithm")));
     }
 
     private PairSize size(ParameterSet set) {

@@ -8,9 +8,11 @@ import java.security.AlgorithmParameters;
 import java.security.InvalidAlgorithmParameterException;
 import java.security.InvalidKeyException;
 import java.security.Key;
+import java.security.NoSuchAlgorithmException;
 import java.security.PublicKey;
 import java.security.interfaces.RSAKey;
 import java.security.spec.AlgorithmParameterSpec;
+import java.util.regex.Pattern;
 import javax.crypto.BadPaddingException;
 import javax.crypto.Cipher;
 import javax.crypto.IllegalBlockSizeException;
@@ -26,6 +28,7 @@ import org.ferrohsm.jca.key.RsaOpaqueKey;
 import org.ferrohsm.jca.spec.KeyUsage;
 import org.ferrohsm.jca.token.Faults;
 import org.ferrohsm.jca.token.Token;
+import org.ferrohsm.jca.token.TokenProfile;
 import org.ferrohsm.jca.token.TokenSource;
 import org.jspecify.annotations.Nullable;
 
@@ -34,12 +37,20 @@ import org.jspecify.annotations.Nullable;
  * platform's public keys.
  */
 public final class RsaCipher extends OpaqueCipher {
+    /**
+     * Names under which an opaque key would be useless: ciphers that the provider lacks, and the RSA transformation, which WSS4J
+     * passes before it reads the key's bytes.
+     */
+    private static final Pattern SOFTWARE_KEYS =
+            Pattern.compile("(?i)RSA.*|DES.*|TripleDES|SEED|Camellia|ARIA|1\\.2\\.840\\.113549\\.3\\.7");
+
     private final RsaPadding given;
     private final TokenSource source;
     private final ByteArrayOutputStream data = new ByteArrayOutputStream();
     private RsaPadding padding;
     private @Nullable ObjectReference key;
     private boolean outward;
+    private boolean mayDecrypt;
     private int width;
 
     public RsaCipher(RsaPadding padding, TokenSource source) {
@@ -53,7 +64,7 @@ public final class RsaCipher extends OpaqueCipher {
             throws InvalidKeyException, InvalidAlgorithmParameterException {
         if (mode == Cipher.UNWRAP_MODE && parameters != null && given.oaep() == null) {
             // TLS first tries to unwrap a premaster secret by parameters of its own, and decrypts where it is told so.
-            throw new UnsupportedOperationException("PKCS#1 padding has no parameters to unwrap by");
+            throw new UnsupportedOperationException("unwrapping with PKCS#1 padding takes no parameters");
         }
         RsaPadding next = given.with(parameters);
         outward = mode == Cipher.ENCRYPT_MODE || mode == Cipher.WRAP_MODE;
@@ -62,9 +73,10 @@ public final class RsaCipher extends OpaqueCipher {
         } else if (!outward && newKey instanceof RsaOpaqueKey opaque) {
             opaque.require(mode == Cipher.UNWRAP_MODE ? KeyUsage.UNWRAP : KeyUsage.DECRYPT);
             key = opaque.reference();
+            mayDecrypt = opaque.permits(KeyUsage.DECRYPT);
         } else {
             throw new InvalidKeyException(
-                    "the cipher needs an RSA public key to encrypt and an RSA key of FerroHSM to decrypt");
+                    "the cipher needs an RSA public key to encrypt and a FerroHSM RSA key to decrypt");
         }
         BigInteger modulus = ((RSAKey) newKey).getModulus();
         width = (modulus.bitLength() + 7) / 8;
@@ -85,7 +97,7 @@ public final class RsaCipher extends OpaqueCipher {
     @Override
     ObjectReference key() {
         if (key == null) {
-            throw new IllegalStateException("the cipher has no key yet");
+            throw new IllegalStateException("the cipher is not initialised");
         }
         return key;
     }
@@ -131,11 +143,32 @@ public final class RsaCipher extends OpaqueCipher {
         }
         byte[] encoded = wrapped.getEncoded();
         if (encoded == null) {
-            throw new InvalidKeyException("the key does not show itself");
+            throw new InvalidKeyException("the key has no encoding, so it cannot be wrapped");
         }
         try {
             return finish(encoded, 0, encoded.length);
         } catch (BadPaddingException e) {
+            throw new InvalidKeyException(e.getMessage(), e);
+        }
+    }
+
+    /** If the token cannot unwrap a usable key, decrypts it instead. That reveals nothing that DECRYPT_MODE would not. */
+    @Override
+    protected Key engineUnwrap(byte[] wrapped, String algorithm, int type)
+            throws InvalidKeyException, NoSuchAlgorithmException {
+        boolean tokenUnwraps = padding.oaep() != null || Faults.keyed(key().token()::profile) == TokenProfile.COMPAT;
+        if (type != Cipher.SECRET_KEY
+                || !mayDecrypt
+                || (tokenUnwraps && !SOFTWARE_KEYS.matcher(algorithm).matches())) {
+            return super.engineUnwrap(wrapped, algorithm, type);
+        }
+        try {
+            byte[] value = finish(wrapped, 0, wrapped.length);
+            if (value.length == 0) {
+                throw new InvalidKeyException("the wrapped key is empty");
+            }
+            return ClearSecret.key(value, algorithm);
+        } catch (BadPaddingException | IllegalBlockSizeException e) {
             throw new InvalidKeyException(e.getMessage(), e);
         }
     }
@@ -151,7 +184,7 @@ public final class RsaCipher extends OpaqueCipher {
     }
 
     @Override
-    boolean isUnderWay() {
+    boolean needsFullRoom() {
         return data.size() > 0;
     }
 
@@ -168,7 +201,7 @@ public final class RsaCipher extends OpaqueCipher {
     @Override
     protected int engineGetKeySize(Key anyKey) throws InvalidKeyException {
         if (!(anyKey instanceof RSAKey rsa)) {
-            throw new InvalidKeyException("no RSA key");
+            throw new InvalidKeyException("not an RSA key");
         }
         return rsa.getModulus().bitLength();
     }

@@ -38,14 +38,14 @@ public record RsaPadding(@Nullable OAEPParameterSpec oaep) {
             return this;
         }
         if (oaep == null || !(given instanceof OAEPParameterSpec spec)) {
-            throw new InvalidAlgorithmParameterException("parameters that the padding does not have");
+            throw new InvalidAlgorithmParameterException("unsupported parameters for this padding");
         }
         if (HashAlgorithm.of(spec.getDigestAlgorithm()).isEmpty()
                 || !spec.getMGFAlgorithm().equalsIgnoreCase("MGF1")
                 || !(spec.getMGFParameters() instanceof MGF1ParameterSpec mgf1)
                 || HashAlgorithm.of(mgf1.getDigestAlgorithm()).isEmpty()
                 || !(spec.getPSource() instanceof PSource.PSpecified)) {
-            throw new InvalidAlgorithmParameterException("OAEP needs known hashes, MGF1 and a specified label");
+            throw new InvalidAlgorithmParameterException("OAEP needs supported hashes, MGF1 and PSource.PSpecified");
         }
         return new RsaPadding(spec);
     }
@@ -71,6 +71,6 @@ public record RsaPadding(@Nullable OAEPParameterSpec oaep) {
     }
 
     private static HashAlgorithm known(String name) {
-        return HashAlgorithm.of(name).orElseThrow(() -> new IllegalStateException("checked before: " + name));
+        return HashAlgorithm.of(name).orElseThrow(() -> new IllegalStateException("unsupported hash: " + name));
     }
 }

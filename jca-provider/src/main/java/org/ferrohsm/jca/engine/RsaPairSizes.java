@@ -30,7 +30,7 @@ public record RsaPairSizes(KeyKind kind) implements PairSizes {
     @Override
     public PairSize ofBits(int bits) throws InvalidAlgorithmParameterException {
         if (bits < MIN_BITS || bits > MAX_BITS || bits % STEP != 0) {
-            throw new InvalidAlgorithmParameterException("an RSA key of " + bits + " bits");
+            throw new InvalidAlgorithmParameterException("unsupported RSA key size: " + bits + " bits");
         }
         return rsa(bits, RSAKeyGenParameterSpec.F4);
     }

@@ -42,15 +42,17 @@ public record RsaPssScheme(@Nullable HashAlgorithm fixed) implements SignatureSc
         }
         Optional<HashAlgorithm> hash = HashAlgorithm.of(pss.getDigestAlgorithm());
         if (hash.isEmpty() || (fixed != null && fixed != hash.get())) {
-            throw new InvalidAlgorithmParameterException("no hash of this algorithm: " + pss.getDigestAlgorithm());
+            throw new InvalidAlgorithmParameterException(
+                    "this algorithm does not support the hash " + pss.getDigestAlgorithm());
         }
         if (!pss.getMGFAlgorithm().equalsIgnoreCase("MGF1")
                 || !(pss.getMGFParameters() instanceof MGF1ParameterSpec mgf1)
                 || HashAlgorithm.of(mgf1.getDigestAlgorithm()).isEmpty()) {
-            throw new InvalidAlgorithmParameterException("the mask generation function must be MGF1 on a known hash");
+            throw new InvalidAlgorithmParameterException(
+                    "the mask generation function must be MGF1 with a supported hash");
         }
         if (pss.getTrailerField() != PSSParameterSpec.TRAILER_FIELD_BC) {
-            throw new InvalidAlgorithmParameterException("no trailer field but 1");
+            throw new InvalidAlgorithmParameterException("the trailer field must be 1");
         }
         return pss;
     }
@@ -59,7 +61,7 @@ public record RsaPssScheme(@Nullable HashAlgorithm fixed) implements SignatureSc
     public MechanismCall call(@Nullable AlgorithmParameterSpec parameters) throws SignatureException {
         if (!(parameters instanceof PSSParameterSpec pss)
                 || !(pss.getMGFParameters() instanceof MGF1ParameterSpec mgf1)) {
-            throw new SignatureException("RSASSA-PSS needs its parameters set");
+            throw new SignatureException("RSASSA-PSS needs a PSSParameterSpec; call setParameter first");
         }
         HashAlgorithm hash = known(pss.getDigestAlgorithm());
         return new MechanismCall(

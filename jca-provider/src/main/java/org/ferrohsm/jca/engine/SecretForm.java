@@ -38,7 +38,7 @@ interface SecretForm {
             return new Clear(algorithm, from, to);
         }
         if (from != 0) {
-            throw new UnsupportedOperationException("an opaque key is made of the first bytes of the secret");
+            throw new UnsupportedOperationException("an opaque key must start at offset 0 of the secret");
         }
         return new Opaque(keeping, KeyKind.ofSecret(algorithm), to);
     }

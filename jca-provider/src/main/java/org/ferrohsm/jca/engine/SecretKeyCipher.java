@@ -47,6 +47,8 @@ public final class SecretKeyCipher extends OpaqueCipher {
     private final ByteArrayOutputStream collected = new ByteArrayOutputStream();
     private @Nullable HeldSession stream;
     private int pending;
+    /** Whether the two buffers may hold anything. Asking them takes a lock, which short messages would notice. */
+    private boolean buffered;
 
     public SecretKeyCipher(CipherMode mode) {
         this.mode = mode;
@@ -56,17 +58,21 @@ public final class SecretKeyCipher extends OpaqueCipher {
     void init(int opmode, Key given, @Nullable AlgorithmParameterSpec spec)
             throws InvalidKeyException, InvalidAlgorithmParameterException {
         if (opmode != Cipher.ENCRYPT_MODE && opmode != Cipher.DECRYPT_MODE) {
-            throw new UnsupportedOperationException("keys are wrapped by AES/KW, AES/KWP and RSA OAEP");
+            throw new UnsupportedOperationException(
+                    "this cipher cannot wrap keys; use AES/KW, AES/KWP or RSA with OAEP");
         }
         if (!(given instanceof OpaqueSecretKey secret)) {
-            throw new InvalidKeyException("no key of FerroHSM; import it, or leave it to another provider");
+            throw new InvalidKeyException("not a FerroHSM key; import it, or use another provider");
         }
         if (secret.keyType() != mode.keyKind().keyType()) {
             throw new InvalidKeyException(
-                    "the cipher needs a key of " + mode.keyKind().algorithm());
+                    "the cipher needs a key of type " + mode.keyKind().algorithm());
         }
         boolean encrypt = opmode == Cipher.ENCRYPT_MODE;
         secret.require(encrypt ? KeyUsage.ENCRYPT : KeyUsage.DECRYPT);
+        if (spec instanceof GCMParameterSpec gcm) {
+            mode.checkTag(gcm.getTLen(), secret.reference().token());
+        }
         reset();
         byte[] nextIv = iv(encrypt, secret.reference().token(), spec);
         if (mode.isAuthenticated() && encrypt) {
@@ -110,7 +116,7 @@ public final class SecretKeyCipher extends OpaqueCipher {
     @Override
     ObjectReference key() {
         if (key == null) {
-            throw new IllegalStateException("the cipher has no key yet");
+            throw new IllegalStateException("the cipher is not initialised");
         }
         return key;
     }
@@ -120,6 +126,7 @@ public final class SecretKeyCipher extends OpaqueCipher {
         ObjectReference current = key();
         if (mode.isWhole()) {
             requireFreshIv();
+            buffered = true;
             collected.write(input, offset, length);
             pending += length;
             return NOTHING;
@@ -179,7 +186,7 @@ public final class SecretKeyCipher extends OpaqueCipher {
 
     /** What was collected with {@code input} behind it; the caller's own array where that is all, since nobody changes it. */
     private byte[] last(byte[] input, int offset, int length) {
-        if (collected.size() > 0) {
+        if (buffered && collected.size() > 0) {
             collected.write(input, offset, length);
             return collected.toByteArray();
         }
@@ -189,13 +196,14 @@ public final class SecretKeyCipher extends OpaqueCipher {
     @Override
     protected void engineUpdateAAD(byte[] src, int offset, int length) {
         if (!mode.isAuthenticated()) {
-            throw new UnsupportedOperationException("the mode has no additional data");
+            throw new UnsupportedOperationException("this mode does not support AAD");
         }
         key();
         requireFreshIv();
         if (stream != null || collected.size() > 0) {
-            throw new IllegalStateException("additional data come before all others");
+            throw new IllegalStateException("call updateAAD before update");
         }
+        buffered = true;
         aad.write(src, offset, length);
     }
 
@@ -224,8 +232,8 @@ public final class SecretKeyCipher extends OpaqueCipher {
     }
 
     @Override
-    boolean isUnderWay() {
-        return stream != null || collected.size() > 0;
+    boolean needsFullRoom() {
+        return encrypting || mode.padding() == 0 || stream != null;
     }
 
     @Override
@@ -236,13 +244,13 @@ public final class SecretKeyCipher extends OpaqueCipher {
     @Override
     protected @Nullable AlgorithmParameters engineGetParameters() {
         AlgorithmParameterSpec spec = iv.length == 0 ? null : mode.spec(iv, tagBits);
-        return spec == null || mode.isWhole() ? null : Platform.parameters(mode.parametersName(), spec);
+        return spec == null ? null : Platform.parameters(mode.parametersName(), spec);
     }
 
     @Override
     protected int engineGetKeySize(Key given) throws InvalidKeyException {
         if (!(given instanceof OpaqueSecretKey secret)) {
-            throw new InvalidKeyException("no key of FerroHSM");
+            throw new InvalidKeyException("not a FerroHSM key");
         }
         return 8 * Faults.keyed(secret::valueLength);
     }
@@ -260,7 +268,7 @@ public final class SecretKeyCipher extends OpaqueCipher {
 
     private void start(ObjectReference current, Session session, int length) {
         int plain = encrypting || !mode.isAuthenticated() ? length : Math.max(0, length - tagBits / 8);
-        MechanismCall call = mode.call(iv, aad.toByteArray(), tagBits, plain);
+        MechanismCall call = mode.call(iv, buffered ? aad.toByteArray() : NOTHING, tagBits, plain);
         current.with(session, handle -> {
             if (encrypting) {
                 session.encryptInit(call, handle);
@@ -293,12 +301,15 @@ public final class SecretKeyCipher extends OpaqueCipher {
             held.abandon();
             stream = null;
         }
-        aad.reset();
-        collected.reset();
+        if (buffered) {
+            aad.reset();
+            collected.reset();
+            buffered = false;
+        }
         pending = 0;
     }
 
-    private static byte[] joined(byte[] head, byte[] tail) {
+    static byte[] joined(byte[] head, byte[] tail) {
         byte[] all = Arrays.copyOf(head, head.length + tail.length);
         System.arraycopy(tail, 0, all, head.length, tail.length);
         return all;

@@ -29,15 +29,14 @@ final class DerReader {
      */
     byte[] next(int tag) throws InvalidKeySpecException {
         if (tag() != tag || bytes.length - at < 2) {
-            throw new InvalidKeySpecException(
-                    "the encoding is no key's: tag " + tag() + " where " + tag + " should be");
+            throw new InvalidKeySpecException("invalid key encoding: tag " + tag() + " where " + tag + " should be");
         }
         int length = bytes[at + 1] & 0xff;
         at += 2;
         if (length >= LONG_FORM) {
             int octets = length - LONG_FORM;
             if (octets == 0 || octets > LONGEST_LENGTH || octets > bytes.length - at) {
-                throw new InvalidKeySpecException("the encoding is no key's: a length of " + octets + " octets");
+                throw new InvalidKeySpecException("invalid key encoding: a length of " + octets + " octets");
             }
             length = 0;
             for (int i = 0; i < octets; i++) {
@@ -45,7 +44,7 @@ final class DerReader {
             }
         }
         if (length > bytes.length - at) {
-            throw new InvalidKeySpecException("the encoded key is cut off");
+            throw new InvalidKeySpecException("the encoded key is truncated");
         }
         at += length;
         return Arrays.copyOfRange(bytes, at - length, at);

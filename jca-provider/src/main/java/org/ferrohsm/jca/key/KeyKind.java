@@ -77,7 +77,7 @@ public enum KeyKind {
     /** The kind of a platform's public or private key. */
     public static KeyKind of(Key key) throws InvalidKeyException {
         return ofPair(key.getAlgorithm())
-                .orElseThrow(() -> new InvalidKeyException("the token has no keys of " + key.getAlgorithm()));
+                .orElseThrow(() -> new InvalidKeyException("unsupported key algorithm: " + key.getAlgorithm()));
     }
 
     /** The kind of public and private keys that the JCA calls {@code algorithm}. */
@@ -85,7 +85,7 @@ public enum KeyKind {
         return switch (algorithm) {
             case "RSA" -> Optional.of(RSA);
             case "RSASSA-PSS" -> Optional.of(RSA_PSS);
-            case "EC", "ECDSA" -> Optional.of(EC);
+            case "EC", "ECDSA", "ECDH" -> Optional.of(EC);
             case "EdDSA", "Ed25519", "Ed448" -> Optional.of(EDWARDS);
             case "XDH", "X25519", "X448" -> Optional.of(MONTGOMERY);
             case "DSA" -> Optional.of(DSA);

@@ -8,6 +8,7 @@ import java.security.KeyPair;
 import java.security.PrivateKey;
 import java.security.PublicKey;
 import java.util.Arrays;
+import java.util.EnumSet;
 import java.util.Set;
 import javax.crypto.SecretKey;
 import org.ferrohsm.client.Session;
@@ -21,6 +22,7 @@ import org.ferrohsm.jca.spec.FerroKeySpec;
 import org.ferrohsm.jca.spec.KeyUsage;
 import org.ferrohsm.jca.token.Faults;
 import org.ferrohsm.jca.token.Token;
+import org.ferrohsm.jca.token.TokenProfile;
 
 /**
  * Generates and imports keys. They are private and sensitive; the rest is as a {@link FerroKeySpec} says. Failures are
@@ -31,10 +33,16 @@ public final class KeyMaker {
 
     private final Token token;
     private final FerroKeySpec spec;
+    private final Set<KeyUsage> moreUsages;
 
     public KeyMaker(Token token, FerroKeySpec spec) {
+        this(token, spec, Set.of());
+    }
+
+    private KeyMaker(Token token, FerroKeySpec spec, Set<KeyUsage> moreUsages) {
         this.token = token;
         this.spec = spec;
+        this.moreUsages = moreUsages;
     }
 
     /** A key that ends with the session, for callers that ask for nothing else. */
@@ -61,7 +69,7 @@ public final class KeyMaker {
     public OpaqueSecretKey generateSecret(KeyKind kind, MechanismCall mechanism, int bytes) {
         return token.call(session -> {
             Template.Builder size = Template.builder().put(Cka.CKA_VALUE_LEN, bytes);
-            Template template = protectedTemplate(size, kind, id(session), Usages.OF_SECRET_KEYS);
+            Template template = withMacs(kind).protectedTemplate(size, kind, id(session), Usages.OF_SECRET_KEYS);
             long handle = session.generate(mechanism, template);
             return (OpaqueSecretKey) KeyReader.read(token, session, handle);
         });
@@ -89,7 +97,7 @@ public final class KeyMaker {
                     .put(Cka.CKA_CLASS, Cko.CKO_SECRET_KEY)
                     .put(Cka.CKA_KEY_TYPE, kind.keyType())
                     .put(Cka.CKA_VALUE, value);
-            Template template = protectedTemplate(parts, kind, id(session), Usages.OF_SECRET_KEYS);
+            Template template = withMacs(kind).protectedTemplate(parts, kind, id(session), Usages.OF_SECRET_KEYS);
             return (OpaqueSecretKey) KeyReader.read(token, session, session.create(template));
         }));
     }
@@ -101,10 +109,15 @@ public final class KeyMaker {
         }
         byte[] value = key instanceof SecretKey ? key.getEncoded() : null;
         if (value == null) {
-            throw new InvalidKeyException("the key does not show itself, so that it cannot be imported");
+            throw new InvalidKeyException("the key has no encoding, so it cannot be imported");
         }
         try {
-            return importSecret(KeyKind.ofSecret(key.getAlgorithm()), value);
+            KeyKind kind = KeyKind.ofSecret(key.getAlgorithm());
+            // An extractable key that may derive could not be wrapped.
+            boolean mayDerive = kind == KeyKind.GENERIC
+                    && !spec.isExtractable()
+                    && !key.getAlgorithm().regionMatches(true, 0, "Hmac", 0, 4);
+            return (mayDerive ? alsoFor(KeyUsage.DERIVE) : this).importSecret(kind, value);
         } finally {
             Arrays.fill(value, (byte) 0);
         }
@@ -125,7 +138,8 @@ public final class KeyMaker {
         ObjectAttributes read =
                 ObjectAttributes.read(session, privateKey, Cka.CKA_KEY_TYPE, Cka.CKA_ALLOWED_MECHANISMS, Cka.CKA_ID);
         KeyKind kind = KeyReader.kind(read)
-                .orElseThrow(() -> Fault.KEY_TYPE_INCONSISTENT.because("no key of the provider's kinds"));
+                .orElseThrow(
+                        () -> Fault.KEY_TYPE_INCONSISTENT.because("the provider does not support this type of key"));
         createPublic(session, KeyReader.publicKey(session, privateKey), kind, read.bytes(Cka.CKA_ID));
     }
 
@@ -133,7 +147,7 @@ public final class KeyMaker {
         try {
             session.create(publicTemplate(PublicKeys.template(key), kind, id));
         } catch (InvalidKeyException e) {
-            throw new IllegalStateException("the token's own public key is of no kind that it has", e);
+            throw new IllegalStateException("the token returned a public key of an unsupported type", e);
         }
     }
 
@@ -158,7 +172,18 @@ public final class KeyMaker {
     }
 
     private Set<KeyUsage> usages(KeyKind kind) {
-        return spec.usages().orElseGet(kind::usages);
+        Set<KeyUsage> byDefault = EnumSet.copyOf(kind.usages());
+        byDefault.addAll(moreUsages);
+        return spec.usages().orElse(byDefault);
+    }
+
+    private KeyMaker withMacs(KeyKind kind) {
+        return kind == KeyKind.AES ? alsoFor(KeyUsage.SIGN, KeyUsage.VERIFY) : this;
+    }
+
+    /** Adds to the default usages, unless the token allows only one role for each key. */
+    private KeyMaker alsoFor(KeyUsage... more) {
+        return Faults.plain(token::profile) == TokenProfile.STRICT ? this : new KeyMaker(token, spec, Set.of(more));
     }
 
     private void putName(Template.Builder template, byte[] id) {

@@ -45,7 +45,8 @@ public final class KeyReader {
     /** The key behind the handle of an object that the provider has made. */
     public static OpaqueKey read(Token token, Session session, long handle) {
         return find(token, session, handle)
-                .orElseThrow(() -> Fault.KEY_TYPE_INCONSISTENT.because("no key of the provider's kinds"));
+                .orElseThrow(
+                        () -> Fault.KEY_TYPE_INCONSISTENT.because("the provider does not support this type of key"));
     }
 
     /** The secret key behind such a handle, and the ciphertext that carries it. */
@@ -53,7 +54,8 @@ public final class KeyReader {
             Token token, Session session, long handle, byte[] encapsulation) {
         ObjectAttributes attributes = ObjectAttributes.read(session, handle, ATTRIBUTES);
         KeyKind kind = kind(attributes)
-                .orElseThrow(() -> Fault.KEY_TYPE_INCONSISTENT.because("no key of the provider's kinds"));
+                .orElseThrow(
+                        () -> Fault.KEY_TYPE_INCONSISTENT.because("the provider does not support this type of key"));
         return new EncapsulatedOpaqueKey(facts(token, handle, attributes), kind.algorithm(), encapsulation);
     }
 
@@ -62,7 +64,8 @@ public final class KeyReader {
         ObjectAttributes attributes = ObjectAttributes.read(
                 session, handle, Cka.CKA_KEY_TYPE, Cka.CKA_ALLOWED_MECHANISMS, Cka.CKA_PUBLIC_KEY_INFO);
         KeyKind kind = kind(attributes)
-                .orElseThrow(() -> Fault.KEY_TYPE_INCONSISTENT.because("no public key of the provider's kinds"));
+                .orElseThrow(() ->
+                        Fault.KEY_TYPE_INCONSISTENT.because("the provider does not support this type of public key"));
         return PublicKeys.ofInfo(kind, attributes.bytes(Cka.CKA_PUBLIC_KEY_INFO));
     }
 

@@ -72,7 +72,7 @@ public final class ObjectReference {
         } catch (HsmException e) {
             if (isStale(e.fault()) && !lasting) {
                 throw Fault.KEY_HANDLE_INVALID.because(
-                        "a session key has ended: by a logout, or with the daemon that had it", e);
+                        "the session key was lost in a logout or a restart of the daemon", e);
             }
             if (!isStale(e.fault()) || !findAgain(session)) {
                 throw e;

@@ -40,6 +40,10 @@ public abstract class OpaqueKey implements Key {
         return keyType;
     }
 
+    public final boolean permits(KeyUsage usage) {
+        return usages.contains(usage);
+    }
+
     /** What it may be used for. */
     final Set<KeyUsage> usages() {
         return usages;
@@ -103,10 +107,10 @@ public abstract class OpaqueKey implements Key {
     /** Refuses: the key cannot leave the token. */
     @SuppressWarnings("DoNotCallSuggester") // serialisation calls it
     protected final Object writeReplace() throws ObjectStreamException {
-        throw new NotSerializableException("a key of FerroHSM stays in its token");
+        throw new NotSerializableException("FerroHSM keys cannot be serialised");
     }
 
     private void readObject(ObjectInputStream stream) throws ObjectStreamException {
-        throw new NotSerializableException("a key of FerroHSM stays in its token");
+        throw new NotSerializableException("FerroHSM keys cannot be serialised");
     }
 }

@@ -61,7 +61,7 @@ public final class Platform {
             parameters.init(spec);
             return parameters;
         } catch (InvalidParameterSpecException e) {
-            throw new ProviderException("the platform does not take parameters of " + algorithm, e);
+            throw new ProviderException("the JDK rejects the parameters for " + algorithm, e);
         }
     }
 
@@ -103,6 +103,12 @@ public final class Platform {
         return Stream.of(Security.getProviders())
                 .filter(provider -> isForeign(provider.getService(type, algorithm)))
                 .findFirst();
+    }
+
+    /** Whether the JCA chooses our service when a caller names no provider and has no key yet. */
+    public static boolean comesFirst(String type, String algorithm) {
+        Provider[] providers = Security.getProviders(type + "." + algorithm);
+        return providers != null && !isForeign(providers[0].getService(type, algorithm));
     }
 
     private static boolean isForeign(Provider.@Nullable Service service) {

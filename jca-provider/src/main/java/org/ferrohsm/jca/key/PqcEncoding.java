@@ -26,7 +26,7 @@ record PqcEncoding(ParameterSet set, byte[] value, byte[] seed) {
         byte[] bits = reader.next(DerElement.BIT_STRING);
         reader.end();
         if (bits.length != 1 + set.publicLength() || bits[0] != 0) {
-            throw new InvalidKeySpecException("no public key of " + set.jcaName());
+            throw new InvalidKeySpecException("not a valid public key for " + set.jcaName());
         }
         return new PqcEncoding(set, Arrays.copyOfRange(bits, 1, bits.length), NOTHING);
     }
@@ -86,6 +86,7 @@ record PqcEncoding(ParameterSet set, byte[] value, byte[] seed) {
             algorithm.next(DerElement.NULL);
         }
         algorithm.end();
-        return ParameterSet.ofArcs(oid).orElseThrow(() -> new InvalidKeySpecException("a key of another algorithm"));
+        return ParameterSet.ofArcs(oid)
+                .orElseThrow(() -> new InvalidKeySpecException("the key belongs to a different algorithm"));
     }
 }

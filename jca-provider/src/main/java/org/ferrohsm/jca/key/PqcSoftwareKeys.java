@@ -33,7 +33,7 @@ final class PqcSoftwareKeys extends KeyFactorySpi {
     @Override
     protected PublicKey engineGeneratePublic(KeySpec spec) throws InvalidKeySpecException {
         if (!(spec instanceof X509EncodedKeySpec x509)) {
-            throw new InvalidKeySpecException("a public key is given by an X509EncodedKeySpec");
+            throw new InvalidKeySpecException("use an X509EncodedKeySpec for a public key");
         }
         PqcEncoding read = PqcEncoding.ofInfo(x509.getEncoded());
         ParameterSet set = checked(read.set());
@@ -46,7 +46,7 @@ final class PqcSoftwareKeys extends KeyFactorySpi {
     @Override
     protected PrivateKey engineGeneratePrivate(KeySpec spec) throws InvalidKeySpecException {
         if (!(spec instanceof PKCS8EncodedKeySpec pkcs8)) {
-            throw new InvalidKeySpecException("a private key is imported from a PKCS8EncodedKeySpec");
+            throw new InvalidKeySpecException("use a PKCS8EncodedKeySpec to import a private key");
         }
         byte[] encoded = pkcs8.getEncoded();
         PqcEncoding read = PqcEncoding.ofPrivateInfo(encoded);
@@ -58,7 +58,7 @@ final class PqcSoftwareKeys extends KeyFactorySpi {
     protected <T extends KeySpec> T engineGetKeySpec(Key key, Class<T> wanted) throws InvalidKeySpecException {
         byte[] encoded = key instanceof PublicKey ? key.getEncoded() : null;
         if (encoded == null || !wanted.isAssignableFrom(X509EncodedKeySpec.class)) {
-            throw new InvalidKeySpecException("a public key has an X509EncodedKeySpec");
+            throw new InvalidKeySpecException("a public key can only be converted to an X509EncodedKeySpec");
         }
         return wanted.cast(new X509EncodedKeySpec(encoded));
     }
@@ -67,7 +67,7 @@ final class PqcSoftwareKeys extends KeyFactorySpi {
     protected Key engineTranslateKey(Key key) throws InvalidKeyException {
         byte[] encoded = key instanceof PublicKey ? key.getEncoded() : null;
         if (encoded == null) {
-            throw new InvalidKeyException("no public key with an encoding");
+            throw new InvalidKeyException("expected a public key that has an encoding");
         }
         try {
             return engineGeneratePublic(new X509EncodedKeySpec(encoded));
@@ -79,7 +79,7 @@ final class PqcSoftwareKeys extends KeyFactorySpi {
     private ParameterSet checked(ParameterSet set) throws InvalidKeySpecException {
         if (KeyKind.ofPair(algorithm).filter(set.kind()::equals).isEmpty()
                 || ParameterSet.ofName(algorithm).filter(named -> named != set).isPresent()) {
-            throw new InvalidKeySpecException("a key of " + set.jcaName() + ", not of " + algorithm);
+            throw new InvalidKeySpecException("the key is for " + set.jcaName() + ", not for " + algorithm);
         }
         return set;
     }

@@ -33,7 +33,7 @@ final class PrivateKeys {
             putRsa(template, rsa);
         } else if (translated instanceof ECPrivateKey ec) {
             NamedCurve curve = NamedCurve.of(ec.getParams())
-                    .orElseThrow(() -> new InvalidKeyException("the token does not have the key's curve"));
+                    .orElseThrow(() -> new InvalidKeyException("the token does not support the key's curve"));
             template.put(Cka.CKA_EC_PARAMS, curve.ecParams())
                     .put(Cka.CKA_VALUE, PublicKeys.fixed(ec.getS(), curve.width()));
         } else if (FiniteFields.has(translated)) {
@@ -43,9 +43,10 @@ final class PrivateKeys {
                     .put(
                             Cka.CKA_VALUE,
                             octets(translated)
-                                    .orElseThrow(() -> new InvalidKeyException("a private key without its octets")));
+                                    .orElseThrow(
+                                            () -> new InvalidKeyException("the private key's bytes cannot be read")));
         } else {
-            throw new InvalidKeyException("the token has no such key: " + translated.getClass());
+            throw new InvalidKeyException("unsupported type of key: " + translated.getClass());
         }
         return template;
     }
@@ -97,12 +98,12 @@ final class PrivateKeys {
         }
         byte[] encoded = key.getEncoded();
         if (encoded == null) {
-            throw new InvalidKeyException("the key does not show itself, so that it cannot be imported");
+            throw new InvalidKeyException("the key has no encoding, so it cannot be imported");
         }
         try {
             return Platform.keyFactory(kind.algorithm()).generatePrivate(new PKCS8EncodedKeySpec(encoded));
         } catch (InvalidKeySpecException e) {
-            throw new InvalidKeyException("the platform does not take the private key", e);
+            throw new InvalidKeyException("the JDK rejects the private key", e);
         }
     }
 }

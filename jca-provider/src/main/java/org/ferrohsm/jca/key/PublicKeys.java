@@ -35,7 +35,7 @@ public final class PublicKeys {
             }
             return Platform.keyFactory(kind.algorithm()).generatePublic(new X509EncodedKeySpec(info));
         } catch (InvalidKeySpecException e) {
-            throw Fault.DEVICE_ERROR.because("the token's public key is not one to the platform", e);
+            throw Fault.DEVICE_ERROR.because("the JDK rejects the token's public key", e);
         }
     }
 
@@ -66,7 +66,7 @@ public final class PublicKeys {
                     .put(Cka.CKA_PUBLIC_EXPONENT, unsigned(rsa.getPublicExponent()));
         } else if (translated instanceof ECPublicKey ec) {
             NamedCurve curve = NamedCurve.of(ec.getParams())
-                    .orElseThrow(() -> new InvalidKeyException("the token does not have the key's curve"));
+                    .orElseThrow(() -> new InvalidKeyException("the token does not support the key's curve"));
             template.put(Cka.CKA_EC_PARAMS, curve.ecParams())
                     .put(Cka.CKA_EC_POINT, DerElement.of(DerElement.OCTET_STRING, point(ec, curve)));
         } else if (FiniteFields.has(translated)) {
@@ -78,7 +78,7 @@ public final class PublicKeys {
                             Cka.CKA_EC_POINT,
                             DerElement.of(DerElement.OCTET_STRING, curve.point(translated.getEncoded())));
         } else {
-            throw new InvalidKeyException("the token has no such key: " + translated.getClass());
+            throw new InvalidKeyException("unsupported type of key: " + translated.getClass());
         }
         return template;
     }
@@ -157,12 +157,12 @@ public final class PublicKeys {
         }
         byte[] encoded = key.getEncoded();
         if (encoded == null) {
-            throw new InvalidKeyException("a public key without an encoding");
+            throw new InvalidKeyException("the public key has no encoding");
         }
         try {
             return Platform.keyFactory(kind.algorithm()).generatePublic(new X509EncodedKeySpec(encoded));
         } catch (InvalidKeySpecException e) {
-            throw new InvalidKeyException("the platform does not take the public key", e);
+            throw new InvalidKeyException("the JDK rejects the public key", e);
         }
     }
 }

@@ -97,7 +97,7 @@ final class Contents {
             throws KeyStoreException, CertificateEncodingException {
         Entry present = entry(alias);
         if (present != null && present.isKey()) {
-            throw new KeyStoreException("a key stands under this alias");
+            throw new KeyStoreException("this alias already belongs to a key");
         }
         StoredEntry before = stored(alias);
         if (before == null && present == null) {

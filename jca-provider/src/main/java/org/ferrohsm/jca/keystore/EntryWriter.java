@@ -90,7 +90,7 @@ final class EntryWriter {
 
     private void requireOwn(OpaqueKey key) throws KeyStoreException {
         if (key.reference().token() != token) {
-            throw new KeyStoreException("the key is in another token, or was made by somebody else's login");
+            throw new KeyStoreException("the key is in another token, or belongs to another login");
         }
     }
 
@@ -142,7 +142,7 @@ final class EntryWriter {
         long[] found = session.search(
                 Template.builder().put(Cka.CKA_UNIQUE_ID, uniqueId).build());
         if (found.length != 1) {
-            throw new KeyStoreException("the key has gone while it was being stored");
+            throw new KeyStoreException("the key was deleted while it was being stored");
         }
         byte[] id = ObjectAttributes.read(session, found[0], Cka.CKA_ID).bytes(Cka.CKA_ID);
         if (id.length == 0) {

@@ -63,7 +63,7 @@ public final class FerroKeyStore extends KeyStoreSpi {
         } else if (protection instanceof KeyStore.PasswordProtection byPassword) {
             login.load(null, byPassword.getPassword());
         } else {
-            throw new IOException("the token is protected by a PIN: a password or a callback handler gives it");
+            throw new IOException("pass the PIN in a PasswordProtection or a CallbackHandlerProtection");
         }
         reload();
     }
@@ -161,7 +161,7 @@ public final class FerroKeyStore extends KeyStoreSpi {
 
     @Override
     public void engineSetKeyEntry(String alias, byte[] key, Certificate[] chain) throws KeyStoreException {
-        throw new KeyStoreException("keys are imported as keys, not as protected bytes");
+        throw new KeyStoreException("encrypted key bytes cannot be imported; pass a Key");
     }
 
     @Override

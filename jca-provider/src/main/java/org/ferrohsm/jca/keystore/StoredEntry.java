@@ -25,7 +25,7 @@ record StoredEntry(@Nullable Item keyItem, @Nullable Item certificateItem) imple
         if (certificateItem != null) {
             return certificateItem;
         }
-        throw new IllegalStateException("an entry of nothing");
+        throw new IllegalStateException("the entry has neither a key nor a certificate");
     }
 
     @Override

@@ -26,7 +26,7 @@ public final class SignatureContextSpec implements AlgorithmParameterSpec {
      */
     public static SignatureContextSpec of(byte[] context) {
         if (context.length > LONGEST) {
-            throw new IllegalArgumentException("a context has 255 bytes at most");
+            throw new IllegalArgumentException("the context must not exceed 255 bytes");
         }
         return new SignatureContextSpec(context.clone(), false);
     }

@@ -55,9 +55,9 @@ final class Hsm {
             throw Fault.TOKEN_NOT_PRESENT.because(
                     known.isEmpty()
                             ? "the store has no initialised token: make one with ferrohsm token init"
-                            : (slots.isEmpty() ? "no token is the one asked for" : "more than one token could be meant")
-                                    + "; name one by token = LABEL or serial = SERIAL in the provider's configuration."
-                                    + " There are: " + String.join(", ", known));
+                            : (slots.isEmpty() ? "no token matches" : "more than one token matches")
+                                    + "; set token = LABEL or serial = SERIAL in the provider's configuration."
+                                    + " Available: " + String.join(", ", known));
         }
         return tokens.computeIfAbsent(slots.get(0), slot -> new Logins(applications, first, slot));
     }

@@ -113,7 +113,7 @@ public final class Logins {
     private void requireSame(Token present, GivenPin given) {
         if (people.get(given.person()) != present) {
             throw Fault.USER_ANOTHER_ALREADY_LOGGED_IN.because(
-                    "the provider is logged in for somebody else: log out first, or load a key store with this PIN,"
+                    "the provider is logged in as somebody else: log out first, or load a key store with this PIN,"
                             + " which has a login of its own");
         }
         if (given.isNamed()) {
@@ -134,8 +134,7 @@ public final class Logins {
         List<Token> in = own != null ? List.of(own) : people();
         if (in.size() > 1) {
             throw Fault.USER_ANOTHER_ALREADY_LOGGED_IN.because(
-                    "several people are logged in through this provider, and"
-                            + " nothing says whose key it is to be: store it by KeyStore.setKeyEntry, use a provider object for"
+                    "several people are logged in through this provider, so the key's owner is ambiguous: store it with KeyStore.setKeyEntry, use a provider object for"
                             + " each of them, or log the provider itself in (AuthProvider.login, or pin = in its configuration)");
         }
         return in.isEmpty() ? nobody : in.get(0);
@@ -177,7 +176,7 @@ public final class Logins {
         try (GivenPin pin = source.read(System.getenv())) {
             if (refused.equals(pin.digest())) {
                 throw Fault.PIN_INCORRECT.because(
-                        "the token has refused the configured PIN before, and it is still the same");
+                        "the token has already refused the configured PIN; correct it and try again");
             }
             provider = loginOnce(pin);
             return provider;

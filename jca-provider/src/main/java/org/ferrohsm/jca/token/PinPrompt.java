@@ -19,14 +19,14 @@ public final class PinPrompt {
         try {
             handler.handle(new Callback[] {question});
         } catch (IOException | UnsupportedCallbackException e) {
-            LoginException failure = new LoginException("the callback handler gives no PIN: " + e);
+            LoginException failure = new LoginException("the callback handler returned no PIN: " + e);
             failure.initCause(e);
             throw failure;
         }
         char[] pin = question.getPassword();
         question.clearPassword();
         if (pin == null) {
-            throw new LoginException("the callback handler gives no PIN");
+            throw new LoginException("the callback handler returned no PIN");
         }
         return pin;
     }

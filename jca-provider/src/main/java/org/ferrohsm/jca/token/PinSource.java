@@ -35,8 +35,8 @@ public final class PinSource {
         if (text.startsWith(ENVIRONMENT)) {
             String value = environment.get(text.substring(ENVIRONMENT.length()));
             if (value == null) {
-                throw new LoginException("the environment has no " + text.substring(ENVIRONMENT.length())
-                        + ", which the configuration names as the place of the PIN");
+                throw new LoginException("the environment variable " + text.substring(ENVIRONMENT.length())
+                        + " is not set, but the configuration reads the PIN from it");
             }
             return GivenPin.of(value.toCharArray());
         }

@@ -130,7 +130,7 @@ public final class ProviderConfig {
 
     private void checkPin() {
         if (values.containsKey(PIN) && pin().isEmpty()) {
-            throw new IllegalArgumentException("pin must be env:NAME or file:PATH; a PIN in clear is not taken");
+            throw new IllegalArgumentException("pin must be env:NAME or file:PATH, not the PIN itself");
         }
     }
 }

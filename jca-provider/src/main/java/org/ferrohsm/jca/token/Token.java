@@ -3,10 +3,8 @@
 package org.ferrohsm.jca.token;
 
 import java.lang.ref.WeakReference;
-import java.util.Deque;
 import java.util.EnumSet;
 import java.util.Set;
-import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import javax.security.auth.callback.CallbackHandler;
@@ -36,11 +34,12 @@ public final class Token {
     private final Supplier<Cryptoki> applications;
     private final Cryptoki application;
     private final long slot;
-    private final Deque<Session> idle = new ConcurrentLinkedDeque<>();
+    private final IdleSessions idle = new IdleSessions();
     private final Cleanups cleanups = new Cleanups();
     private final AtomicBoolean watched = new AtomicBoolean();
     private final Object loginLock = new Object();
     private volatile boolean loggedIn;
+    private volatile @Nullable TokenProfile profile;
     private volatile String pinDigest = "";
     private volatile WeakReference<@Nullable CallbackHandler> asked = new WeakReference<>(null);
 
@@ -61,21 +60,27 @@ public final class Token {
         }
     }
 
+    public TokenProfile profile() {
+        TokenProfile known = profile;
+        if (known == null) {
+            known = TokenProfile.ofModel(application.tokenInfo(slot).model());
+            profile = known;
+        }
+        return known;
+    }
+
     public Cleanups cleanups() {
         return cleanups;
     }
 
     /** A session for one operation; {@link #giveBack} it, with no operation running. */
     public Session borrow() {
-        Session session = idle.pollFirst();
-        while (session != null && !session.isOpen()) {
-            session = idle.pollFirst();
-        }
+        Session session = idle.take();
         return session != null ? session : open();
     }
 
     public void giveBack(Session session) {
-        idle.addFirst(session);
+        idle.add(session);
     }
 
     /** Runs {@code call} in a session of its own. */
@@ -84,7 +89,7 @@ public final class Token {
         try {
             return call.run(session);
         } catch (ClosedSecretException e) {
-            throw Fault.USER_NOT_LOGGED_IN.because("a logout came in between", e);
+            throw Fault.USER_NOT_LOGGED_IN.because("the user logged out during the operation", e);
         } finally {
             giveBack(session);
         }
@@ -189,6 +194,7 @@ public final class Token {
     }
 
     private void end() {
+        profile = null;
         cleanups.cancelAll();
         watched.set(false);
         idle.clear();

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.jca.library;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -11,11 +12,15 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.Key;
 import java.security.KeyPair;
+import java.util.List;
 import javax.crypto.SecretKey;
+import javax.crypto.spec.SecretKeySpec;
 import javax.xml.parsers.DocumentBuilderFactory;
 import org.apache.xml.security.Init;
+import org.apache.xml.security.algorithms.JCEMapper;
 import org.apache.xml.security.c14n.Canonicalizer;
 import org.apache.xml.security.encryption.XMLCipher;
+import org.apache.xml.security.keys.KeyInfo;
 import org.apache.xml.security.signature.XMLSignature;
 import org.apache.xml.security.transforms.Transforms;
 import org.apache.xml.security.utils.Constants;
@@ -104,6 +109,36 @@ class SantuarioTest {
         decrypting.init(XMLCipher.DECRYPT_MODE, key);
         Document opened = decrypting.doFinal(document, document.getDocumentElement());
         assertTrue(opened.getDocumentElement().getTextContent().equals("42"));
+    }
+
+    @Test
+    void an_rsa_key_decrypts_what_identity_providers_send() throws Exception {
+        KeyPair pair = desk.pair("RSA", "recipient");
+        for (String transport : List.of(XMLCipher.RSA_OAEP, XMLCipher.RSA_OAEP_11, XMLCipher.RSA_v1dot5)) {
+            for (String content : List.of(XMLCipher.AES_192, XMLCipher.AES_192_GCM, XMLCipher.TRIPLEDES)) {
+                Document document = encrypted(pair.getPublic(), transport, content);
+                XMLCipher decrypting = XMLCipher.getInstance();
+                decrypting.init(XMLCipher.DECRYPT_MODE, null);
+                decrypting.setKEK(pair.getPrivate());
+                decrypting.doFinal(document, document.getDocumentElement());
+                assertEquals("42", document.getDocumentElement().getTextContent(), transport + " " + content);
+            }
+        }
+    }
+
+    private static Document encrypted(Key recipient, String transport, String content) throws Exception {
+        Document document = parse(ORDER);
+        SecretKey key = new SecretKeySpec(
+                "twenty-four bytes of key".getBytes(StandardCharsets.UTF_8),
+                JCEMapper.getJCEKeyAlgorithmFromURI(content));
+        XMLCipher wrapping = XMLCipher.getInstance(transport);
+        wrapping.init(XMLCipher.WRAP_MODE, recipient);
+        KeyInfo info = new KeyInfo(document);
+        info.add(wrapping.encryptKey(document, key));
+        XMLCipher encrypting = XMLCipher.getInstance(content);
+        encrypting.init(XMLCipher.ENCRYPT_MODE, key);
+        encrypting.getEncryptedData().setKeyInfo(info);
+        return encrypting.doFinal(document, document.getDocumentElement());
     }
 
     private static Document parse(String text) throws Exception {
