@@ -18,6 +18,7 @@ PRODUCT := hsm-values pkcs11-wire hsm-client token-store hsm-core hsm-embedded f
 SOURCES := $(shell find pom.xml .mvn $(PRODUCT) \( -name target -o -path '*/src/test' \) -prune \
 	-o \( -type f -o -type d -path '*/src/*' \) ! -name .jqwik-database -print)
 BUILT := target/built
+OWN_REPOSITORY = file://$$(pwd | sed 's/%/%25/g; s/ /%20/g')/target/repository
 
 .DEFAULT_GOAL := help
 .DELETE_ON_ERROR:
@@ -86,8 +87,13 @@ large: dist  ## signs and encrypts a file of SIZE (5G) in constant memory
 # What runs afterwards is somebody's project, which has nothing but that repository.
 publish: dist  ## puts the jars and the BOM into the Maven repository REPOSITORY (a URL; target/repository), and uses them
 	@export JAVA_HOME="$(JDK)" LC_ALL=C.UTF-8 url="$(REPOSITORY)"; \
-		[ -n "$$url" ] || url="file://$$(pwd | sed 's/%/%25/g; s/ /%20/g')/target/repository"; \
+		[ -n "$$url" ] || url="$(OWN_REPOSITORY)"; \
 		scripts/publish.sh "$$url" && interop-tests/consumer/run.sh "$$url"
+
+.PHONY: frameworks
+frameworks: dist  ## restarts Spring Boot, Tomcat, Vert.x and WSS4J applications (or APPLICATIONS) ten times, and looks for leaks
+	@export JAVA_HOME="$(JDK)" LC_ALL=C.UTF-8 url="$(OWN_REPOSITORY)"; \
+		scripts/publish.sh "$$url" -Dmaven.javadoc.skip && interop-tests/frameworks/run.sh "$$url" $(APPLICATIONS)
 
 # On the second JDK runs what depends on one: see the profile second-jdk in the poms.
 test: | deps  ## every check and test, on JDK 17 and, where there is one, on 25
