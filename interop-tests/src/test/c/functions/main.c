@@ -30,7 +30,7 @@ static void users_log_in_by_name_or_share_a_pin(void)
     CHECK_RV(p11->C_LoginUser(session, CKU_USER, hers, 10, (CK_UTF8CHAR *) "alice", 5), CKR_OK);
     CHECK_RV(p11->C_LoginUser(session, CKU_USER, pin, 9, NULL, 0), CKR_USER_ANOTHER_ALREADY_LOGGED_IN);
     CHECK_RV(p11->C_Logout(session), CKR_OK);
-    CHECK_RV(p11->C_LoginUser(session, CKU_USER, pin, 9, (CK_UTF8CHAR *) "somebody", 8), CKR_USER_PIN_NOT_INITIALIZED);
+    CHECK_RV(p11->C_LoginUser(session, CKU_USER, pin, 9, (CK_UTF8CHAR *) "somebody", 8), CKR_PIN_INCORRECT);
     CHECK_RV(p11->C_LoginUser(session, CKU_USER, pin, 9, NULL, 0), CKR_OK);
     CHECK_RV(p11->C_LoginUser(session, CKU_USER, pin, 9, NULL, 0), CKR_USER_ALREADY_LOGGED_IN);
 }

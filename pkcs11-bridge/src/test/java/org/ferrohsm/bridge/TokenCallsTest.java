@@ -179,7 +179,7 @@ class TokenCallsTest {
         long session = host.newTokenLogin("t");
         host.call(Call.C_Logout, Bytes.of().ulong(session)).ok();
         assertEquals(
-                "CKR_USER_PIN_NOT_INITIALIZED",
+                "CKR_PIN_INCORRECT",
                 host.call(
                                 Call.C_LoginUser,
                                 login(session, Cku.CKU_USER, Host.PIN).bytes(Host.ascii("bob")))

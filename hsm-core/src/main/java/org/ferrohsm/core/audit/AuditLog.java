@@ -57,7 +57,7 @@ public final class AuditLog implements AutoCloseable {
     /** Whether something new may be begun. */
     private volatile Admission admission = tx -> {};
 
-    private volatile Consumer<Actor> recordListener = caller -> {};
+    private volatile Consumer<AuditEvent> recordListener = event -> {};
 
     /** The end of the chain as last seen; right only while the store's head equals it. */
     private @Nullable ChainState cached;
@@ -161,13 +161,12 @@ public final class AuditLog implements AutoCloseable {
         return queue.append(events);
     }
 
-    /** Where refused calls are recorded. */
     public Refusals refusals() {
         return refusals;
     }
 
-    /** From now on, {@code listener} learns who caused each record. It runs inside the transaction and must not block. */
-    public void onRecord(Consumer<Actor> listener) {
+    /** From now on, {@code listener} sees each record. It runs inside the transaction and must not block. */
+    public void onRecord(Consumer<AuditEvent> listener) {
         recordListener = listener;
     }
 
@@ -258,9 +257,7 @@ public final class AuditLog implements AutoCloseable {
         long first = state.count();
         for (AuditEvent event : events) {
             state = add(tx, state, event);
-            if (event.caller() != null) {
-                recordListener.accept(event.caller());
-            }
+            recordListener.accept(event);
         }
         if (state.key().epoch() != epoch) {
             state.saveKey(tx, settings.key(), settings.random());

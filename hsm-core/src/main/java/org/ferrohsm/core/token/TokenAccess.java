@@ -308,8 +308,6 @@ public final class TokenAccess implements AutoCloseable {
         List<Long> found = new ArrayList<>();
         if (onToken == null || onToken.asBoolean()) {
             search.find(template, keys(), seesPrivate()).forEach(ref -> found.add(handles.of(ref)));
-        }
-        if (onToken == null || onToken.asBoolean()) {
             provided.matching(template, this::policy).forEach(object -> found.add(handles.of(ref(object))));
         }
         if (onToken == null || !onToken.asBoolean()) {

@@ -7,6 +7,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 import java.util.function.LongUnaryOperator;
 import org.ferrohsm.core.audit.Actor;
+import org.ferrohsm.core.audit.AuditEvent;
 import org.ferrohsm.core.boot.DaemonSettings;
 import org.ferrohsm.core.quota.Quota;
 import org.ferrohsm.core.session.Caller;
@@ -40,8 +41,9 @@ public final class Users {
     }
 
     /** Counts an audit record for the user who caused it. */
-    public void recorded(Actor actor) {
-        User user = byAccount.get(actor.account());
+    public void recorded(AuditEvent event) {
+        Actor actor = event.caller();
+        User user = actor == null ? null : byAccount.get(actor.account());
         if (user != null) {
             user.recorded();
         }
