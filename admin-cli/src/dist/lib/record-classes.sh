@@ -16,7 +16,7 @@ export FERROHSM_SOCKET="$work/daemon.sock" PIN=24681357
 
 # use MODE
 use() {
-    FERROHSM_MODE=$1 FERROHSM_JAVA_OPTIONS=-XX:DumpLoadedClassList=$1.cli "$lib/../bin/ferrohsm" shell - <<END
+    FERROHSM_MODE=$1 FERROHSM_JAVA_OPTIONS="-XX:TieredStopAtLevel=1 -XX:DumpLoadedClassList=$1.cli" "$lib/../bin/ferrohsm" shell - <<END
 token init --label $1 --so-pin env:PIN --pin env:PIN
 key generate --token $1 --type rsa:2048 --label rsa --pin env:PIN
 key generate --token $1 --type ec:P-256 --label ec --pin env:PIN
@@ -33,7 +33,7 @@ merge() {
 }
 
 use embedded
-FERROHSM_JAVA_OPTIONS=-XX:DumpLoadedClassList=served "$lib/../bin/ferrohsm" daemon &
+FERROHSM_JAVA_OPTIONS="-XX:TieredStopAtLevel=1 -XX:DumpLoadedClassList=served" "$lib/../bin/ferrohsm" daemon &
 daemon=$!
 for _ in $(seq 600); do
     [ ! -S daemon.sock ] || break
