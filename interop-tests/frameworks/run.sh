@@ -78,18 +78,20 @@ run_tomcat() {
         get 'manager/text/start?path=/app' | grep OK
     done
     get app/ >/dev/null
-    get 'manager/text/findleaks?statusLine=true' | grep 'No web application'
+    get 'manager/text/findleaks?statusLine=true' | tee leaks
+    grep -q 'No memory leaks found' leaks
     if grep 'memory leak' console; then return 1; fi
 }
 
-# A deployment that stays in memory has about 1,000 classes and 5 MB. The margins are for the JVM's own caches.
+# A deployment that stays in memory has about 1,000 classes and 5 MB. The margins are for the JVM's own caches, and for
+# the connections that an open store makes on demand.
 compare() {
     awk -v name="$1" -v starts=$STARTS '
         /^usage/ { if (++n == 2) split($0, a); split($0, z) }
         END {
             printf "%s: heap %d -> %d KiB, classes %d -> %d, threads %d -> %d, descriptors %d -> %d\n",
                 name, a[2], z[2], a[3], z[3], a[4], z[4], a[5], z[5]
-            exit !(n == starts && z[2] < a[2] + 2048 && z[3] < a[3] + 300 && z[4] <= a[4] && z[5] <= a[5])
+            exit !(n == starts && z[2] < a[2] + 2048 && z[3] < a[3] + 300 && z[4] <= a[4] && z[5] <= a[5] + 4)
         }' "$1.log"
 }
 
