@@ -245,8 +245,8 @@ class AuditLogTest {
     }
 
     @Test
-    void a_key_file_that_cannot_be_written_means_that_no_log_is_created() {
-        AuditSettings settings = AuditFixture.settings(folder.resolve("missing"));
+    void a_key_file_that_cannot_be_written_means_that_no_log_is_created() throws Exception {
+        AuditSettings settings = AuditFixture.settings(Files.createFile(folder.resolve("not a folder")));
         assertEquals(Fault.DEVICE_ERROR, faultOf(() -> AuditLog.open(store, settings)));
         assertTrue(store.read(tx -> tx.lastAudit()).isEmpty());
         assertTrue(store.read(tx -> tx.entry(Scopes.STORE, AuditHead.ENTRY)).isEmpty());
