@@ -35,7 +35,10 @@ public final class ImportSoftHsm extends Verb {
     @Parameters(paramLabel = "FOLDER", description = "the token's folder, or directories.tokendir if it has one token")
     Path folder = Path.of("");
 
-    @Option(names = "--pin", paramLabel = "SOURCE", description = "the user PIN: env:NAME or file:PATH (default: prompt)")
+    @Option(
+            names = "--pin",
+            paramLabel = "SOURCE",
+            description = "the user PIN: env:NAME or file:PATH (default: prompt)")
     @Nullable
     String pin;
 
