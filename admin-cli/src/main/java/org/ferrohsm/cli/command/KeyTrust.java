@@ -46,14 +46,14 @@ public final class KeyTrust extends Verb {
             StoredKey chosen = certificate
                     ? key.one(hsm, session, Cko.CKO_CERTIFICATE)
                     : key.one(hsm, session, Cko.CKO_PUBLIC_KEY, Cko.CKO_SECRET_KEY);
-            String act = withdraw ? "withdraw the trust in " : "trust ";
+            String act = withdraw ? "stop trusting " : "trust ";
             confirmation.require(
                     invocation.terminal(), act + chosen.described() + " in the token with " + token.described());
             hsm.admin().keys().trust(session.handle(), chosen.uniqueId(), !withdraw);
             invocation
                     .output()
                     .statement(
-                            (withdraw ? "Withdrew the trust in " : "Trusts ") + chosen.described() + ".",
+                            (withdraw ? "Stopped trusting " : "Trusts ") + chosen.described() + ".",
                             Map.of(withdraw ? "withdrawn" : "trusted", List.of(chosen.fields())));
         }
         return ExitCode.OK;

@@ -281,8 +281,9 @@ public final class Governance {
         }
         return Optional.of(Fault.FUNCTION_REJECTED.awaiting(
                 id,
-                "approval is needed by " + dossier.request().quorum() + " (" + needs.reason() + "): request " + id
-                        + " waits for it, `ferrohsm approval show " + id + "`; repeat the call once it is approved"));
+                "approval is needed from " + dossier.request().quorum() + " (" + needs.reason() + "): request " + id
+                        + " waits for their votes, see `ferrohsm approval show " + id
+                        + "`; repeat the call once it is approved"));
     }
 
     /** Records that an operation failed; no approval is spent on it. */

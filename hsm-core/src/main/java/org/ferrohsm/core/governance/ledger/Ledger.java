@@ -86,7 +86,7 @@ public final class Ledger {
         return read(tx, token).orElseGet(() -> {
             if (tail.of(tx, token).change() > 0) {
                 throw Fault.DEVICE_ERROR.because("the governance of token " + token
-                        + " is gone, of which the audit log tells: restore the store from a backup");
+                        + " is gone, although the audit log records it: restore the store from a backup");
             }
             return Book.empty(token, sealer, time);
         });
