@@ -282,7 +282,7 @@ public final class Governance {
         return Optional.of(Fault.FUNCTION_REJECTED.awaiting(
                 id,
                 "approval is needed from " + dossier.request().quorum() + " (" + needs.reason() + "): request " + id
-                        + " waits for their votes, see `ferrohsm approval show " + id
+                        + " waits for its approvers, see `ferrohsm approval show " + id
                         + "`; repeat the call once it is approved"));
     }
 
