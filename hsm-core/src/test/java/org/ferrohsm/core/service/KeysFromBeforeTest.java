@@ -255,7 +255,7 @@ class KeysFromBeforeTest {
     void a_trusted_key_that_everybody_sees_unwraps_only_after_a_login() {
         session = fixture.open(1);
         long trusted = secret("trusted");
-        assertFault(Fault.KEY_FUNCTION_NOT_PERMITTED, () -> unwrap(trusted, "by trusted", Cka.CKA_DECRYPT), "login");
+        assertFault(Fault.KEY_FUNCTION_NOT_PERMITTED, () -> unwrap(trusted, "by trusted", Cka.CKA_DECRYPT), "log in");
         fixture.hsm.sessions().login(session, Cku.CKU_USER, HsmFixture.pin(HsmFixture.PIN));
         unwrap(trusted, "by trusted", Cka.CKA_DECRYPT);
     }
