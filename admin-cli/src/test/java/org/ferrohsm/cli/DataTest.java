@@ -11,6 +11,10 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyFactory;
+import java.security.Signature;
+import java.security.spec.X509EncodedKeySpec;
 import java.util.Arrays;
 import java.util.Random;
 import org.ferrohsm.cli.Operator.Outcome;
@@ -90,6 +94,21 @@ class DataTest extends CliTest {
         operator.makesKey(type, "k");
         operator.succeeds("key", "sign", "k", "--pin", "env:PIN", "--in", in("data"), "--out", in("sig"));
         operator.succeeds("key", "verify", "k", "--pin", "env:PIN", "--in", in("data"), "--signature", in("sig"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1 << 20, (1 << 20) + 1, 3 << 20})
+    void ed25519_signs_files_of_a_megabyte_and_more(int length) throws IOException, GeneralSecurityException {
+        Files.write(data, bytes(length));
+        operator.makesKey("ed25519", "k");
+        operator.succeeds("key", "sign", "k", "--pin", "env:PIN", "--in", in("data"), "--out", in("sig"));
+        operator.succeeds("key", "verify", "k", "--in", in("data"), "--signature", in("sig"));
+        operator.succeeds("key", "export", "k", "--format", "der", "--out", in("public"));
+        Signature jdk = Signature.getInstance("Ed25519");
+        jdk.initVerify(KeyFactory.getInstance("Ed25519")
+                .generatePublic(new X509EncodedKeySpec(Files.readAllBytes(folder.resolve("public")))));
+        jdk.update(Files.readAllBytes(data));
+        assertTrue(jdk.verify(Files.readAllBytes(folder.resolve("sig"))));
     }
 
     @ParameterizedTest

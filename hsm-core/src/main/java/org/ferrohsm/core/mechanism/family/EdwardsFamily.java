@@ -7,6 +7,7 @@ import java.security.Signature;
 import java.security.spec.EdDSAParameterSpec;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Supplier;
 import org.ferrohsm.core.attribute.Template;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Ckf;
@@ -85,25 +86,33 @@ final class EdwardsFamily implements MechanismFamily {
 
     private Signer signer(HsmObject key, MechanismParameters parameters) {
         EdwardsKeys.Private prepared = EdwardsKeys.privateKey(key, engines);
-        return EngineCall.orFault(Fault.FUNCTION_FAILED, "signing failed", () -> {
-            if (isPure(parameters)) {
-                return new Running(
-                        prepared.curve(), prepared.signatures().take(), prepared.signatures(), new Message(false));
-            }
-            Signature signature = variant(parameters);
-            signature.initSign(prepared.key());
-            return new Running(
-                    prepared.curve(), signature, new Spare<>(() -> signature), new Message(isPrehash(parameters)));
+        Supplier<Signature> general = () -> EngineCall.orFault(Fault.FUNCTION_FAILED, "signing failed", () -> {
+            Signature engine = variant(parameters);
+            engine.initSign(prepared.key());
+            return engine;
         });
+        Spare<Signature> spare = isPure(parameters) ? prepared.signatures() : new Spare<>(general);
+        Signature signature = spare.take();
+        return new Running(
+                prepared.curve(), signature, spare, new EdwardsMessage(signature, general, isPrehash(parameters)));
     }
 
     private Verifier verifier(HsmObject key, MechanismParameters parameters) {
         EdwardsKeys.Public prepared = EdwardsKeys.publicKey(key, engines);
+        Signature signature =
+                isPure(parameters) ? engines.signature(prepared.curve().jcaName()) : variant(parameters);
+        return new Checking(
+                prepared.curve(),
+                new EdwardsMessage(
+                        verifying(signature, prepared),
+                        () -> verifying(variant(parameters), prepared),
+                        isPrehash(parameters)));
+    }
+
+    private static Signature verifying(Signature engine, EdwardsKeys.Public key) {
         return EngineCall.orFault(Fault.FUNCTION_FAILED, "could not verify the signature", () -> {
-            Signature signature =
-                    isPure(parameters) ? engines.signature(prepared.curve().jcaName()) : variant(parameters);
-            signature.initVerify(prepared.key());
-            return new Checking(prepared.curve(), signature, new Message(isPrehash(parameters)));
+            engine.initVerify(key.key());
+            return engine;
         });
     }
 
@@ -115,8 +124,11 @@ final class EdwardsFamily implements MechanismFamily {
         return parameters instanceof NoParameters;
     }
 
-    /** A signature with context or prehash, which few engines have. */
+    /** The slower engine that supports contexts, prehash and long messages. */
     private Signature variant(MechanismParameters given) {
+        if (isPure(given)) {
+            return engines.signature("EdDSA");
+        }
         EddsaParameters parameters = Checks.parameters(EddsaParameters.class, given);
         if (parameters.context().length > MAX_CONTEXT) {
             throw Fault.MECHANISM_PARAM_INVALID.because(
@@ -133,32 +145,8 @@ final class EdwardsFamily implements MechanismFamily {
         return parameters instanceof EddsaParameters eddsa && eddsa.prehash();
     }
 
-    /** Without prehash EdDSA reads the message twice, so the engine keeps it, in a buffer that doubles as it grows. */
-    private static final class Message {
-        private static final long MAX_KEPT =
-                Math.min(1 << 30, Runtime.getRuntime().maxMemory() / 6);
-
-        private long room;
-
-        Message(boolean prehash) {
-            room = prehash ? Long.MAX_VALUE : MAX_KEPT;
-        }
-
-        void update(Signature signature, byte[] data, int offset, int length) {
-            room -= length;
-            if (room < 0) {
-                throw Fault.DATA_LEN_RANGE.because("EdDSA keeps the whole message in memory, at most "
-                        + (MAX_KEPT >> 20) + " MiB here: use an EC or RSA key, or sign a checksum");
-            }
-            EngineCall.orFault(Fault.FUNCTION_FAILED, "the engine rejected the data", () -> {
-                signature.update(data, offset, length);
-                return signature;
-            });
-        }
-    }
-
     /** A running signature. */
-    private record Running(EdwardsCurve curve, Signature signature, Spare<Signature> spare, Message message)
+    private record Running(EdwardsCurve curve, Signature signature, Spare<Signature> spare, EdwardsMessage message)
             implements Signer {
         @Override
         public boolean keepsInput() {
@@ -167,12 +155,12 @@ final class EdwardsFamily implements MechanismFamily {
 
         @Override
         public void update(byte[] data, int offset, int length) {
-            message.update(signature, data, offset, length);
+            message.update(data, offset, length);
         }
 
         @Override
         public byte[] sign() {
-            byte[] made = EngineCall.orFault(Fault.FUNCTION_FAILED, "signing failed", signature::sign);
+            byte[] made = EngineCall.orFault(Fault.FUNCTION_FAILED, "signing failed", message.engine()::sign);
             spare.giveBack(signature);
             return made;
         }
@@ -184,7 +172,7 @@ final class EdwardsFamily implements MechanismFamily {
     }
 
     /** A running verification. */
-    private record Checking(EdwardsCurve curve, Signature engine, Message message) implements Verifier {
+    private record Checking(EdwardsCurve curve, EdwardsMessage message) implements Verifier {
         @Override
         public boolean keepsInput() {
             return true;
@@ -192,7 +180,7 @@ final class EdwardsFamily implements MechanismFamily {
 
         @Override
         public void update(byte[] data, int offset, int length) {
-            message.update(engine, data, offset, length);
+            message.update(data, offset, length);
         }
 
         @Override
@@ -202,7 +190,9 @@ final class EdwardsFamily implements MechanismFamily {
                         "invalid signature length for this key: " + signature.length + " bytes");
             }
             boolean good = EngineCall.orFault(
-                    Fault.SIGNATURE_INVALID, "the engine rejected the signature", () -> engine.verify(signature));
+                    Fault.SIGNATURE_INVALID,
+                    "the engine rejected the signature",
+                    () -> message.engine().verify(signature));
             if (!good) {
                 throw Fault.SIGNATURE_INVALID.because("the signature does not match");
             }
