@@ -140,7 +140,6 @@ class ToolsTest {
     private List<String> tool(String name) {
         return new ArrayList<>(List.of(
                 TestProcess.jdk(name),
-                "-J-XX:TieredStopAtLevel=1",
                 // Some forty short runs.
                 "-J-XX:TieredStopAtLevel=1",
                 "-J--add-modules=java.sql",

@@ -66,6 +66,9 @@ class MalformedRequestTest {
     /** The shortest request of a call. */
     private static Bytes shortest(Call call) {
         Bytes parts = Bytes.of();
+        if (call == Call.C_Administer) {
+            return parts.text("tokens.slots");
+        }
         Matcher matcher = PART.matcher(call.request());
         while (matcher.find()) {
             switch (matcher.group()) {

@@ -13,9 +13,11 @@ final class AdminCalls {
     static void addTo(Map<Call, Handler> table) {
         table.put(Call.C_Administer, (library, in, out) -> {
             try {
-                AdminOperation.named(in.exactText()).answer(library.administration(), in, out);
+                AdminOperation.named(in.exactText()).answer(library::administration, in, out);
             } finally {
-                library.application().measure();
+                if (library.isOpen()) {
+                    library.application().measure();
+                }
             }
         });
     }

@@ -135,7 +135,7 @@ class AdminOperationTest {
         in.u32();
         in.request(Call.C_Administer);
         AdminOperation.named(in.exactText())
-                .answer(client, in, WireWriter.answer(ByteBuffer.allocate(64), Call.C_Administer));
+                .answer(() -> client, in, WireWriter.answer(ByteBuffer.allocate(64), Call.C_Administer));
     }
 
     private static byte[] request(AdminOperation operation) {

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import org.ferrohsm.core.admin.Administration;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.secret.SecretBytes;
@@ -86,14 +87,14 @@ public final class AdminOperation {
     }
 
     /** Reads the arguments, calls {@code target} and writes its result. Secrets are wiped whatever happens. */
-    public void answer(Administration target, WireReader in, WireWriter out) {
+    public void answer(Supplier<Administration> target, WireReader in, WireWriter out) {
         List<Object> arguments = new ArrayList<>();
         try {
             for (Type type : method.getGenericParameterTypes()) {
                 arguments.add(ValueCodec.read(type, in, MAX_ITEMS_IN_REQUEST));
             }
             in.end();
-            invoke(target, arguments).ifPresent(result -> ValueCodec.write(result, out));
+            invoke(target.get(), arguments).ifPresent(result -> ValueCodec.write(result, out));
         } finally {
             for (Object argument : arguments) {
                 if (argument instanceof SecretBytes secret) {
