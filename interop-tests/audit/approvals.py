@@ -18,6 +18,8 @@ REQUEST_FIELDS = {
     20: (int, None, False), 21: (int, None, False), 22: (dict, None, True), 23: (int, None, True),
     24: (int, None, True), 25: (str, None, True), 26: (str, None, True),
 }
+# Version 2 adds the caller.
+REQUEST_FIELDS_2 = REQUEST_FIELDS | {27: (dict, None, False)}
 VOTE_FIELDS = {
     1: (int, None, False), 2: (bytes, 32, False), 3: (int, None, False), 4: (bytes, 32, False), 5: (int, None, False),
     6: (bytes, 64, False),
@@ -41,18 +43,18 @@ def part(data, value, keep):
     return bytes([0xa0 + len(kept)]) + b"".join(kept)
 
 
-def armoured(path, what, table):
+def armoured(path, what, *versions):
     """The bytes and the fields in a file that `ferrohsm approval export` or `sign` has written."""
     match = re.fullmatch("ferrohsm-approval-" + what + " 1 [0-9a-f-]{36}\n([A-Za-z0-9+/]+={0,2})\n", open(path).read())
     if not match:
         raise NotCanonical("no " + what)
     data = base64.b64decode(match[1])
-    return data, fields(data, table)
+    return data, fields(data, *versions)
 
 
 class Request:
     def __init__(self, path):
-        data, value = armoured(path, "request", REQUEST_FIELDS)
+        data, value = armoured(path, "request", REQUEST_FIELDS, REQUEST_FIELDS_2)
         self.id = str(uuid.UUID(bytes=value[2]))
         self.digest = digest(b"ferrohsm-approval-request-v1", data)
         self.subject = digest(b"ferrohsm-approval-subject-v1", part(data, value, range(4, 12)))
