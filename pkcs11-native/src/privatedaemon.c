@@ -196,6 +196,10 @@ static enum begun begin_locked(int opened, const char *folder, bool waited)
         close(fd);
         return BEGUN;
     }
+    /* A daemon that fails to start can lose its socket before it releases its log. Wait for it, to learn why. */
+    if (daemon_log_process(log) > 0) {
+        return BUSY;
+    }
     if (daemon_log_failure(log, waited, reason, &refused)) {
         debug(refused ? "%s" : "cannot start a private daemon: %s", reason);
         return refused ? REFUSED : FAILED;
@@ -226,12 +230,14 @@ static enum begun begin(bool waited)
 
 static CK_RV connect_or_start(int *fd)
 {
+    bool waited = false;
     for (int i = 0; i < MOST_TRIES; i++) {
         enum found found = look(fd, false);
         if (found == FOUND) {
             return CKR_OK;
         }
-        enum begun begun = found == HANGS || user != geteuid() ? FAILED : begin(found == LEFT);
+        waited |= found == LEFT;
+        enum begun begun = found == HANGS || user != geteuid() ? FAILED : begin(waited);
         if (begun == FAILED || begun == REFUSED) {
             return begun == FAILED ? CKR_DEVICE_REMOVED : CKR_GENERAL_ERROR;
         }

@@ -135,7 +135,8 @@ a_replaced_product_and_a_restored_store_get_a_new_daemon() {
 twenty_programs_try_a_broken_java_once() {
     mkdir -p java/bin java/lib/server
     touch java/lib/server/libjvm.so
-    printf '#!/bin/sh\necho >>"%s/starts"; echo broken Java; exit 1\n' "$HOME" >java/bin/java
+    # It closes the socket well before it exits, which a real one does by chance.
+    printf '#!/bin/sh\necho >>"%s/starts"; exec 3>&-; sleep 0.2; echo broken Java; exit 1\n' "$HOME" >java/bin/java
     chmod +x java/bin/java
     for i in $(seq 20); do
         FERROHSM_DEBUG=1 FERROHSM_JAVA_HOME=$HOME/java pkcs11-tool --module "$module" -L >"said-$i" 2>&1 &
