@@ -14,21 +14,42 @@ bool debug_wanted(void)
     return environment_value("FERROHSM_DEBUG") != NULL;
 }
 
-/* The length of the control character, line separator or direction mark at the start of this UTF-8 text, or 0. */
-static size_t unsafe_length(const unsigned char *text)
+/* Decodes the UTF-8 character at the start of a string. Returns its length, or 0 if it is malformed. */
+static size_t decode(const unsigned char *text, unsigned *code)
 {
-    if (text[0] < 0x20 || text[0] == 0x7f) {
-        return 1;
+    static const unsigned smallest[] = {0, 0, 0x80, 0x800, 0x10000};
+    size_t length = text[0] < 0x80 ? 1 : text[0] < 0xc0 ? 0 : text[0] < 0xe0 ? 2 : text[0] < 0xf0 ? 3 : 4;
+    *code = text[0] & 0xffu >> length;
+    for (size_t i = 1; i < length; i++) {
+        if ((text[i] & 0xc0) != 0x80) {
+            return 0;
+        }
+        *code = *code << 6 | (text[i] & 0x3fu);
     }
-    /* U+0080 to U+009F, U+061C */
-    if ((text[0] == 0xc2 && text[1] >= 0x80 && text[1] <= 0x9f) || (text[0] == 0xd8 && text[1] == 0x9c)) {
-        return 2;
+    bool is_surrogate = *code >= 0xd800 && *code <= 0xdfff;
+    return *code < smallest[length] || *code > 0x10ffff || is_surrogate ? 0 : length;
+}
+
+/* Control characters, line separators and direction marks. */
+static bool is_unsafe(unsigned code)
+{
+    return code < 0x20 || (code >= 0x7f && code <= 0x9f) || code == 0x61c || (code >= 0x200b && code <= 0x200f)
+        || (code >= 0x2028 && code <= 0x202e) || (code >= 0x2060 && code <= 0x206f);
+}
+
+/* Paths and the daemon's answers are other people's text. Some terminals take a stray byte such as 0x9b for a command. */
+static void make_printable(char *text, size_t length)
+{
+    for (size_t at = 0; at < length;) {
+        unsigned code;
+        size_t size = decode((const unsigned char *) text + at, &code);
+        if (size == 0) {
+            text[at++] = '?';
+        } else if (is_unsafe(code)) {
+            memset(text + at, ' ', size);
+        }
+        at += size;
     }
-    if (text[0] != 0xe2 || (text[1] != 0x80 && text[1] != 0x81) || text[2] < 0x80) {
-        return 0;
-    }
-    unsigned code = 0x2000u | (text[1] & 0x3fu) << 6 | (text[2] & 0x3fu);
-    return (code >= 0x200b && code <= 0x200f) || (code >= 0x2028 && code <= 0x202e) || (code >= 0x2060 && code <= 0x206f) ? 3 : 0;
 }
 
 void debug(const char *format, ...)
@@ -49,10 +70,7 @@ void debug(const char *format, ...)
     if (length > sizeof line - 2) {
         length = sizeof line - 2;
     }
-    /* Paths and the daemon's answers are other people's text. */
-    for (size_t at = start; at < length; at++) {
-        memset(line + at, ' ', unsafe_length((const unsigned char *) line + at));
-    }
+    make_printable(line, length);
     line[length++] = '\n';
     /* One write, so that lines of several threads do not mix. */
     if (write(STDERR_FILENO, line, length) < 0) {

@@ -75,10 +75,13 @@ __attribute__((format(printf, 2, 0))) static jint on_print(FILE *stream, const c
 {
     char text[GUARD_SAID_MAX];
     (void) stream;
-    if (!atomic_load(&active)) {
-        return debug_wanted() ? vfprintf(stderr, format, arguments) : 0;
-    }
     int length = vsnprintf(text, sizeof text, format, arguments);
+    if (!atomic_load(&active)) {
+        if (length > 0 && text[strspn(text, " \n")] != '\0') {
+            debug("Java: %s", text);
+        }
+        return length;
+    }
     pthread_mutex_lock(&guarded.lock);
     size_t used = strlen(guarded.said);
     for (const char *at = text; length > 0 && *at != '\0' && used < sizeof guarded.said - 1; at++) {
