@@ -82,6 +82,7 @@ done
 if [ -n "$changed" ] || [ ! -e "$dist/lib/java/ferrohsm-cli.classlist" ]; then
     rm -f "$dist/lib/java/"*.jsa "$dist/lib/java/"*.classlist
     scripts/class-lists.sh "$dist"
+    "$dist/lib/archive.sh"
     mkdir -p "$dist/share/bash-completion/completions" "$dist/share/zsh/site-functions" "$dist/share/fish/vendor_completions.d"
     "$dist/bin/ferrohsm" completion bash >"$dist/share/bash-completion/completions/ferrohsm"
     "$dist/bin/ferrohsm" completion zsh >"$dist/share/zsh/site-functions/_ferrohsm"

@@ -28,6 +28,11 @@ set_class_path() {
     esac
 }
 
+# Classes of signed jars cannot be archived, and their lambdas crash the dump of Java 17. Later Javas number the classes of each run.
+merge_class_lists() {
+    awk '{ sub(/ id: .*/, "") } !/^@lambda-proxy (com\/amazon|org\/bouncycastle)/ && !seen[$0]++' "$@"
+}
+
 newest_java() {
     best=-1
     for home in "$@"; do

@@ -6,6 +6,7 @@
 # these lists out, because they depend on timing and would make every build different.
 set -eu
 lib=$(cd "$(dirname "$0")" && pwd -P)
+. "$lib/find-java.sh"
 work=$(mktemp -d)
 daemon=
 trap '[ -z "$daemon" ] || kill "$daemon"; rm -rf "$work"' EXIT
@@ -23,13 +24,11 @@ key generate --token $1 --type ec:P-256 --label ec --pin env:PIN
 key sign rsa --token $1 --in conf --pin env:PIN
 key sign ec --token $1 --in conf --pin env:PIN
 key list --token $1 --pin env:PIN --json
+key generate --token $1 --type aes:256 --label aes --pin env:PIN
+token list
 audit show
+audit verify
 END
-}
-
-# Classes of signed jars cannot be archived, and their lambdas crash the dump of Java 17. Later Javas number the classes of each run.
-merge() {
-    awk '{ sub(/ id: .*/, "") } !/^@lambda-proxy (com\/amazon|org\/bouncycastle)/ && !seen[$0]++' "$@"
 }
 
 use embedded
@@ -44,5 +43,5 @@ use daemon
 kill "$daemon"
 wait "$daemon" || true
 daemon=
-merge served >"$lib/java/ferrohsm.classlist"
-merge ./*.cli >"$lib/java/ferrohsm-cli.classlist"
+merge_class_lists served >"$lib/java/ferrohsm.classlist"
+merge_class_lists ./*.cli >"$lib/java/ferrohsm-cli.classlist"

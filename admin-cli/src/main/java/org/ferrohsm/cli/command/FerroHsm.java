@@ -39,10 +39,20 @@ public final class FerroHsm {
     }
 
     /**
-     * The command line for one run: only nouns among its {@code words} have their verbs, since reading what all verbs take
-     * is half a second's work.
+     * The command line for one run. Reading the options of all verbs takes half a second, so it has only the verb that
+     * {@code words} begin with, or else the verbs of the nouns among them.
      */
     public static CommandLine commandLine(Invocation invocation, List<String> words) {
+        for (var noun : NOUNS.entrySet()) {
+            if (words.size() >= 2 && isNamed(noun.getKey(), words.get(0))) {
+                for (Callable<Integer> verb : noun.getValue().apply(invocation)) {
+                    if (isNamed(verb.getClass(), words.get(1))) {
+                        return new CommandLine(new FerroHsm(invocation.options()))
+                                .addSubcommand(new CommandLine(noun.getKey()).addSubcommand(verb));
+                    }
+                }
+            }
+        }
         return commandLine(invocation, words::contains);
     }
 
@@ -148,6 +158,10 @@ public final class FerroHsm {
                 run -> List.of(new BackupCreate(run), new BackupVerify(run), new BackupRestore(run)));
         nouns.put(ImportCommand.class, run -> List.of(new ImportSoftHsm(run)));
         return nouns;
+    }
+
+    private static boolean isNamed(Class<?> command, String name) {
+        return command.getAnnotation(Command.class).name().equals(name);
     }
 
     private static Map<String, String> exitCodes() {
