@@ -229,7 +229,15 @@ public final class Gate {
 
     /** Records the counts of uses and refusals of sessions that are being closed, in one transaction. */
     public void sessionsClosed(Collection<Session> sessions) {
-        Set<Long> handles = sessions.stream().map(Session::handle).collect(Collectors.toSet());
+        closeCounts(sessions.stream().map(Session::handle).collect(Collectors.toSet()));
+    }
+
+    /** The same for one session, which many programs close after every operation. */
+    void sessionClosed(Session session) {
+        closeCounts(Set.of(session.handle()));
+    }
+
+    private void closeCounts(Set<Long> handles) {
         leases.closeSessions(handles);
         audit.refusals().closeSessions(handles);
     }

@@ -4,7 +4,6 @@ package org.ferrohsm.core.service;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
-import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.ferrohsm.core.audit.Actor;
@@ -77,7 +76,7 @@ public final class SessionService {
 
     public void close(Session session) {
         session.application().close(session);
-        gate.sessionsClosed(List.of(session));
+        gate.sessionClosed(session);
     }
 
     public void closeAll(Application application, long slot) {

@@ -74,6 +74,9 @@ public final class Application {
 
     /** Charges the user for what the application keeps in memory of a token. */
     void measure(TokenAccess access) {
+        if (!quota.isLimited()) {
+            return;
+        }
         MemoryCharge memory = tokenMemory.computeIfAbsent(access.token(), token -> quota.charge());
         memory.set(access.footprint());
         if (closed) {
