@@ -23,7 +23,7 @@ import loads
 USERS = {"ann": 61001, "ben": 61002, "max": 61003}
 SIGNERS = ("ann", "ben")
 PIN = "pin-1234"
-THREADS = 22
+THREADS = int(os.environ.get("THREADS", 22))
 SHORTEST_PHASE = 10
 FORK = multiprocessing.get_context("fork")
 

@@ -13,9 +13,12 @@ import java.util.function.LongSupplier;
 import org.ferrohsm.bridge.platform.ThreadClocks;
 
 /**
- * Divides processor time among users, however many threads each has. A user may use what the others leave, less room for them to double,
+ * Divides processor time among users, so that more threads gain nothing. A user may use what the others leave, less room for them to double,
  * and always an equal share. One share is left for the clients themselves and for Java's collector. On a busy machine the daemon
  * gets fewer cores than there are, so only those that it really gets are divided.
+ *
+ * <p>A user with more active threads than there are cores also causes work that no clock of theirs shows: collections, commits and
+ * context switches. Their guaranteed share is halved while somebody with fewer threads is busy.
  *
  * <p>Whichever calling thread finds a sample due takes it, so an idle daemon does nothing and no call waits for a lock.
  */
@@ -73,19 +76,22 @@ final class ProcessorShares {
         int busy = 0;
         long wanted = 0;
         double demands = 0;
+        boolean modestUserIsBusy = false;
         for (Share share : shares) {
             share.sample(now, elapsed);
             load += share.load;
             wanted += share.wanted;
             demands += share.demand;
             busy += share.demand > BUSY ? 1 : 0;
+            modestUserIsBusy |= share.demand > BUSY && share.activeThreads <= cores;
         }
         demand = average(demand, Math.min(wanted, cores * elapsed), elapsed);
         double capacity = demand > load ? cores * load / demand : cores;
         for (Share share : shares) {
             int others = busy - (share.demand > BUSY ? 1 : 0);
             double equal = Math.min(cores / (others + 2.0), capacity / (others + 1));
-            double allowed = Math.max(equal, capacity - 2 * (demands - share.demand));
+            double guaranteed = modestUserIsBusy && share.activeThreads > cores ? equal / 2 : equal;
+            double allowed = Math.max(guaranteed, capacity - 2 * (demands - share.demand));
             long cost = share.used + share.surcharges.getAndSet(0);
             share.balance = Math.max(-MOST_DEBT, Math.min(MOST_CREDIT, share.balance + allowed * elapsed - cost));
         }
@@ -110,6 +116,8 @@ final class ProcessorShares {
         /** The same for {@link #wanted}. */
         private double demand;
 
+        private int activeThreads;
+
         private volatile double balance = MOST_CREDIT;
 
         /** Charges time that no clock of the user's threads shows. */
@@ -130,10 +138,14 @@ final class ProcessorShares {
         }
 
         private void sample(long now, long elapsed) {
+            activeThreads = 0;
             for (Meter meter : meters) {
                 // Reading a clock is a system call, and most connections are idle.
-                if (now - elapsed - meter.activeAt < SECOND / 5 && meter.read()) {
-                    meter.activeAt = now;
+                if (now - elapsed - meter.activeAt < SECOND / 5) {
+                    activeThreads++;
+                    if (meter.read()) {
+                        meter.activeAt = now;
+                    }
                 }
             }
             used = unsampled.getAndSet(0);

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 import org.ferrohsm.bridge.platform.ThreadClocks;
 import org.junit.jupiter.api.Test;
@@ -27,12 +28,18 @@ class ProcessorSharesTest {
 
     @Test
     void heavy_users_get_equal_shares_however_many_threads_they_have() {
-        assertArrayEquals(new double[] {2, 2, 2}, granted(8, 3, 3, 16), 0.1);
+        assertArrayEquals(new double[] {2, 2, 2}, granted(8, 3, 3, 8), 0.1);
+        assertArrayEquals(new double[] {2, 2, 2}, granted(8, 9, 9, 32), 0.1);
+    }
+
+    @Test
+    void a_user_with_more_threads_than_cores_gives_way_to_users_with_fewer() {
+        assertArrayEquals(new double[] {2, 2, 1}, granted(8, 3, 3, 16), 0.1);
     }
 
     @Test
     void the_shares_stay_equal_when_other_processes_leave_the_daemon_three_cores() {
-        assertArrayEquals(new double[] {1, 1, 1}, granted(3, 4, 4, 16), 0.1);
+        assertArrayEquals(new double[] {1, 1, 1}, granted(3, 4, 4, 8), 0.1);
     }
 
     /** The cores that users get on average with so many threads, when the kernel spreads the available cores over all threads. */
@@ -41,12 +48,16 @@ class ProcessorSharesTest {
         ProcessorShares shares = new ProcessorShares(8, now::get);
         long[] used = new long[wanted.length];
         long[] queued = new long[wanted.length];
-        List<ProcessorShares.Meter> meters = IntStream.range(0, wanted.length)
-                .mapToObj(user -> shares.add().meter(new ThreadClocks(() -> used[user], () -> queued[user])))
+        List<List<ProcessorShares.Meter>> meters = IntStream.range(0, wanted.length)
+                .mapToObj(user ->
+                        threads(shares.add(), (int) Math.ceil(wanted[user]), () -> used[user], () -> queued[user]))
                 .toList();
         for (int step = 0; step < STEPS; step++) {
             int[] running = IntStream.range(0, wanted.length)
-                    .filter(user -> meters.get(user).mayRun())
+                    .filter(user -> meters.get(user).stream()
+                                    .filter(ProcessorShares.Meter::mayRun)
+                                    .count()
+                            > 0)
                     .toArray();
             double speed = Math.min(
                     1,
@@ -63,5 +74,11 @@ class ProcessorSharesTest {
         return Arrays.stream(used)
                 .mapToDouble(nanos -> (double) nanos / now.get())
                 .toArray();
+    }
+
+    private static List<ProcessorShares.Meter> threads(
+            ProcessorShares.Share share, int count, LongSupplier used, LongSupplier queued) {
+        ThreadClocks each = new ThreadClocks(() -> used.getAsLong() / count, () -> queued.getAsLong() / count);
+        return IntStream.range(0, count).mapToObj(thread -> share.meter(each)).toList();
     }
 }
