@@ -64,13 +64,14 @@
         <artifactId>maven-jar-plugin</artifactId>
         <executions>
           <execution>
-            <id>vectors</id>
+            <id>fixtures</id>
             <goals>
               <goal>test-jar</goal>
             </goals>
             <configuration>
               <includes>
                 <include>org/ferrohsm/core/mechanism/family/Vector*</include>
+                <include>org/ferrohsm/core/ChildJvm*</include>
               </includes>
             </configuration>
           </execution>

@@ -188,6 +188,31 @@
       </activation>
       <build>
         <plugins>
+          <!-- Class-data archives fit one JDK, so the second gets a tree of its own. -->
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>second-dist</id>
+                <phase>pre-integration-test</phase>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <configuration>
+                  <skip>${skipTests}</skip>
+                  <executable>sh</executable>
+                  <arguments>
+                    <argument>-ec</argument>
+                    <argument>rm -rf target/dist; cp -a ../dist target/dist; target/dist/lib/archive.sh</argument>
+                  </arguments>
+                  <environmentVariables>
+                    <FERROHSM_JAVA_HOME>${second.java.home}</FERROHSM_JAVA_HOME>
+                  </environmentVariables>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-failsafe-plugin</artifactId>
@@ -204,6 +229,9 @@
                   <environmentVariables>
                     <FERROHSM_JAVA_HOME>${second.java.home}</FERROHSM_JAVA_HOME>
                   </environmentVariables>
+                  <systemPropertyVariables>
+                    <dist.folder>${project.build.directory}/dist</dist.folder>
+                  </systemPropertyVariables>
                   <includes>
                     <include>**/BadSurroundingsIT.java</include>
                     <include>**/CallsIT.java</include>

@@ -18,9 +18,14 @@ import java.util.stream.Stream;
 /** Another process on the classes of the tests, with their JDK; its stderr is that of the tests. */
 public final class ChildJvm {
     private static final String NATIVE = "ferrohsm.native.dir";
+    /** Java opens every jar to look for services. Jars from the repository stay out, unless the product or JUnit needs them. */
+    private static final String OTHER_LIBRARIES =
+            "(?!.*/(target|ferrohsm|bouncycastle|cryptools|xerial|slf4j|fasterxml|junit|opentest4j)/).*\\.jar";
+
     private static final String CLASS_PATH = Stream.of(
                     System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"))
                             .split(":"))
+            .filter(entry -> !entry.matches(OTHER_LIBRARIES))
             .map(entry -> entry.matches(".*/(bcprov|AmazonCorretto)[^/]*")
                             && !System.getProperty("java.vendor", "").startsWith("Oracle")
                     ? unsigned(entry)
@@ -49,20 +54,34 @@ public final class ChildJvm {
         }
     }
 
-    /** Starts {@code main} with these arguments. */
-    public static Process start(Class<?> main, String... arguments) throws IOException {
-        List<String> command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+    /** Options for a JVM that ends soon, including the class path. */
+    public static List<String> options() {
+        List<String> options = new ArrayList<>(List.of(
                 "-XX:TieredStopAtLevel=1",
+                "-XX:Tier3InvocationThreshold=1000",
                 "-XX:+UseSerialGC",
                 "-XX:-UsePerfData",
                 "-Djava.locale.providers=SPI",
                 "-cp",
                 CLASS_PATH));
         if (System.getProperty(NATIVE) != null) {
-            command.add("-D" + NATIVE + "=" + System.getProperty(NATIVE));
+            options.add("-D" + NATIVE + "=" + System.getProperty(NATIVE));
         }
-        command.add(main.getName());
+        return options;
+    }
+
+    /** The command line of such a JVM; {@code words} are more options, the main class and its arguments. */
+    public static List<String> command(String... words) {
+        List<String> command = new ArrayList<>();
+        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        command.addAll(options());
+        command.addAll(List.of(words));
+        return command;
+    }
+
+    /** Starts {@code main} with these arguments. */
+    public static Process start(Class<?> main, String... arguments) throws IOException {
+        List<String> command = command(main.getName());
         command.addAll(List.of(arguments));
         return new ProcessBuilder(command)
                 .redirectError(ProcessBuilder.Redirect.INHERIT)

@@ -149,8 +149,8 @@ class CallsIT {
                 project.resolve("pkcs11-native/target/asan/libferrohsm-pkcs11.so"),
                 home.product().library());
         for (String part : new String[] {"java", "native"}) {
-            home.run("cp", "-r", Product.built().library().resolveSibling(part).toString(), lib.toString())
-                    .succeeded();
+            Files.createSymbolicLink(
+                    lib.resolve(part), Product.built().library().resolveSibling(part));
         }
         String runtime =
                 home.run("cc", "-print-file-name=libasan.so").succeeded().text().strip();

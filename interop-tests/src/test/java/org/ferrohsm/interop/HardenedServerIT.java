@@ -72,7 +72,7 @@ class HardenedServerIT {
                 home.file("nginx.conf"),
                 CONFIGURATION.replace("PORT", Integer.toString(port)).replace("PIN", Home.PIN));
         // A tree that the server's user may read, wherever the project is.
-        home.run("cp", "-a", home.product().root().toString(), "dist").succeeded();
+        home.copyProduct();
         home.run("cp", "/usr/sbin/nginx", "nginx").succeeded();
         home.run("chown", "-R", WORKER + ":", ".").succeeded();
         home.run("/usr/sbin/setcap", "cap_net_bind_service=ep", "nginx").succeeded();

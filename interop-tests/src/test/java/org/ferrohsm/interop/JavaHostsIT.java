@@ -11,6 +11,7 @@ import org.ferrohsm.interop.fixture.Home;
 import org.ferrohsm.interop.fixture.Outcome;
 import org.ferrohsm.interop.fixture.SunPkcs11Ciphers;
 import org.ferrohsm.interop.fixture.SunPkcs11Tls;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,7 +29,7 @@ class JavaHostsIT {
 
     @BeforeEach
     void a_token_with_two_entries_by_keytool() {
-        home = new Home(folder);
+        home = new Home(folder, "daemon.linger-seconds = 60").withQuickJava();
         home.newToken("java");
         home.write(
                 "p11.cfg",
@@ -38,6 +39,11 @@ class JavaHostsIT {
                 .succeeded();
         onToken("keytool", "-genkeypair", "-alias", "ec", "-keyalg", "EC", "-groupname", "secp256r1", "-dname", "CN=ec")
                 .succeeded();
+    }
+
+    @AfterEach
+    void the_daemon_of_the_tools_ends() {
+        home.endPrivateDaemons();
     }
 
     @Test
@@ -65,6 +71,7 @@ class JavaHostsIT {
     private Outcome program(Class<?> type, String... arguments) throws URISyntaxException {
         Path classes =
                 Path.of(type.getProtectionDomain().getCodeSource().getLocation().toURI());
+        home.endPrivateDaemons();
         home.with("FERROHSM_JAVA_HOME", "/nonexistent");
         List<String> line =
                 new ArrayList<>(List.of(tool("java"), "-cp", classes.toString(), type.getName(), "p11.cfg", Home.PIN));

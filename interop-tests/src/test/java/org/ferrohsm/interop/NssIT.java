@@ -8,13 +8,16 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.ferrohsm.interop.fixture.DaemonMode;
 import org.ferrohsm.interop.fixture.Home;
 import org.ferrohsm.interop.fixture.Outcome;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** NSS, the library of Firefox and its like: a database that has the product's library as a module. */
+@ExtendWith(DaemonMode.class)
 class NssIT {
     private static final String DATABASE = "sql:nss";
 
@@ -25,7 +28,7 @@ class NssIT {
 
     @BeforeEach
     void a_database_with_the_module() {
-        home = new Home(folder);
+        home = Home.sharingDaemon(folder);
         home.newToken("nss");
         home.write("pin", Home.PIN.getBytes(StandardCharsets.UTF_8));
         home.write("noise", "any bytes will do, the token has a generator of its own".getBytes(StandardCharsets.UTF_8));
@@ -89,6 +92,7 @@ class NssIT {
 
     @Test
     void a_request_is_signed_by_a_key_on_the_token_and_openssl_agrees() {
+        home.with("FERROHSM_MODE", "embedded");
         onToken(selfSigned("ca", "rsa", "-g", "2048")).succeeded();
         issued();
         home.openssl("req", "-inform", "DER", "-in", "request.der", "-noout", "-verify")

@@ -16,7 +16,7 @@ import org.ferrohsm.core.session.Session;
 import org.ferrohsm.interop.fixture.Home;
 import org.ferrohsm.interop.fixture.Outcome;
 import org.ferrohsm.interop.fixture.Store;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -25,12 +25,12 @@ class OneChainIT {
     private static final int SAMPLES = 8;
 
     @TempDir
-    Path folder;
+    static Path folder;
 
-    private Home home;
+    private static Home home;
 
-    @BeforeEach
-    void uses_through_every_door() {
+    @BeforeAll
+    static void uses_through_every_door() {
         home = new Home(folder);
         home.newToken("chained");
         home.write("pin", Home.PIN.getBytes(StandardCharsets.UTF_8));
@@ -103,8 +103,11 @@ class OneChainIT {
     @Test
     void a_record_taken_away_is_found() {
         try (Store store = new Store(home.store())) {
+            store.change("CREATE TEMP TABLE taken AS SELECT * FROM audit WHERE seq = ?", 4);
             store.change("DELETE FROM audit WHERE seq = ?", 4);
+            Outcome verdict = home.ferrohsm("audit", "verify");
+            store.change("INSERT INTO audit SELECT * FROM taken");
+            verdict.failed().says("4");
         }
-        home.ferrohsm("audit", "verify").failed().says("4");
     }
 }

@@ -9,13 +9,16 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.ferrohsm.interop.fixture.DaemonMode;
 import org.ferrohsm.interop.fixture.Home;
 import org.ferrohsm.interop.fixture.Outcome;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** GnuTLS: p11tool and certtool. */
+@ExtendWith(DaemonMode.class)
 class P11ToolIT {
     private static final String TOKEN = "pkcs11:token=gnutls";
 
@@ -26,7 +29,7 @@ class P11ToolIT {
 
     @BeforeEach
     void a_home() {
-        home = new Home(folder);
+        home = Home.sharingDaemon(folder);
     }
 
     @Test
@@ -43,6 +46,7 @@ class P11ToolIT {
 
     @Test
     void generated_keys_sign_what_gnutls_verifies() {
+        home.with("FERROHSM_MODE", "embedded");
         home.newToken("gnutls");
         asUser("--generate-privkey=rsa", "--bits=2048", "--label=rsa", "--outfile=rsa.pem", TOKEN)
                 .succeeded();

@@ -88,6 +88,7 @@ class ReadmeIT {
         Files.writeString(folder.resolve("Program.java"), program);
         String java = System.getProperty("java.home") + "/bin/";
         String path = "dist/lib/java/ferrohsm-jca.jar";
+        home.withQuickJava();
         home.run(java + "javac", "-cp", path, "Program.java").succeeded();
         home.run(java + "java", "-cp", path + ":.", "Program").succeeded();
     }

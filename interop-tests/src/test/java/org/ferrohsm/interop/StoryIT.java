@@ -18,6 +18,8 @@ class StoryIT {
     @Test
     void two_of_three_approve_a_release_and_an_auditor_proves_it() {
         new Home(folder)
+                .byDefault()
+                .withQuickJava()
                 .run(SCRIPT.toString(), Product.built().root().toString())
                 .succeeded()
                 .says("Verified OK")

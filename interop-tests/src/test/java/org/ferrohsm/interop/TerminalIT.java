@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 import org.ferrohsm.interop.fixture.Home;
 import org.ferrohsm.interop.fixture.Outcome;
 import org.ferrohsm.interop.fixture.Product;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -38,12 +38,12 @@ class TerminalIT {
     private static final Pattern REQUEST = Pattern.compile("request ([0-9a-f-]{36}) waits");
 
     @TempDir
-    Path folder;
+    static Path folder;
 
-    private Home home;
+    private static Home home;
 
-    @BeforeEach
-    void governed() {
+    @BeforeAll
+    static void governed() {
         home = new Home(folder)
                 .with("PIN", Home.PIN)
                 .with("SO_PIN", Home.SO_PIN)

@@ -49,7 +49,7 @@ class WebServersIT {
         // A tree that the workers may read, wherever the project lies.
         home = new Home(folder, new Product(folder.resolve("dist")), ROOT ? "daemon.allow = " + WORKER : "");
         home.newToken("work");
-        home.run("cp", "-a", Product.built().root().toString(), "dist").succeeded();
+        home.copyProduct();
         home.asUser("--keypairgen", "--key-type", "EC:prime256v1", "--label", "web")
                 .succeeded();
         home.write("text", "a text".getBytes(StandardCharsets.UTF_8));

@@ -72,12 +72,12 @@ final class ServiceExercise {
             case "Cipher" -> cipher(name);
             case "Mac" -> mac(name);
             case "KeyAgreement" -> agreement(name);
-            case "KeyPairGenerator" ->
-                assertInstanceOf(
-                        OpaqueKey.class,
-                        KeyPairGenerator.getInstance(name, provider)
-                                .generateKeyPair()
-                                .getPrivate());
+            case "KeyPairGenerator" -> {
+                KeyPair pair = SLOW.matcher(name).matches()
+                        ? pairs.opaque(name)
+                        : KeyPairGenerator.getInstance(name, provider).generateKeyPair();
+                assertInstanceOf(OpaqueKey.class, pair.getPrivate());
+            }
             case "KeyGenerator" -> {
                 if (name.startsWith("ML-KEM")) {
                     new KemExercise(provider, pairs).generate(name);

@@ -13,13 +13,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A running {@code ferrohsm daemon} over a test's store. With the property {@code ferrohsm.mode} at {@code daemon}, which
- * needs the bridge on the class path, every test token has one between itself and the provider: the same tests, the other
+ * needs the product in {@code dist.folder}, every test token has one between itself and the provider: the same tests, the other
  * door.
  */
 public final class TestDaemon implements AutoCloseable {
     static final boolean WANTED = "daemon".equals(System.getProperty("ferrohsm.mode"));
 
-    private static final String MAIN = "org.ferrohsm.bridge.server.Daemon";
     private static final int LONGEST_SECONDS = 60;
 
     /** Tests have one store after the other. */
@@ -33,8 +32,12 @@ public final class TestDaemon implements AutoCloseable {
 
     /** Starts the daemon of the configuration in {@code folder} and waits until it serves. */
     public static TestDaemon start(Path folder) throws IOException {
-        ProcessBuilder builder = new ProcessBuilder(
-                List.of(TestProcess.jdk("java"), "-XX:+UseSerialGC", "-Xmx256m", "-cp", TestProcess.classPath(), MAIN));
+        ProcessBuilder builder = new ProcessBuilder(System.getProperty("dist.folder") + "/bin/ferrohsm", "daemon");
+        // Most daemons serve one short test, so only very hot code is optimised.
+        builder.environment()
+                .put(
+                        "FERROHSM_JAVA_OPTIONS",
+                        "-Xmx256m -XX:+UseSerialGC -XX:Tier4InvocationThreshold=100000 -XX:Tier4CompileThreshold=200000");
         builder.environment().put("FERROHSM_CONF", TestToken.configFile(folder).toString());
         builder.environment().keySet().removeAll(List.of("FERROHSM_STORE", "FERROHSM_SOCKET", "FERROHSM_MODE"));
         builder.redirectOutput(ProcessBuilder.Redirect.DISCARD);

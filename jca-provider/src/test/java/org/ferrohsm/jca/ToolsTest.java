@@ -14,6 +14,7 @@ import java.security.Provider;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import org.ferrohsm.core.ChildJvm;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.jca.key.ObjectAttributes;
 import org.ferrohsm.jca.key.OpaqueKey;
@@ -27,7 +28,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The JDK's own tools, run as docs/java.md says. */
 class ToolsTest {
-    private static final int JVM_OPTIONS = 4;
 
     @TempDir
     Path folder;
@@ -50,7 +50,8 @@ class ToolsTest {
         List<String> command = tool("jarsigner");
         command.addAll(List.of("a.jar", "signer"));
         assertTrue(assertOk(TestProcess.run(folder, command)).contains("jar signed."));
-        assertTrue(assertOk(TestProcess.run(folder, List.of(TestProcess.jdk("jarsigner"), "-verify", "a.jar")))
+        assertTrue(assertOk(TestProcess.run(
+                        folder, List.of(TestProcess.jdk("jarsigner"), "-J-XX:TieredStopAtLevel=1", "-verify", "a.jar")))
                 .contains("jar verified."));
     }
 
@@ -133,18 +134,15 @@ class ToolsTest {
 
     private TestProcess.Result keytool(String... arguments) throws Exception {
         List<String> command = tool("keytool");
-        command.addAll(1 + JVM_OPTIONS, Arrays.asList(arguments));
+        command.addAll(1, Arrays.asList(arguments));
         return TestProcess.run(folder, command);
     }
 
     private List<String> tool(String name) {
-        return new ArrayList<>(List.of(
-                TestProcess.jdk(name),
-                // Some forty short runs.
-                "-J-XX:TieredStopAtLevel=1",
+        List<String> command = new ArrayList<>(List.of(TestProcess.jdk(name)));
+        ChildJvm.options().forEach(option -> command.add("-J" + option));
+        command.addAll(List.of(
                 "-J--add-modules=java.sql",
-                "-J-cp",
-                "-J" + TestProcess.classPath(),
                 "-keystore",
                 "NONE",
                 "-storetype",
@@ -155,6 +153,7 @@ class ToolsTest {
                 token.configFile().toString(),
                 "-storepass",
                 TestToken.PIN));
+        return command;
     }
 
     private static String assertOk(TestProcess.Result result) {

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.ferrohsm.core.ChildJvm;
 import org.ferrohsm.jca.TestProcess;
 import org.ferrohsm.jca.TestToken;
 import org.jspecify.annotations.Nullable;
@@ -73,15 +74,11 @@ class ServerTest {
             throws Exception {
         TestToken token = TestToken.in(folder);
         Path everythingOn = Files.writeString(folder.resolve("security"), "jdk.tls.disabledAlgorithms=\n");
-        Process server = new ProcessBuilder(
-                        TestProcess.jdk("java"),
-                        "-XX:TieredStopAtLevel=1",
+        Process server = new ProcessBuilder(ChildJvm.command(
                         "-Djava.security.properties=" + everythingOn,
-                        "-cp",
-                        TestProcess.classPath(),
                         TlsServer.class.getName(),
                         token.configFile().toString(),
-                        place)
+                        place))
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
                 .start();
         try (BufferedReader output = server.inputReader(StandardCharsets.UTF_8)) {
