@@ -111,6 +111,7 @@ public final class Daemon {
     }
 
     private void run() throws IOException {
+        Preload.start();
         List<String> refused = new Hardening(libc).apply();
         HsmConfig config = HsmConfig.load(environment);
         CountDownLatch closed = new CountDownLatch(1);
