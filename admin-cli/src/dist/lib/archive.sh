@@ -25,13 +25,13 @@ archive() {
         chmod 644 "$target"
     else
         rm -f "$target" "$target.new"
-        echo "ferrohsm: could not make $target with $java_home; programs start slower without it" >&2
+        echo "ferrohsm: could not make $target with $java_home; programs start more slowly without it" >&2
     fi
     rm -rf "$scratch"
 }
 
 if [ ! -e "$lib/java/ferrohsm-cli.classlist" ] && [ -e "$lib/java/ferrohsm-cli.jar" ]; then
-    "$lib/record-classes.sh" >/dev/null 2>&1 || echo "ferrohsm: $lib/record-classes.sh failed; programs will start slower" >&2
+    "$lib/record-classes.sh" >/dev/null 2>&1 || echo "ferrohsm: $lib/record-classes.sh failed; programs will start more slowly" >&2
 fi
 # A package may have one without the other.
 [ ! -e "$lib/java/ferrohsm-pkcs11-bridge.jar" ] || archive ferrohsm ferrohsm-pkcs11-bridge.jar

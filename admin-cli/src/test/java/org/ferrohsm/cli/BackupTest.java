@@ -103,7 +103,7 @@ class BackupTest {
         Operator.Outcome outcome = operator.runs(
                 "backup", "create", folder.resolve("none/all.backup").toString());
         assertEquals(2, outcome.code());
-        assertTrue(outcome.err().contains("name a new file in a folder"), outcome.err());
+        assertTrue(outcome.err().contains("choose a new file in a writable folder"), outcome.err());
         assertFalse(Files.exists(Path.of(file + ".part")));
     }
 }

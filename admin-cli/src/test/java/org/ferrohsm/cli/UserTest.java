@@ -47,6 +47,6 @@ class UserTest extends CliTest {
         assertTrue(adds("Alice Smith").err().contains("is not a valid user name"));
         assertTrue(operator.runs("user", "remove", "bob", "--so-pin", "env:SO_PIN")
                 .err()
-                .contains("does not know the user bob"));
+                .contains("has no PIN for the user bob"));
     }
 }

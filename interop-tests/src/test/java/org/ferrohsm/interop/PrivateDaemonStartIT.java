@@ -228,7 +228,7 @@ class PrivateDaemonStartIT {
         try (Host host = home.host().loggedIn(0)) {
             assertFalse(hasJava(host));
         }
-        asOwner(home.product().command().toString(), "daemon", "--stop").says("Ended");
+        asOwner(home.product().command().toString(), "daemon", "--stop").says("Stopped");
     }
 
     private Outcome asOwner(String... command) {

@@ -24,7 +24,7 @@ class TerminalIT {
     private static final int ROWS = 24;
     private static final int COLUMNS = 80;
 
-    private static final String QUESTION = "Type yes to go on: ";
+    private static final String QUESTION = "Type yes to continue: ";
     private static final String CLEAR = "\u001b[2J\u001b[H";
 
     /** Clears the screen, ends its quotes, begins a line that looks like ours and turns the rest round. */

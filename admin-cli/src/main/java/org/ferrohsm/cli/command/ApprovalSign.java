@@ -23,7 +23,7 @@ import picocli.CommandLine.Parameters;
         name = "sign",
         description = {
             "signs a verdict on an exported request; needs no store",
-            "Shows the request first. Decide by what it says: nothing outside the file is checked."
+            "Shows the request first. Read it carefully: nothing outside the file is checked."
         })
 public final class ApprovalSign extends Verb {
     @Parameters(paramLabel = "FILE", description = "the file that `approval export` wrote")

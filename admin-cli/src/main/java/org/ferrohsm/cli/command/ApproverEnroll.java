@@ -42,7 +42,7 @@ public final class ApproverEnroll extends Verb {
             names = "--public",
             required = true,
             paramLabel = "FILE",
-            description = "the public key: the FILE.pub of `approver keygen`")
+            description = "the public key: the FILE.pub that `approver keygen` wrote")
     Path open = Path.of("");
 
     @Option(

@@ -12,7 +12,7 @@ import picocli.CommandLine.Option;
 /** {@code audit checkpoint}. */
 @Command(
         name = "checkpoint",
-        description = "prints a signed checkpoint, which fixes the number and content of all records; keep it"
+        description = "prints a signed checkpoint, which commits to the number and content of all records; keep it"
                 + " on another machine")
 public final class AuditCheckpoint extends Verb {
     @Option(names = "--keys", description = "print the public keys that verify checkpoints instead")

@@ -36,7 +36,7 @@ public final class GlobalOptions {
             description = "${COMPLETION-CANDIDATES} (default: text)")
     OutputFormat output = OutputFormat.text;
 
-    @Option(names = "--json", scope = ScopeType.INHERIT, description = "the same as --output json")
+    @Option(names = "--json", scope = ScopeType.INHERIT, description = "same as --output json")
     boolean json;
 
     /** How results are written. */

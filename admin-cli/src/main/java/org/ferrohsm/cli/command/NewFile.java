@@ -79,16 +79,16 @@ final class NewFile {
                 Files.deleteIfExists(part);
             }
         } catch (FileAlreadyExistsException e) {
-            throw new CliException(ExitCode.USAGE, file + " already exists: name a new file");
+            throw new CliException(ExitCode.USAGE, file + " already exists: choose a new file");
         } catch (NoSuchFileException e) {
             throw new CliException(ExitCode.USAGE, "there is no folder for " + file + ": create it first");
         } catch (AccessDeniedException e) {
             throw new CliException(
-                    ExitCode.USAGE, "no permission to write " + file + ": name a file in another folder");
+                    ExitCode.USAGE, "no permission to write " + file + ": choose another folder");
         } catch (IOException | UncheckedIOException e) {
             throw new CliException(
                     ExitCode.USAGE,
-                    "cannot write " + file + " (" + e.getMessage() + "): name a file in another folder");
+                    "cannot write " + file + " (" + e.getMessage() + "): choose another folder");
         }
     }
 
@@ -99,14 +99,14 @@ final class NewFile {
         } catch (IOException e) {
             throw new CliException(
                     ExitCode.USAGE,
-                    "cannot flush " + file + " to its disk (" + e.getMessage() + "): name a file on another disk");
+                    "cannot flush " + file + " to its disk (" + e.getMessage() + "): choose another disk");
         }
     }
 
     private static CliException full(Path file) {
         return new CliException(
                 ExitCode.STORE_FULL,
-                "the disk of " + file + " is full, and nothing was written: make room, or name a file on another disk");
+                "the disk of " + file + " is full, and nothing was written: make room, or choose another disk");
     }
 
     /** The operating system says it in the words of its own language. */

@@ -44,7 +44,7 @@ final class TextFile {
             throw new CliException(
                     ExitCode.NOT_FOUND,
                     Files.isDirectory(file)
-                            ? file + " is a folder: name a file"
+                            ? file + " is a folder, not a file"
                             : file + " cannot be read: " + e.getMessage());
         }
     }

@@ -28,7 +28,7 @@ public final class Installation {
                 Runtime.version() + ", " + System.getProperty("java.vendor") + ", " + System.getProperty("java.home")));
         if (home == null) {
             findings.add(Finding.warning(
-                    "installation", "not started by its launcher", "start the command as bin/ferrohsm of the product"));
+                    "installation", "not started by its launcher", "run bin/ferrohsm from the installation"));
             return findings;
         }
         findings.add(Finding.ok("installation", home.toString()));
@@ -47,7 +47,7 @@ public final class Installation {
             return Finding.error(
                     "library",
                     library + " cannot be loaded: " + e.getMessage(),
-                    "reinstall the product for this machine's architecture and C library: make install");
+                    "reinstall FerroHSM for this machine's architecture and C library: make install");
         }
     }
 
@@ -69,7 +69,7 @@ public final class Installation {
         Path archive = folder.resolve(name);
         String advice = "run " + home.resolve("lib/archive.sh") + " as a user who can write to that folder";
         if (!Files.isReadable(archive)) {
-            return Finding.warning(check, archive + " is missing: programs start slower", advice);
+            return Finding.warning(check, archive + " is missing: programs start more slowly", advice);
         }
         // The launcher puts the same engines in front of either jar.
         String classPath = System.getProperty("java.class.path", "");
@@ -99,7 +99,7 @@ public final class Installation {
         }
         return Finding.warning(
                 check,
-                archive + " was made for another Java or another folder: programs start slower",
+                archive + " was made for another Java or another folder: programs start more slowly",
                 advice + ", after each update of Java and after moving the installation");
     }
 }

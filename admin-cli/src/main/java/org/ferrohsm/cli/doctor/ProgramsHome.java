@@ -44,7 +44,7 @@ public final class ProgramsHome {
             return List.of(Finding.error(
                     CHECK,
                     "cannot run " + launcher + ": " + e.getMessage(),
-                    "install the product again: make install"));
+                    "reinstall FerroHSM: make install"));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return List.of();

@@ -21,7 +21,7 @@ public final class Confirmation {
             return;
         }
         String said = String.join("\n", PlainText.folded(PlainText.line("This will " + deed + "."), COLUMNS));
-        String answer = terminal.line(said + "\nType yes to go on: ")
+        String answer = terminal.line(said + "\nType yes to continue: ")
                 .orElseThrow(() -> new CliException(
                         ExitCode.CANCELLED,
                         "this would " + deed

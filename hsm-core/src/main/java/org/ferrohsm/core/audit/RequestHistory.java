@@ -101,7 +101,7 @@ final class RequestHistory {
                         || all.size() >= needed
                         || event.text("break-glass").isPresent()
                 ? null
-                : "it needs " + needed + " persons, not " + all.size();
+                : "it needs " + needed + " people, not " + all.size();
     }
 
     private static boolean isFinal(AuditEvent event) {
@@ -130,7 +130,7 @@ final class RequestHistory {
                 state = usesLeft == 0 ? State.OVER : State.APPROVED;
             }
             case DENY, REVOKE, EXPIRE, SUPERSEDE -> state = State.OVER;
-            case REQUEST -> throw new IllegalStateException("a request is opened once");
+            case REQUEST -> throw new IllegalStateException("a request can only be opened once");
         }
     }
 }

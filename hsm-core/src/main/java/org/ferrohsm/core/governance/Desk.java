@@ -168,7 +168,7 @@ final class Desk {
                         book,
                         dossier,
                         RequestState.Event.SUPERSESSION,
-                        "a newer request needed its room: no account had more open than "
+                        "the request list was full, and nobody had more open requests than "
                                 + dossier.request().subject().requester(),
                         events));
     }
@@ -221,7 +221,7 @@ final class Desk {
     private void requireReviewed(StoreReader tx, Book book) {
         all(tx, book).stream().filter(Desk::isOfEmergency).findFirst().ifPresent(each -> {
             throw Fault.FUNCTION_REJECTED.because("request " + each.request().id()
-                    + " waits: the last emergency use must be reviewed before the next one");
+                    + " is on hold: the last emergency use must be reviewed before the next one");
         });
     }
 

@@ -250,7 +250,7 @@ public final class Governance {
                     book,
                     dossier,
                     RequestState.Event.SUPERSESSION,
-                    "its approvals no longer hold: the policy or the approvers have changed",
+                    "its approvals are no longer valid: the policy or the approvers have changed",
                     events);
             return null;
         }

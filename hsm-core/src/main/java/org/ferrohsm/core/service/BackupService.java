@@ -77,7 +77,7 @@ public final class BackupService {
 
         Path target = file.toAbsolutePath();
         if (Files.exists(target)) {
-            throw Fault.ARGUMENTS_BAD.because(file + " already exists: name a new file");
+            throw Fault.ARGUMENTS_BAD.because(file + " already exists: choose a new file");
         }
 
         Path part = target.resolveSibling(target.getFileName() + ".part");
@@ -92,7 +92,7 @@ public final class BackupService {
         } catch (IOException | UncheckedIOException e) {
             throw Fault.ARGUMENTS_BAD.because(
                     "cannot write the backup " + file + " (" + e.getMessage()
-                            + "): name a new file in a folder that you may write to and that has room",
+                            + "): choose a new file in a writable folder with enough free space",
                     e);
         }
         return Manifest.read(target, (done, total) -> {});

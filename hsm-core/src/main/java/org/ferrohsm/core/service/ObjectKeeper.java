@@ -71,7 +71,7 @@ public final class ObjectKeeper {
             throw Fault.SESSION_READ_ONLY.because("a stored object needs a read-write session");
         }
         if (isPrivate && session.access().role() != Role.USER) {
-            throw Fault.USER_NOT_LOGGED_IN.because("a private object needs the user's login");
+            throw Fault.USER_NOT_LOGGED_IN.because("private objects require a user login");
         }
         if (onToken
                 && session.application().quota().requiresLogin()

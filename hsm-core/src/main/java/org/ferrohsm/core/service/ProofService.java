@@ -78,7 +78,7 @@ public final class ProofService {
             }
             return proof;
         } catch (NoteException e) {
-            throw Fault.ARGUMENTS_BAD.because("that is not a checkpoint: " + e.getMessage(), e);
+            throw Fault.ARGUMENTS_BAD.because("this is not a checkpoint: " + e.getMessage(), e);
         } catch (IllegalArgumentException e) {
             throw Fault.ARGUMENTS_BAD.because("the log has fewer records than the checkpoint covers", e);
         }
@@ -95,7 +95,7 @@ public final class ProofService {
                         Verdict.NOT_INCLUDED, record, "the record is not in the tree that the checkpoint covers");
             }
             if (record == null || record.seq() != read.index() || !head.origin().endsWith("/" + record.log())) {
-                return new Result(Verdict.NOT_INCLUDED, record, "what was proven is not a record of this log");
+                return new Result(Verdict.NOT_INCLUDED, record, "the proof is for a record of a different log");
             }
             return new Result(Verdict.RIGHT, record, "");
         } catch (NoteException e) {

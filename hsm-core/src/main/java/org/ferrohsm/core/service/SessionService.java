@@ -155,7 +155,7 @@ public final class SessionService {
                 asked |= operation.loginNeeded();
             }
             if (!asked) {
-                throw Fault.OPERATION_NOT_INITIALIZED.because("no running operation asks for the PIN");
+                throw Fault.OPERATION_NOT_INITIALIZED.because("no active operation requires the PIN");
             }
             Holder holder = session.access().holder();
             try (PinClaim claim = PinClaim.of(holder == null ? Holder.USER : holder, pin)) {
@@ -230,7 +230,7 @@ public final class SessionService {
         TokenDescription token = token(session);
         officersKey(session).close();
         if (!users(session).containsKey(holder)) {
-            throw Fault.ARGUMENTS_BAD.because("the token does not know " + holder);
+            throw Fault.ARGUMENTS_BAD.because("the token has no PIN for " + holder);
         }
         admin.remove(
                 actor(session),

@@ -54,7 +54,7 @@ final class ObjectCodec {
     static HsmObject decode(UUID id, long version, byte[] bytes) {
         CodecSource source = new CodecSource(bytes);
         if (source.number() != FORMAT) {
-            throw CodecSource.malformed("its format is not known");
+            throw CodecSource.malformed("its format is unknown");
         }
         AttributeSet attributes = readAttributes(source);
         Map<Long, SecretBytes> secrets = new TreeMap<>(Long::compareUnsigned);

@@ -81,7 +81,7 @@ class ObjectCodecTest {
     @ParameterizedTest
     @CsvSource({
         "'', the data is truncated",
-        "02, its format is not known",
+        "02, its format is unknown",
         "010000ff, it has trailing data",
         "01, the data is truncated",
         "0101, the data is truncated",

@@ -30,7 +30,7 @@ public enum BlockPadding {
             wrong |= ((i - length) >> 31) & ((padded[padded.length - 1 - i] & 0xff) ^ length);
         }
         if (wrong != 0) {
-            throw new BadPaddingException("the padding is invalid: the key is wrong, or the data are damaged");
+            throw new BadPaddingException("the padding is invalid: the key is wrong, or the data is damaged");
         }
         return Arrays.copyOf(padded, padded.length - length);
     }

@@ -121,7 +121,7 @@ public final class Throttle implements RunningCall.Scheduler, AutoCloseable {
 
     private void requireClient() {
         if (gone.getAsBoolean()) {
-            throw Fault.FUNCTION_CANCELED.because("the client has gone, or the daemon is stopping");
+            throw Fault.FUNCTION_CANCELED.because("the client has disconnected, or the daemon is stopping");
         }
     }
 

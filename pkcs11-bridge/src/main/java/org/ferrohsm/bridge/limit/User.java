@@ -105,7 +105,7 @@ public final class User {
     void requireRoom(Call call, boolean fitted) {
         if (call == Call.C_Initialize && connections.get() > limits.connections()) {
             throw Fault.DEVICE_MEMORY.because(quota.account() + " has reached its limit of " + limits.connections()
-                    + " connections: end some programs, or raise daemon.user.connections");
+                    + " connections: stop some programs, or raise daemon.user.connections");
         }
         if (records.isSpent() && !CLOSING.contains(call)) {
             throw Fault.DEVICE_MEMORY.because(

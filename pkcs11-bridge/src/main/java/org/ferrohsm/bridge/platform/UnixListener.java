@@ -44,7 +44,7 @@ public final class UnixListener implements AutoCloseable {
     public static UnixListener bind(LibC libc, Path path) throws IOException {
         prepare(path.toAbsolutePath().getParent());
         if (Files.exists(path) && answers(libc, path)) {
-            throw new IOException("a daemon is listening at " + path + " already");
+            throw new IOException("a daemon is already listening at " + path);
         }
         /* Under its own name it appears when it listens, and with its mode. */
         Path fresh = path.resolveSibling(path.getFileName() + ".new");
@@ -105,7 +105,7 @@ public final class UnixListener implements AutoCloseable {
         }
         if (Files.getPosixFilePermissions(folder).contains(PosixFilePermission.OTHERS_WRITE)) {
             throw new IOException(
-                    "everybody may write to " + folder
+                    "anyone can write to " + folder
                             + ", and could put another socket there: set daemon.socket to a path in a folder that only the daemon can write to");
         }
     }

@@ -72,7 +72,7 @@ final class Connection implements Runnable {
 
             serve(throttle);
         } catch (IOException | HsmException e) {
-            around.log().detail("ended a connection: " + e.getMessage());
+            around.log().detail("closed a connection: " + e.getMessage());
         }
     }
 

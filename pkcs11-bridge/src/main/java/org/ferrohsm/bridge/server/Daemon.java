@@ -36,8 +36,8 @@ public final class Daemon {
             Usage: ferrohsm daemon [--config FILE] [--store URL] [--socket PATH] [--status | --stop]
             Serves the tokens of a store to programs with libferrohsm-pkcs11.so or p11-kit-client.so over a Unix socket.
             Runs in the foreground until SIGTERM; SIGHUP makes it read its configuration again. See docs/daemon.md.
-            --status says where programs of this user have the tokens, and which private daemon serves them.
-            --stop ends the private daemons that programs of this user have started for the store.
+            --status shows where this user's programs find the tokens, and which private daemon serves them.
+            --stop stops the private daemons that this user's programs have started for the store.
             """;
     private static final Map<String, String> OPTIONS = Map.of(
             "--config", "FERROHSM_CONF",
@@ -91,8 +91,8 @@ public final class Daemon {
                     System.out.println(
                             switch (ended) {
                                 case 0 -> "No private daemon serves this store.";
-                                case 1 -> "Ended the private daemon.";
-                                default -> "Ended " + ended + " private daemons.";
+                                case 1 -> "Stopped the private daemon.";
+                                default -> "Stopped " + ended + " private daemons.";
                             });
                 }
                 case "--status" ->
@@ -189,7 +189,7 @@ public final class Daemon {
         try {
             server.change(HsmConfig.load(environment).daemon());
             log.say(
-                    "read the configuration again; changes to the store, the socket or the limits for each user need a restart");
+                    "reloaded the configuration; changes to the store, the socket or the limits for each user need a restart");
         } catch (HsmException e) {
             log.say("kept the old configuration: " + e.getMessage());
         }

@@ -72,7 +72,7 @@ final class PrivateDaemon {
     private static Object known(Path file) throws IOException {
         Object identity = identity(file);
         if (identity == null) {
-            throw new IOException(file + " has gone while the daemon was starting");
+            throw new IOException(file + " disappeared while the daemon was starting");
         }
         return identity;
     }
@@ -86,7 +86,7 @@ final class PrivateDaemon {
             for (Map.Entry<Path, Object> file : files.entrySet()) {
                 if (!file.getValue().equals(identity(file.getKey()))) {
                     log.say(file.getKey()
-                            + " is no longer the file that this daemon has open: it ends with its last session");
+                            + " is no longer the file that this daemon has open: the daemon will exit after its last session");
                     current = false;
                     removeSocket();
                     break;

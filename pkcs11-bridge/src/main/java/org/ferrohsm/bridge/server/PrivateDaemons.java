@@ -73,7 +73,7 @@ public final class PrivateDaemons {
                 .isPresent()) {
             if (System.nanoTime() - end > 0) {
                 throw Fault.FUNCTION_FAILED.because(
-                        "the daemon, process " + daemon.process() + ", has not ended within " + MOST_SECONDS + " s");
+                        "the daemon, process " + daemon.process() + ", did not exit within " + MOST_SECONDS + " s");
             }
             LockSupport.parkNanos(LOOK_NANOS);
         }

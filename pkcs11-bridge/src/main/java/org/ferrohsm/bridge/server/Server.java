@@ -171,7 +171,7 @@ final class Server {
                         stream.timeout(STRANGER_SECONDS);
                         stream.receive(ByteBuffer.allocateDirect(1));
                     } catch (IOException e) {
-                        around.log().detail("ended a connection: " + e.getMessage());
+                        around.log().detail("closed a connection: " + e.getMessage());
                     }
                 },
                 () -> {
@@ -203,7 +203,7 @@ final class Server {
                 try {
                     task.run();
                 } catch (OutOfMemoryError e) {
-                    around.log().say("ended a connection for lack of memory");
+                    around.log().say("closed a connection for lack of memory");
                 } finally {
                     cleanup.run();
                 }

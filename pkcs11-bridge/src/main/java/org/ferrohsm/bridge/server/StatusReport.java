@@ -31,7 +31,7 @@ final class StatusReport {
     /** All of it, a line each; the first says where. */
     List<String> lines() {
         List<String> lines = new ArrayList<>();
-        lines.add("Programs with the PKCS#11 library have the tokens " + place());
+        lines.add("PKCS#11 programs find the tokens " + place());
         for (PrivateDaemons.Log daemon : daemons.of(config)) {
             lines.add("Process " + daemon.process() + " serves " + daemon.store() + starter(daemon) + "; "
                     + connections(daemon) + "; ends " + config.daemon().lingerSeconds()

@@ -138,7 +138,7 @@ final class Database {
             int version = session.value("PRAGMA user_version", row -> row.getInt(1));
             if (application != Schema.APPLICATION_ID) {
                 throw new StoreException(
-                        Kind.DAMAGED, "The file " + file + " is another program's database; name another path", null);
+                        Kind.DAMAGED, "The file " + file + " is another program's database; choose another path", null);
             }
             if (version > Schema.VERSION) {
                 throw new StoreException(

@@ -42,7 +42,7 @@ final class StoreFiles {
     static void check(Path file) throws IOException {
         if (!Files.isRegularFile(file)) {
             throw new StoreException(
-                    Kind.INACCESSIBLE, "The store " + file + " is not a regular file; name another path", null);
+                    Kind.INACCESSIBLE, "The store " + file + " is not a regular file; choose another path", null);
         }
         Path folder = folder(file);
         if (!Files.isReadable(file) || !Files.isWritable(file) || !Files.isWritable(folder)) {

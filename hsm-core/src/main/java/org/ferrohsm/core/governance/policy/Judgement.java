@@ -110,7 +110,7 @@ final class Judgement {
         boolean named = policy.rules().stream().anyMatch(rule -> rule.covers(GovernedOperation.EXPORT, ask.key()));
         for (PolicyRule rule : covering) {
             if (!named && !rule.limits().isEmpty()) {
-                return Optional.of(rule.named() + ": its limit would not hold for the key elsewhere");
+                return Optional.of(rule.named() + ": its limit would not apply to an exported copy of the key");
             }
             Optional<String> objection = named ? Optional.empty() : rule.objection(mechanism, account, now);
             if (objection.isPresent()) {
