@@ -130,6 +130,7 @@
                 <include>org/ferrohsm/jca/KeyStoreTest.java</include>
                 <include>org/ferrohsm/jca/SignatureTest.java</include>
                 <include>org/ferrohsm/jca/CipherTest.java</include>
+                <include>org/ferrohsm/jca/RsaCipherTest.java</include>
                 <include>org/ferrohsm/jca/ManyThreadsTest.java</include>
                 <include>org/ferrohsm/jca/tls/ServerTest.java</include>
               </includes>

@@ -46,6 +46,8 @@ finish() {
         echo "Section: utils"
         echo "Priority: optional"
         echo "Depends: $2"
+        # Without the command there is no private daemon, and every program starts Java itself.
+        [ "$1" != libferrohsm-pkcs11 ] || echo "Recommends: ferrohsm"
         echo "Installed-Size: $(find "$package" -type f -printf '%s\n' | awk '{ size += int(($1 + 1023) / 1024) } END { print size }')"
         echo "Description: $3"
         fold -s -w 75 | sed 's/ *$//; s/^/ /'

@@ -298,53 +298,6 @@ class CipherTest {
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "RSA/ECB/PKCS1Padding",
-                "RSA/ECB/OAEPPadding",
-                "RSA/ECB/OAEPWithSHA-1AndMGF1Padding",
-                "RSA/ECB/OAEPWithSHA-256AndMGF1Padding",
-                "RSA/ECB/OAEPWithSHA-512AndMGF1Padding"
-            })
-    void the_token_decrypts_what_the_platform_encrypts(String transformation) throws Exception {
-        byte[] data = Arrays.copyOf(DATA, 40);
-        Cipher software = Cipher.getInstance(transformation, "SunJCE");
-        software.init(Cipher.ENCRYPT_MODE, rsa.getPublic());
-        Cipher token = Cipher.getInstance(transformation, provider);
-        token.init(Cipher.DECRYPT_MODE, rsa.getPrivate());
-        assertArrayEquals(data, token.doFinal(software.doFinal(data)));
-        Cipher named = Cipher.getInstance(transformation, provider);
-        named.init(Cipher.ENCRYPT_MODE, rsa.getPublic());
-        assertArrayEquals(data, token.doFinal(named.doFinal(data)));
-    }
-
-    @Test
-    void oaep_takes_explicit_parameters() throws Exception {
-        OAEPParameterSpec spec = new OAEPParameterSpec(
-                "SHA-256", "MGF1", MGF1ParameterSpec.SHA256, new PSource.PSpecified(new byte[] {1, 2}));
-        Cipher software = Cipher.getInstance("RSA/ECB/OAEPPadding", "SunJCE");
-        software.init(Cipher.ENCRYPT_MODE, rsa.getPublic(), spec);
-        byte[] encrypted = software.doFinal(IV);
-        Cipher token = Cipher.getInstance("RSA/ECB/OAEPPadding", provider);
-        token.init(Cipher.DECRYPT_MODE, rsa.getPrivate(), spec);
-        assertArrayEquals(IV, token.doFinal(encrypted));
-        assertEquals(
-                "SHA-256",
-                token.getParameters().getParameterSpec(OAEPParameterSpec.class).getDigestAlgorithm());
-        token.init(Cipher.DECRYPT_MODE, rsa.getPrivate());
-        assertThrows(BadPaddingException.class, () -> token.doFinal(encrypted));
-    }
-
-    @Test
-    void too_much_for_rsa_is_an_illegal_block_size() throws Exception {
-        Cipher token = Cipher.getInstance("RSA/ECB/PKCS1Padding", provider);
-        token.init(Cipher.ENCRYPT_MODE, rsa.getPublic());
-        assertThrows(IllegalBlockSizeException.class, () -> token.doFinal(DATA));
-        token.init(Cipher.DECRYPT_MODE, rsa.getPrivate());
-        assertThrows(IllegalBlockSizeException.class, () -> token.doFinal(DATA, 0, 17));
-    }
-
-    @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void selection_finds_the_key_s_own_provider(boolean first) throws Exception {
         Security.insertProviderAt(provider, first ? 1 : Security.getProviders().length + 1);
@@ -413,7 +366,6 @@ class CipherTest {
         byte[] encrypted = one.doFinal(DATA);
         one.init(Cipher.DECRYPT_MODE, opaque, new IvParameterSpec(IV));
         assertArrayEquals(DATA, one.doFinal(encrypted));
-        assertNotNull(unwrapped);
     }
 
     private @Nullable AlgorithmParameterSpec freshParameters(String transformation) {
