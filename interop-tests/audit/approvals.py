@@ -5,10 +5,15 @@ which stands beside it.
 """
 import base64
 import hashlib
+import json
+import pathlib
 import re
+import subprocess
+import tempfile
+import urllib.parse
 import uuid
 
-from auditlog import NotCanonical, Reader, fields, openssl_verifies
+from auditlog import NotCanonical, Reader, check, decode, fields, openssl_verifies
 
 REQUEST_FIELDS = {
     1: (int, None, False), 2: (bytes, 16, False), 3: (bytes, 32, False), 4: (bytes, 16, False), 5: (str, None, False),
@@ -18,12 +23,15 @@ REQUEST_FIELDS = {
     20: (int, None, False), 21: (int, None, False), 22: (dict, None, True), 23: (int, None, True),
     24: (int, None, True), 25: (str, None, True), 26: (str, None, True),
 }
-# Version 2 adds the caller.
+# Version 2 adds the caller. Version 3 has the same fields, and accepts passkeys.
 REQUEST_FIELDS_2 = REQUEST_FIELDS | {27: (dict, None, False)}
 VOTE_FIELDS = {
     1: (int, None, False), 2: (bytes, 32, False), 3: (int, None, False), 4: (bytes, 32, False), 5: (int, None, False),
     6: (bytes, 64, False),
 }
+VOTE_FIELDS_2 = VOTE_FIELDS | dict.fromkeys((4, 6, 7, 8), (bytes, None, False))
+PASSKEY_FIELDS = {1: (bytes, None, False), 2: (str, None, False), 3: (bytes, None, False), 4: (int, None, False)}
+ED25519_KEY_LENGTH = 44
 
 
 def digest(purpose, data):
@@ -54,18 +62,45 @@ def armoured(path, what, *versions):
 
 class Request:
     def __init__(self, path):
-        data, value = armoured(path, "request", REQUEST_FIELDS, REQUEST_FIELDS_2)
+        data, value = armoured(path, "request", REQUEST_FIELDS, REQUEST_FIELDS_2, REQUEST_FIELDS_2)
         self.id = str(uuid.UUID(bytes=value[2]))
         self.digest = digest(b"ferrohsm-approval-request-v1", data)
         self.subject = digest(b"ferrohsm-approval-subject-v1", part(data, value, range(4, 12)))
+
+
+def passkey_signed(key, vote):
+    with tempfile.TemporaryDirectory() as folder:
+        for name, content in ("key", key), ("message", vote[7] + hashlib.sha256(vote[8]).digest()), ("signature", vote[6]):
+            pathlib.Path(folder, name).write_bytes(content)
+        command = "openssl pkeyutl -verify -pubin -keyform DER -inkey key -rawin -in message -sigfile signature"
+        hashing = [] if len(key) == ED25519_KEY_LENGTH else ["-digest", "sha256"]
+        return subprocess.run(command.split() + hashing, cwd=folder, capture_output=True).returncode == 0
+
+
+def is_for_vote(origin, vote):
+    """Whether a verified user made the assertion for this vote, on the passkey's own page."""
+    challenge = digest(b"ferrohsm-approval-vote-v2", vote[2] + bytes([vote[3]]) + vote[5].to_bytes(8, "big"))
+    expected = {"type": "webauthn.get", "challenge": base64.urlsafe_b64encode(challenge).decode().rstrip("="), "origin": origin}
+    try:
+        client = json.loads(vote[8])
+        return (expected.items() <= client.items() and not client.get("crossOrigin") and vote[7][32] & 5 == 5
+                and vote[7][:32] == hashlib.sha256(urllib.parse.urlsplit(origin).hostname.encode()).digest())
+    except (ValueError, AttributeError, IndexError):
+        return False
 
 
 class Vote:
     VERDICTS = {1: "approve", 2: "deny", 3: "revoke"}
 
     def __init__(self, path):
-        data, value = armoured(path, "vote", VOTE_FIELDS)
+        data, value = armoured(path, "vote", VOTE_FIELDS, VOTE_FIELDS_2)
         self.request, self.verdict, self.key = value[2], self.VERDICTS.get(value[3]), value[4]
+        if value[1] == 2:
+            passkey = decode(value[4])
+            check(passkey, PASSKEY_FIELDS)
+            self.key = hashlib.sha256(passkey[1]).digest()[:12]
+            self.is_right = self.verdict is not None and passkey_signed(passkey[1], value) and is_for_vote(passkey[2], value)
+            return
         signed = b"ferrohsm-approval-vote-v1\0" + part(data, value, range(1, 6))
         self.is_right = self.verdict is not None and openssl_verifies(self.key, signed, value[6])
 

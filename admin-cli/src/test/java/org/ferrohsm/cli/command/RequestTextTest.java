@@ -57,7 +57,8 @@ class RequestTextTest {
                 3,
                 1,
                 null,
-                null));
+                null,
+                false));
     }
 
     private static List<String> lastRows(Dossier request) {

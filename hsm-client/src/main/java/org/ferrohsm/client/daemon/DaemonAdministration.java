@@ -9,8 +9,11 @@ import java.util.Arrays;
 import java.util.List;
 import org.ferrohsm.core.admin.Administration;
 import org.ferrohsm.core.admin.AuditOperations;
+import org.ferrohsm.core.admin.ClientOperations;
 import org.ferrohsm.core.admin.GovernanceOperations;
+import org.ferrohsm.core.admin.IssuerOperations;
 import org.ferrohsm.core.admin.KeyOperations;
+import org.ferrohsm.core.admin.ServiceOperations;
 import org.ferrohsm.core.admin.StoreOperations;
 import org.ferrohsm.core.admin.TokenOperations;
 import org.ferrohsm.wire.Call;
@@ -25,7 +28,10 @@ record DaemonAdministration(DaemonCryptoki daemon, String group) implements Invo
                 proxy(daemon, "keys", KeyOperations.class),
                 proxy(daemon, "governance", GovernanceOperations.class),
                 proxy(daemon, "audit", AuditOperations.class),
-                proxy(daemon, "store", StoreOperations.class));
+                proxy(daemon, "store", StoreOperations.class),
+                proxy(daemon, "clients", ClientOperations.class),
+                proxy(daemon, "issuers", IssuerOperations.class),
+                proxy(daemon, "service", ServiceOperations.class));
     }
 
     private static <T> T proxy(DaemonCryptoki daemon, String group, Class<T> type) {

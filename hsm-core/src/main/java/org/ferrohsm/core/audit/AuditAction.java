@@ -80,6 +80,16 @@ public enum AuditAction {
     POLICY_CHANGE,
     /** A token has other approvers. */
     PEOPLE_CHANGE,
+    /** A client of the HTTP service, or one of its credentials, was added, changed or removed. */
+    CLIENT_CHANGE,
+    /** A client tried something that its rights do not allow. */
+    CLIENT_CALL,
+    /** A client began a request that is part of a distributed trace. */
+    CLIENT_TRACE,
+    /** A client fetched the result of an approved call again. */
+    RESULT_READ,
+    /** A JWT issuer or its keys changed. */
+    ISSUER_CHANGE,
 
     /** All tokens were written to a file. */
     BACKUP,

@@ -396,4 +396,9 @@ public final class AuditLog implements AutoCloseable {
             forget();
         }
     }
+
+    /** Fails if the log would refuse to record a new operation. */
+    public void requireAdmission(StoreReader tx) {
+        admission.check(tx);
+    }
 }

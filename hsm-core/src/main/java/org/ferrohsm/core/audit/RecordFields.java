@@ -26,7 +26,16 @@ public final class RecordFields {
     }
 
     public static RecordFields parse(byte[] bytes) {
-        if (!(CborReader.decode(bytes) instanceof CborValue.Dictionary dictionary)) {
+        return parse(bytes, CborReader.MAX_LENGTH);
+    }
+
+    /** For rows that the token has sealed itself, which it must be able to read however long they are. */
+    public static RecordFields parseSealed(byte[] bytes) {
+        return parse(bytes, Integer.MAX_VALUE);
+    }
+
+    private static RecordFields parse(byte[] bytes, int maxLength) {
+        if (!(CborReader.decode(bytes, maxLength) instanceof CborValue.Dictionary dictionary)) {
             throw new CborException("not a map");
         }
         return of(dictionary);

@@ -69,6 +69,7 @@ import org.ferrohsm.core.token.Transactions;
 import org.ferrohsm.store.Stores;
 import org.ferrohsm.store.api.StoreException;
 import org.ferrohsm.store.api.TokenStore;
+import org.jspecify.annotations.Nullable;
 
 /** Everything of one store, wired by hand: what a door opens, and closes when it is done. */
 public final class HsmRuntime implements AutoCloseable {
@@ -99,6 +100,10 @@ public final class HsmRuntime implements AutoCloseable {
     private final Anchoring anchoring;
     private final Checkpoints checkpoints;
     private final AuditWorker worker;
+    private final Slots directory;
+    private final GovernanceTime time;
+    private final Governance governed;
+    private volatile @Nullable ClientServices clientServices;
     private final Set<Application> applications = ConcurrentHashMap.newKeySet();
 
     private HsmRuntime(
@@ -128,7 +133,7 @@ public final class HsmRuntime implements AutoCloseable {
         stateRoot = new StateRoot(root, random);
         Transactions transactions = new Transactions(store);
         ObjectSealer sealer = new ObjectSealer(random);
-        Slots directory = new Slots(transactions, root, random);
+        directory = new Slots(transactions, root, random);
         ObjectWriter writer = new ObjectWriter(
                 transactions, directory, sealer, stateRoot, new KeyBindings(root, random), audit, Quota.NONE);
         LastRows rows = new LastRows(transactions, directory, stateRoot, audit);
@@ -137,9 +142,9 @@ public final class HsmRuntime implements AutoCloseable {
         MechanismTable mechanisms = Families.table(engines);
         ObjectResolver resolver = new ObjectResolver();
         Ballot ballot = new Ballot(engines);
-        GovernanceTime time = new GovernanceTime(clock, nanos, Machine.boot());
+        time = new GovernanceTime(clock, nanos, Machine.boot());
         Ledger ledger = new Ledger(root, audit, time, random);
-        Governance governed = new Governance(transactions, directory, ledger, audit, ballot, random, clock);
+        governed = new Governance(transactions, directory, ledger, audit, ballot, random, clock);
         governance = new GovernanceService(governed, mechanisms);
         awaited = new AwaitedCalls(governed, System::nanoTime, config.approvalWait());
         saved = new SavedCalls(governed, mechanisms, random);
@@ -276,6 +281,10 @@ public final class HsmRuntime implements AutoCloseable {
         if (applications.remove(application)) {
             stagedBackups.discard(application);
             gate.sessionsClosed(application.close());
+            ClientServices services = clientServices;
+            if (services != null) {
+                services.logins().endAll(application::equals);
+            }
         }
     }
 
@@ -365,6 +374,19 @@ public final class HsmRuntime implements AutoCloseable {
         return governance;
     }
 
+    /** The parts behind the HTTP service. */
+    public ClientServices clientServices() {
+        ClientServices services = clientServices;
+        return services != null ? services : wireClientServices();
+    }
+
+    private synchronized ClientServices wireClientServices() {
+        if (clientServices == null) {
+            clientServices = ClientServices.of(this, governed, directory, gate, leases, time);
+        }
+        return clientServices;
+    }
+
     public HealthService health() {
         return health;
     }
@@ -385,6 +407,10 @@ public final class HsmRuntime implements AutoCloseable {
             application.close();
         }
         try {
+            ClientServices services = clientServices;
+            if (services != null) {
+                services.logins().endAll(application -> true);
+            }
             leases.closeAll();
             audit.refusals().closeAll();
         } finally {

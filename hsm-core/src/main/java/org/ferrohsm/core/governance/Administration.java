@@ -3,8 +3,8 @@
 package org.ferrohsm.core.governance;
 
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import org.ferrohsm.core.audit.AuditAction;
@@ -17,6 +17,7 @@ import org.ferrohsm.core.governance.approval.RequestState;
 import org.ferrohsm.core.governance.approval.Vote;
 import org.ferrohsm.core.governance.ledger.Book;
 import org.ferrohsm.core.governance.people.Approver;
+import org.ferrohsm.core.governance.people.Passkey;
 import org.ferrohsm.core.governance.people.People;
 import org.ferrohsm.core.governance.policy.GovernedOperation;
 import org.ferrohsm.core.governance.policy.PolicyDocument;
@@ -91,7 +92,7 @@ public final class Administration {
                 before -> before.plus(approver),
                 "enrol " + approver.name() + ", a key of " + approver.person() + ", in " + Deed.some(approver.groups())
                         + (approver.accounts().isEmpty() ? "" : ", who asks as " + Deed.some(approver.accounts()))
-                        + ": " + HexFormat.of().formatHex(approver.key()),
+                        + ": " + Passkey.describe(approver.key()),
                 approver.name());
     }
 
@@ -143,9 +144,11 @@ public final class Administration {
     }
 
     private static void requireReachable(PolicyDocument policy, People people) {
-        for (Quorum quorum : policy.quorums()) {
-            if (!people.canMeet(quorum)) {
+        for (Map.Entry<Quorum, Boolean> each : policy.quorums().entrySet()) {
+            Quorum quorum = each.getKey();
+            if (!(each.getValue() ? people : people.withoutPasskeys()).canMeet(quorum)) {
                 throw Fault.ARGUMENTS_BAD.because("there are not enough approvers for " + quorum
+                        + (people.canMeet(quorum) ? ", where passkeys do not count" : "")
                         + ": enrol more first, or replace a key with `ferrohsm approver enroll NAME --public NEW.pub`");
             }
         }

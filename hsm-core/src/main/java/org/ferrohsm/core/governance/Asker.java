@@ -10,10 +10,15 @@ import org.jspecify.annotations.Nullable;
  *
  * @param purpose what the application says it is doing, for approvers; empty if it says nothing
  * @param session the session's handle, null outside a session
+ * @param account what policies and quorums identify the requester by
  */
-public record Asker(Actor actor, String purpose, @Nullable Long session) {
-    /** The account and, after a space, the name of the login if it has one. Policies and quorums identify a requester by them. */
-    public String account() {
-        return actor.login().isEmpty() ? actor.account() : actor.account() + " " + actor.login();
+public record Asker(Actor actor, String purpose, @Nullable Long session, String account) {
+    /** A program, which is identified by its account and, after a space, the name of its login if it has one. */
+    public Asker(Actor actor, String purpose, @Nullable Long session) {
+        this(
+                actor,
+                purpose,
+                session,
+                actor.login().isEmpty() ? actor.account() : actor.account() + " " + actor.login());
     }
 }

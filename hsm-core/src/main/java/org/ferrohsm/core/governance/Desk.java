@@ -138,7 +138,8 @@ final class Desk {
                 terms.useWithin().toMillis(),
                 uses == null ? 1 : uses,
                 emergency(book, terms),
-                deed.asker().actor());
+                deed.asker().actor(),
+                terms.passkeys());
         Dossier dossier = Dossier.opened(request);
         put(tx, book, dossier);
         AuditEvent.Builder event = about(deed.event(AuditAction.APPROVAL_REQUEST), dossier)
@@ -210,7 +211,7 @@ final class Desk {
 
     /** The terms of a review by a quorum: it waits as long as it takes. */
     static ApprovalTerms review(Quorum quorum) {
-        return new ApprovalTerms(quorum, REVIEW_WITHIN, REVIEW_WITHIN, null, null);
+        return new ApprovalTerms(quorum, REVIEW_WITHIN, REVIEW_WITHIN, null, null, false);
     }
 
     /**
@@ -283,6 +284,9 @@ final class Desk {
         AuditEvent.Builder event = about(AuditEvent.of(action).actor(approver.name()), next)
                 .detail("person", approver.person())
                 .detail("state", next.state().name().toLowerCase(Locale.ROOT));
+        if (approver.hasPasskey()) {
+            event.detail("signed-with", "passkey");
+        }
         if (emergency) {
             event.detail(BREAK_GLASS, next.request().quorum().toString());
         }

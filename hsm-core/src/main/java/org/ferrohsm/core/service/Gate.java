@@ -160,9 +160,12 @@ public final class Gate {
     }
 
     /** Who a session's requests are from. */
-    static Asker asker(Session session) {
+    public static Asker asker(Session session) {
         session.access().notice();
-        return new Asker(session.access().actor(), session.application().purpose(), session.handle());
+        Session.Delegation client = session.delegation();
+        return client == null
+                ? new Asker(session.access().actor(), session.application().purpose(), session.handle())
+                : new Asker(session.access().actor(), client.purpose(), session.handle(), client.requester());
     }
 
     /** Who asks for something outside a session. */

@@ -120,15 +120,21 @@ public final class GovernanceService {
         return administration.vote(token, request, vote);
     }
 
-    private Given given(GovernedOperation operation, @Nullable Long mechanism) {
+    private Given given(GovernedOperation operation, @Nullable Long mechanism, boolean choosesNonce) {
         OptionalLong use = operation.use();
         return mechanism == null || use.isEmpty()
                 ? Given.NOTHING
-                : Given.of(mechanisms.require(mechanism), use.getAsLong(), true);
+                : Given.of(mechanisms.require(mechanism), use.getAsLong(), choosesNonce);
     }
 
     /** Why an operation would be allowed or refused now; nothing is done. */
     public Decision explain(Session session, long key, GovernedOperation operation, @Nullable Long mechanism) {
+        return explain(session, key, operation, mechanism, true);
+    }
+
+    /** The same, for a caller who may leave the nonce to the token. */
+    public Decision explain(
+            Session session, long key, GovernedOperation operation, @Nullable Long mechanism, boolean choosesNonce) {
         UUID token = session.access().token();
         HsmObject object = session.access().open(key, Fault.KEY_HANDLE_INVALID);
         InForce inForce = governance.inForce(token);
@@ -150,6 +156,6 @@ public final class GovernanceService {
                         mechanism,
                         null,
                         null,
-                        given(operation, mechanism)));
+                        given(operation, mechanism, choosesNonce)));
     }
 }

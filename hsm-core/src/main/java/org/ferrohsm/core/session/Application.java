@@ -139,6 +139,10 @@ public final class Application {
         return fixed == null ? present : fixed.clone();
     }
 
+    public boolean isClosed() {
+        return closed;
+    }
+
     /** Whether a session is open. */
     public boolean hasSessions() {
         return !sessions.isEmpty();

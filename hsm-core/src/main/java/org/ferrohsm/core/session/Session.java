@@ -42,6 +42,7 @@ public final class Session {
     private final CountDownLatch closing = new CountDownLatch(1);
     private @Nullable FindCursor find;
     private @Nullable UUID loginAsked;
+    private @Nullable Delegation delegation;
     private boolean loginGiven;
     private boolean patient;
     private boolean closed;
@@ -67,6 +68,17 @@ public final class Session {
         this.logouts = access.logouts();
         this.memory = application.quota().charge();
         memory.set(OVERHEAD);
+    }
+
+    /** The client of the HTTP service that a session works for, as approval requests name it. */
+    public record Delegation(String requester, String purpose) {}
+
+    public void actFor(Delegation client) {
+        delegation = client;
+    }
+
+    public @Nullable Delegation delegation() {
+        return delegation;
     }
 
     public Application application() {

@@ -159,7 +159,7 @@ public final class Slots {
      *
      * @throws HsmException USER_NOT_LOGGED_IN
      */
-    void requireSame(StoreReader reader, UUID token, Initialisation known) {
+    public void requireSame(StoreReader reader, UUID token, Initialisation known) {
         if (!initialisation(reader, token).equals(known)) {
             throw Fault.USER_NOT_LOGGED_IN.because(
                     "the token has been initialised again, which ended every login to it");

@@ -52,7 +52,7 @@ public final class TokenKeys implements AutoCloseable {
     }
 
     /** What the token was when these keys were made; they are good for nothing after the next C_InitToken. */
-    Initialisation initialisation() {
+    public Initialisation initialisation() {
         return initialisation;
     }
 

@@ -45,7 +45,8 @@ class RequestRoomTest {
                 1,
                 1,
                 null,
-                null));
+                null,
+                false));
         open.add(dossier);
         return dossier;
     }

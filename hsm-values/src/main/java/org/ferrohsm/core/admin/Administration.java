@@ -13,4 +13,7 @@ public record Administration(
         KeyOperations keys,
         GovernanceOperations governance,
         AuditOperations audit,
-        StoreOperations store) {}
+        StoreOperations store,
+        ClientOperations clients,
+        IssuerOperations issuers,
+        ServiceOperations service) {}

@@ -122,7 +122,32 @@ public enum ConfigKey {
     DAEMON_LINGER(
             "daemon.linger-seconds",
             "120",
-            "How many seconds a private daemon keeps running after its last session has closed, 0 to 86400.");
+            "How many seconds a private daemon keeps running after its last session has closed, 0 to 86400."),
+    SERVE_LISTEN(
+            "serve.listen",
+            "https://127.0.0.1:8443",
+            "Where the HTTP service accepts API tokens and serves its pages. http:// works on loopback addresses only."),
+    SERVE_LISTEN_MTLS("serve.listen-mtls", "", "A second https:// address, for programs with client certificates."),
+    SERVE_URL(
+            "serve.url",
+            "",
+            "The address at which people reach the service, for links and for its own certificate. If not set, it follows from serve.listen."),
+    SERVE_FOLDER(
+            "serve.folder",
+            "${config}/service",
+            "The service's files: tls.crt, tls.key, and certificate credentials in clients/."),
+    SERVE_RATE(
+            "serve.rate",
+            "200",
+            "How many calls a second one client can make to a service, with bursts of twice as many."),
+    SERVE_CONNECTIONS("serve.connections", "512", "How many connections the service accepts at once."),
+    SERVE_OTLP(
+            "serve.otlp", "", "An OpenTelemetry collector that takes traces over HTTP, such as http://localhost:4318."),
+    SERVE_KMS_SOCKET(
+            "serve.kms.socket",
+            "",
+            "A Unix socket on which the service is a KMS v2 plugin for Kubernetes, with the API token in kms.token in serve.folder."),
+    SERVE_KMS_KEY("serve.kms.key", "kubernetes", "The label of the key that the plugin uses.");
 
     private final String key;
     private final String byDefault;

@@ -25,7 +25,9 @@ final class Places {
             ConfigKey.AUDIT_KEY_FOLDER,
             ConfigKey.AUDIT_ANCHOR_FOLDER,
             ConfigKey.AUDIT_ANCHOR_S3_KEY_FILE,
-            ConfigKey.DAEMON_SOCKET);
+            ConfigKey.DAEMON_SOCKET,
+            ConfigKey.SERVE_FOLDER,
+            ConfigKey.SERVE_KMS_SOCKET);
     private static final String SQLITE = "sqlite:";
     private static final Pattern ANCHOR_IN_FILE = Pattern.compile("((?:file|git):)(.+)");
     private static final Pattern VARIABLE = Pattern.compile("\\$(\\{[^}]*}|[A-Za-z_]\\w*)");

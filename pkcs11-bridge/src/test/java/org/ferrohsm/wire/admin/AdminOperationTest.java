@@ -166,7 +166,8 @@ class AdminOperationTest {
             case "Optional" -> Optional.empty();
             case "Enrollment" ->
                 new GovernanceOperations.Enrollment("ann", "ann", new byte[32], List.of("board"), List.of());
-            default -> throw new AssertionError("add a sample of " + type);
+            case "List" -> List.of();
+            default -> type.isEnum() ? type.getEnumConstants()[0] : sampleRecord(type);
         };
     }
 
@@ -209,5 +210,15 @@ class AdminOperationTest {
             case "UUID" -> "uuid";
             default -> "z " + Arrays.toString(Objects.requireNonNull(plain.getEnumConstants(), plain.getName()));
         };
+    }
+
+    private static Object sampleRecord(Class<?> type) {
+        try {
+            return type.getConstructors()[0].newInstance(Arrays.stream(type.getRecordComponents())
+                    .map(field -> sample(field.getName(), field.getType()))
+                    .toArray());
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException("add a sample of " + type, e);
+        }
     }
 }

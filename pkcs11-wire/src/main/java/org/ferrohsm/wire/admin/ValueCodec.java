@@ -23,6 +23,14 @@ import org.ferrohsm.wire.codec.TemplateWriter;
  * peer chooses neither which classes are created nor how deeply they nest.
  */
 final class ValueCodec {
+    /** Looking these up takes longer than a signature, and the HTTP service sends records with every call. */
+    private static final ClassValue<RecordComponent[]> FIELDS = new ClassValue<>() {
+        @Override
+        protected RecordComponent[] computeValue(Class<?> type) {
+            return type.getRecordComponents();
+        }
+    };
+
     private ValueCodec() {}
 
     static void write(Object value, WireWriter out) {
@@ -103,7 +111,7 @@ final class ValueCodec {
 
     private static void writeRecord(Record value, WireWriter out) {
         try {
-            for (RecordComponent field : value.getClass().getRecordComponents()) {
+            for (RecordComponent field : FIELDS.get(value.getClass())) {
                 write(field.getAccessor().invoke(value), out);
             }
         } catch (ReflectiveOperationException e) {
@@ -112,7 +120,7 @@ final class ValueCodec {
     }
 
     private static Object readRecord(Class<?> type, WireReader in, int maxItems) {
-        RecordComponent[] fields = type.getRecordComponents();
+        RecordComponent[] fields = FIELDS.get(type);
         Class<?>[] types = new Class<?>[fields.length];
         Object[] values = new Object[fields.length];
         for (int i = 0; i < fields.length; i++) {

@@ -3,7 +3,10 @@
 package org.ferrohsm.core.admin.local;
 
 import java.util.UUID;
+import java.util.function.Function;
+import org.ferrohsm.core.access.ClientCall;
 import org.ferrohsm.core.admin.Administration;
+import org.ferrohsm.core.boot.ClientServices;
 import org.ferrohsm.core.boot.HsmRuntime;
 import org.ferrohsm.core.session.Application;
 import org.ferrohsm.core.session.Session;
@@ -17,7 +20,10 @@ public record LocalAdministration(HsmRuntime runtime, Application application) {
                 new LocalKeys(this),
                 new LocalGovernance(this),
                 new LocalAudit(this),
-                new LocalStore(this));
+                new LocalStore(this),
+                new LocalClients(this),
+                new LocalIssuers(this),
+                new LocalService(this));
     }
 
     Session session(long handle) {
@@ -32,5 +38,13 @@ public record LocalAdministration(HsmRuntime runtime, Application application) {
     HsmRuntime asOfficer(String action) {
         application.caller().requireOfficer(action);
         return runtime;
+    }
+
+    ClientServices services() {
+        return runtime.clientServices();
+    }
+
+    <T> T asClient(String credential, Function<ClientCall, T> work) {
+        return services().logins().as(application, credential, work);
     }
 }

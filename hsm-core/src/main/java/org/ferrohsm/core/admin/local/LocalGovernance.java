@@ -70,8 +70,9 @@ record LocalGovernance(LocalAdministration hsm) implements GovernanceOperations 
 
     @Override
     public void enroll(long session, Enrollment one) {
-        if (one.key().length != Approver.KEY_LENGTH) {
-            throw Fault.ARGUMENTS_BAD.because("an approver's key must have " + Approver.KEY_LENGTH + " bytes");
+        if (!Approver.isKey(one.key())) {
+            throw Fault.ARGUMENTS_BAD.because(
+                    "an approver's key must have " + Approver.KEY_LENGTH + " bytes, or be a valid passkey");
         }
         Approver approver = new Approver(
                 one.name(), one.person(), one.key(), new TreeSet<>(one.groups()), new TreeSet<>(one.accounts()));
@@ -105,7 +106,7 @@ record LocalGovernance(LocalAdministration hsm) implements GovernanceOperations 
         return service().vote(hsm.token(session), id, decode(vote)).encode();
     }
 
-    private static Vote decode(byte[] vote) {
+    static Vote decode(byte[] vote) {
         try {
             return Vote.decode(vote);
         } catch (CborException e) {

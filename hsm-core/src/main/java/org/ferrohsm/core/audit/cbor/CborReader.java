@@ -35,8 +35,13 @@ public final class CborReader {
      * @throws CborException if it is not exactly one value in its deterministic encoding, within the bounds
      */
     public static CborValue decode(byte[] input) {
-        if (input.length > MAX_LENGTH) {
-            throw new CborException("longer than " + MAX_LENGTH + " bytes");
+        return decode(input, MAX_LENGTH);
+    }
+
+    /** The same, with another limit. */
+    public static CborValue decode(byte[] input, int maxLength) {
+        if (input.length > maxLength) {
+            throw new CborException("longer than " + maxLength + " bytes");
         }
         CborReader reader = new CborReader(input);
         CborValue value = reader.value(0);

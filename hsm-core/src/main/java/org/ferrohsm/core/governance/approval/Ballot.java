@@ -17,6 +17,7 @@ import java.util.Set;
 import org.ferrohsm.core.engine.Engines;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.governance.people.Approver;
+import org.ferrohsm.core.governance.people.Passkey;
 import org.ferrohsm.core.governance.people.People;
 import org.ferrohsm.core.governance.policy.Quorum;
 
@@ -91,7 +92,7 @@ public final class Ballot {
     /** Whether these votes, each looked at again, are enough in an emergency. */
     public boolean isMetInEmergency(Request request, Collection<Vote> votes, People people) {
         Emergency emergency = request.emergency();
-        return emergency != null && isMet(emergency.quorum(), request, votes, people);
+        return emergency != null && isMet(emergency.quorum(), request, votes, people.withoutPasskeys());
     }
 
     /** Whether these votes, each looked at again, are enough. */
@@ -125,6 +126,15 @@ public final class Ballot {
         Emergency emergency = request.emergency();
         if (!isAmong(request.quorum(), approver) && (emergency == null || !isAmong(emergency.quorum(), approver))) {
             return Optional.of("this takes " + request.quorum());
+        }
+        Assertion assertion = vote.assertion();
+        if (approver.hasPasskey() != (assertion != null)) {
+            return Optional.of("it does not match the kind of key");
+        }
+        if (assertion != null) {
+            return request.passkeys() && isAmong(request.quorum(), approver)
+                    ? assertion.objection(vote, Passkey.decode(vote.key()).orElseThrow(), engines)
+                    : Optional.of("the policy requires a key file for this request");
         }
         return verifies(vote) ? Optional.empty() : Optional.of("its signature is wrong");
     }

@@ -103,7 +103,7 @@ public record Dossier(
 
     /** What {@link #encode} gave; {@link CborException} if it is something else. */
     public static Dossier decode(byte[] bytes) {
-        RecordFields fields = RecordFields.parse(bytes);
+        RecordFields fields = RecordFields.parseSealed(bytes);
         if (fields.number(1) != FORMAT) {
             throw new CborException("unsupported format version");
         }

@@ -33,6 +33,7 @@ import org.jspecify.annotations.Nullable;
  * @param uses how often it may be used; 1 unless it is an activation
  * @param emergency the way in an emergency, null if there is none
  * @param caller the process that opened it; null in requests of version 1
+ * @param passkeys whether votes by passkey count
  */
 public record Request(
         UUID id,
@@ -50,10 +51,12 @@ public record Request(
         long useWithin,
         long uses,
         @Nullable Emergency emergency,
-        @Nullable Actor caller) {
+        @Nullable Actor caller,
+        boolean passkeys) {
     private static final String DIGEST = "ferrohsm-approval-request-v1";
     private static final long WITHOUT_CALLER = 1;
     private static final long WITH_CALLER = 2;
+    private static final long WITH_PASSKEYS = 3;
 
     /** Whether it opens a key for a time and not for one operation. */
     public boolean isActivation() {
@@ -68,7 +71,7 @@ public record Request(
     /** The canonical bytes. */
     public byte[] encode() {
         RecordFields fields = new RecordFields();
-        fields.put(1, caller == null ? WITHOUT_CALLER : WITH_CALLER);
+        fields.put(1, caller == null ? WITHOUT_CALLER : passkeys ? WITH_PASSKEYS : WITH_CALLER);
         fields.put(2, id);
         fields.put(3, nonce);
         subject.put(fields);
@@ -103,7 +106,7 @@ public record Request(
     public static Request decode(byte[] bytes) {
         RecordFields fields = RecordFields.parse(bytes);
         long version = fields.number(1);
-        if (version != WITHOUT_CALLER && version != WITH_CALLER) {
+        if (version < WITHOUT_CALLER || version > WITH_PASSKEYS) {
             throw new CborException("unsupported format version");
         }
         long opened = fields.number(18);
@@ -123,7 +126,8 @@ public record Request(
                 fields.number(20),
                 fields.number(21),
                 emergency(fields, opened),
-                version == WITH_CALLER ? Actor.decode(fields.optionalDictionary(27)) : null);
+                version >= WITH_CALLER ? Actor.decode(fields.optionalDictionary(27)) : null,
+                version == WITH_PASSKEYS);
         fields.requireNoMore();
         return request;
     }

@@ -8,20 +8,34 @@ import org.ferrohsm.core.audit.cbor.CborException;
 import org.ferrohsm.core.audit.cbor.CborWriter;
 import org.ferrohsm.core.governance.people.Approver;
 import org.ferrohsm.core.governance.people.ApproverKey;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A signed verdict on one request.
  *
  * @param request the request's digest
  * @param verdict what is said of it
- * @param key the approver's public key, 32 bytes
+ * @param key the approver's key, as it was enrolled
  * @param time milliseconds since 1970-01-01T00:00Z by the approver's clock
- * @param signature Ed25519 over {@link #signed}
+ * @param signature Ed25519 over {@link #signed}, or a passkey's over the assertion
+ * @param assertion null unless a passkey has signed
  */
-public record Vote(byte[] request, Verdict verdict, byte[] key, long time, byte[] signature) {
+public record Vote(
+        byte[] request,
+        Verdict verdict,
+        byte[] key,
+        long time,
+        byte[] signature,
+        @Nullable Assertion assertion) {
     private static final byte[] PURPOSE = "ferrohsm-approval-vote-v1\0".getBytes(StandardCharsets.US_ASCII);
     private static final long FORMAT = 1;
+    private static final long BY_PASSKEY = 2;
     private static final int SIGNATURE = 64;
+
+    /** A vote with a key file. */
+    public Vote(byte[] request, Verdict verdict, byte[] key, long time, byte[] signature) {
+        this(request, verdict, key, time, signature, null);
+    }
 
     /** A vote by a key's holder. */
     public static Vote cast(byte[] request, Verdict verdict, ApproverKey key, long time) {
@@ -56,21 +70,29 @@ public record Vote(byte[] request, Verdict verdict, byte[] key, long time, byte[
     public byte[] encode() {
         RecordFields fields = fields(request, verdict, key, time);
         fields.put(6, signature);
+        if (assertion != null) {
+            fields.put(1, BY_PASSKEY);
+            fields.put(7, assertion.authenticatorData());
+            fields.put(8, assertion.clientData());
+        }
         return CborWriter.encode(fields.dictionary());
     }
 
     /** What {@link #encode} gave; {@link CborException} if it is something else. */
     public static Vote decode(byte[] bytes) {
         RecordFields fields = RecordFields.parse(bytes);
-        if (fields.number(1) != FORMAT) {
+        long format = fields.number(1);
+        boolean passkey = format == BY_PASSKEY;
+        if (format != FORMAT && !passkey) {
             throw new CborException("unsupported format version");
         }
         Vote vote = new Vote(
                 fields.bytes(2, Subject.HASH),
                 Verdict.of(fields.number(3)),
-                fields.bytes(4, Approver.KEY_LENGTH),
+                passkey ? fields.anyBytes(4) : fields.bytes(4, Approver.KEY_LENGTH),
                 fields.number(5),
-                fields.bytes(6, SIGNATURE));
+                passkey ? fields.anyBytes(6) : fields.bytes(6, SIGNATURE),
+                passkey ? new Assertion(fields.anyBytes(7), fields.anyBytes(8)) : null);
         fields.requireNoMore();
         return vote;
     }

@@ -64,7 +64,7 @@ public final class Book {
     }
 
     static Book decode(UUID token, RowSealer sealer, byte[] plain, GovernanceTime time) {
-        RecordFields fields = RecordFields.parse(plain);
+        RecordFields fields = RecordFields.parseSealed(plain);
         long format = fields.number(1);
         if (format != FORMAT && format != FIRST_FORMAT) {
             throw new CborException("unsupported format version");
@@ -152,6 +152,11 @@ public final class Book {
                     + " is not the one that was written last: the store has been changed or damaged");
         }
         return Optional.of(sealer.open(token, name, sealed));
+    }
+
+    /** The hint of a row, empty if there is no such row. */
+    public Optional<byte[]> hint(String name) {
+        return Optional.ofNullable(rows.get(name)).map(mark -> Arrays.copyOfRange(mark, DIGEST, mark.length));
     }
 
     /** What tells a row from each other one, of whatever name and token. */

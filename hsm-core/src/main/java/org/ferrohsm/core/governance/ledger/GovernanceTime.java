@@ -34,7 +34,8 @@ public record GovernanceTime(Clock clock, LongSupplier nanos, String boot) {
         }
     }
 
-    Mark now(Mark last) {
+    /** The present, which is never before {@code last}. */
+    public Mark now(Mark last) {
         long counted = Math.max(0, nanos.getAsLong());
         long passed = boot.equals(last.boot) ? Math.max(0, counted - last.nanos) / NANOS_PER_MILLI : 0;
         return new Mark(Math.max(clock.millis(), last.millis + passed), counted, boot);

@@ -16,7 +16,7 @@ import org.ferrohsm.core.audit.cbor.CborValue;
  *
  * @param name the key's name, unique among a token's approvers
  * @param person whose it is; several keys may be one person's, who counts once
- * @param key an Ed25519 public key, 32 bytes (RFC 8032)
+ * @param key an Ed25519 public key, 32 bytes (RFC 8032), or an encoded {@link Passkey}
  * @param groups the groups that the person votes for with it
  * @param accounts the accounts under which the person runs programs, e.g. {@code uid:1000}: what they ask for, the
  *     person does not approve
@@ -28,10 +28,32 @@ public record Approver(String name, String person, byte[] key, Set<String> group
     /** What stands beside each element of a set. */
     private static final CborValue PRESENT = new CborValue.Unsigned(1);
 
-    /** Whether the person is a request's {@code requester}: by an account of theirs, or by their name. */
+    /** Whether the person is a request's {@code requester}: by an account of theirs, by their name, or as the owner of a client. */
     public boolean asks(String requester) {
         return Arrays.stream(requester.split(" ", -1))
-                .anyMatch(identity -> accounts.contains(identity) || person.equals(identity));
+                .anyMatch(identity -> accounts.contains(identity)
+                        || person.equals(identity)
+                        || Requesters.owner(person).equals(identity)
+                        || Requesters.client(person).equals(identity));
+    }
+
+    /** Whether an approver can have this key. */
+    public static boolean isKey(byte[] key) {
+        return key.length == KEY_LENGTH || Passkey.decode(key).isPresent();
+    }
+
+    public boolean hasPasskey() {
+        return key.length != KEY_LENGTH;
+    }
+
+    /** Whether both have the same key. A passkey stays the same under another id or origin. */
+    boolean sharesKeyWith(Approver other) {
+        return Arrays.equals(key, other.key)
+                || Passkey.decode(key)
+                        .flatMap(mine -> Passkey.decode(other.key)
+                                .filter(theirs -> Arrays.equals(mine.id(), theirs.id())
+                                        || Arrays.equals(mine.publicKey(), theirs.publicKey())))
+                        .isPresent();
     }
 
     CborValue.Dictionary encode() {
@@ -53,7 +75,7 @@ public record Approver(String name, String person, byte[] key, Set<String> group
         Approver approver = new Approver(
                 name,
                 fields.text(1),
-                fields.bytes(2, KEY_LENGTH),
+                fields.anyBytes(2),
                 elements(fields.optionalDictionary(3)),
                 elements(fields.optionalDictionary(4)));
         fields.requireNoMore();

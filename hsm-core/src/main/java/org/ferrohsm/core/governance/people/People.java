@@ -26,6 +26,7 @@ public final class People {
     public static final People NOBODY = new People(new TreeMap<>());
 
     private static final long FORMAT = 1;
+    private static final long WITH_PASSKEYS = 2;
     private static final int MAX_APPROVERS = 64;
 
     private final SortedMap<String, Approver> approvers;
@@ -61,11 +62,12 @@ public final class People {
         requireName(approver.name());
         requireName(approver.person());
         approver.groups().forEach(People::requireName);
-        if (approver.groups().isEmpty() || approver.key().length != Approver.KEY_LENGTH) {
-            throw Fault.ARGUMENTS_BAD.because("an approver needs a group and an Ed25519 key");
+        if (approver.groups().isEmpty() || !Approver.isKey(approver.key())) {
+            throw Fault.ARGUMENTS_BAD.because("an approver needs a group and an Ed25519 key or a passkey");
         }
-        with(approver.key())
-                .filter(other -> !other.name().equals(approver.name()))
+        all().stream()
+                .filter(other -> other.sharesKeyWith(approver) && !other.name().equals(approver.name()))
+                .findFirst()
                 .ifPresent(other -> {
                     throw Fault.ARGUMENTS_BAD.because("the key already belongs to " + other.name());
                 });
@@ -95,6 +97,13 @@ public final class People {
         return quorum.isMetBy(groupsByPerson(approvers.values()).values());
     }
 
+    /** Those who vote with key files. */
+    public People withoutPasskeys() {
+        SortedMap<String, Approver> fewer = new TreeMap<>(approvers);
+        fewer.values().removeIf(Approver::hasPasskey);
+        return new People(fewer);
+    }
+
     /** The groups of each person among some approvers. */
     public static Map<String, Set<String>> groupsByPerson(Collection<Approver> some) {
         Map<String, Set<String>> groups = new HashMap<>();
@@ -108,7 +117,7 @@ public final class People {
         SortedMap<CborValue.Key, CborValue> entries = new TreeMap<>();
         approvers.forEach((name, approver) -> entries.put(new CborValue.Text(name), approver.encode()));
         RecordFields fields = new RecordFields();
-        fields.put(1, FORMAT);
+        fields.put(1, all().stream().anyMatch(Approver::hasPasskey) ? WITH_PASSKEYS : FORMAT);
         if (!entries.isEmpty()) {
             fields.put(2, new CborValue.Dictionary(entries));
         }
@@ -117,8 +126,9 @@ public final class People {
 
     /** What {@link #encode} gave; {@link CborException} if it is something else. */
     public static People decode(byte[] bytes) {
-        RecordFields fields = RecordFields.parse(bytes);
-        if (fields.number(1) != FORMAT) {
+        RecordFields fields = RecordFields.parseSealed(bytes);
+        long format = fields.number(1);
+        if (format != FORMAT && format != WITH_PASSKEYS) {
             throw new CborException("unsupported format version");
         }
         SortedMap<String, Approver> approvers = new TreeMap<>();

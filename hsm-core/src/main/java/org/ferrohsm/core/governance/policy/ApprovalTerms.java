@@ -13,13 +13,15 @@ import org.jspecify.annotations.Nullable;
  * @param useWithin how long an approval, or an activation, may be used
  * @param activationUses null where each single operation is approved; else the quorum opens the key for so many uses
  * @param breakGlass the way in an emergency, null if there is none
+ * @param passkeys whether votes by passkey count towards {@code quorum}
  */
 public record ApprovalTerms(
         Quorum quorum,
         Duration decideWithin,
         Duration useWithin,
         @Nullable Long activationUses,
-        @Nullable BreakGlass breakGlass) {
+        @Nullable BreakGlass breakGlass,
+        boolean passkeys) {
     static final Duration DECIDE_WITHIN = Duration.ofHours(24);
     static final Duration USE_WITHIN = Duration.ofHours(1);
 
@@ -35,7 +37,8 @@ public record ApprovalTerms(
                 shorter(decideWithin, other.decideWithin),
                 shorter(useWithin, other.useWithin),
                 mine == null || theirs == null ? null : Long.valueOf(Math.min(mine, theirs)),
-                emergency == null || otherEmergency == null ? null : emergency.and(otherEmergency));
+                emergency == null || otherEmergency == null ? null : emergency.and(otherEmergency),
+                passkeys && other.passkeys);
     }
 
     private static Duration shorter(Duration one, Duration other) {

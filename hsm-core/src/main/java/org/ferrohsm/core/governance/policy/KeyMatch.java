@@ -23,30 +23,6 @@ record KeyMatch(Set<String> tags, Set<String> classes, List<String> labels) {
     boolean fits(KeyFacts key) {
         return (tags.isEmpty() || key.tags().stream().anyMatch(tags::contains))
                 && (classes.isEmpty() || classes.contains(key.className()))
-                && (labels.isEmpty() || labels.stream().anyMatch(pattern -> like(pattern, key.label())));
-    }
-
-    /** Without going back, as a regular expression would: programs choose labels, and a pattern may have many stars. */
-    private static boolean like(String pattern, String label) {
-        int star = pattern.indexOf('*');
-        if (star < 0) {
-            return pattern.equals(label);
-        }
-        int last = pattern.lastIndexOf('*');
-        int end = label.length() - (pattern.length() - last - 1);
-        if (end < star
-                || !label.startsWith(pattern.substring(0, star))
-                || !label.endsWith(pattern.substring(last + 1))) {
-            return false;
-        }
-        int at = star;
-        for (String part : pattern.substring(star, last).split("\\*", -1)) {
-            int found = label.indexOf(part, at);
-            if (found < 0 || found + part.length() > end) {
-                return false;
-            }
-            at = found + part.length();
-        }
-        return true;
+                && (labels.isEmpty() || Glob.matchesAny(labels, key.label()));
     }
 }

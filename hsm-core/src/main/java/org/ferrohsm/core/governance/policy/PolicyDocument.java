@@ -6,7 +6,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -102,17 +102,18 @@ public record PolicyDocument(
         return differences;
     }
 
-    /** Every quorum that the policy asks for. */
-    public Set<Quorum> quorums() {
-        Set<Quorum> all = new LinkedHashSet<>();
-        all.add(administration.quorum());
+    /** Every quorum that the policy asks for, and whether passkeys count wherever it does. */
+    public Map<Quorum, Boolean> quorums() {
+        Map<Quorum, Boolean> all = new LinkedHashMap<>();
+        all.put(administration.quorum(), false);
         for (PolicyRule rule : rules) {
             ApprovalTerms terms = rule.approval();
             if (terms != null) {
-                all.add(terms.quorum());
+                // After an emergency, this quorum reviews it with key files.
+                all.merge(terms.quorum(), terms.passkeys() && terms.breakGlass() == null, Boolean::logicalAnd);
                 BreakGlass glass = terms.breakGlass();
                 if (glass != null) {
-                    all.add(glass.quorum());
+                    all.put(glass.quorum(), false);
                 }
             }
         }

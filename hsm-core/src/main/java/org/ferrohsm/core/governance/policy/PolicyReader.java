@@ -62,6 +62,9 @@ public final class PolicyReader {
         if (administration == null || administration.activationUses() != null || administration.breakGlass() != null) {
             throw own.wrong("administration needs \"approvals\", and cannot have \"activation\" or \"break-glass\"");
         }
+        if (administration.passkeys()) {
+            throw own.wrong("passkeys cannot approve administration");
+        }
         List<PolicyRule> rules = new ArrayList<>();
         Set<String> names = new HashSet<>();
         for (JsonFields fields : document.objects("rules")) {
@@ -179,8 +182,9 @@ public final class PolicyReader {
             activation.requireNoMore();
         }
         BreakGlass glass = breakGlass(fields);
+        String passkeys = fields.optionalText("passkeys");
         if (counts.isEmpty()) {
-            if (decide != null || use != null || activation != null || glass != null) {
+            if (decide != null || use != null || activation != null || glass != null || passkeys != null) {
                 throw fields.wrong("approval settings need \"approvals\"");
             }
             return null;
@@ -191,7 +195,12 @@ public final class PolicyReader {
                     + " \"decide-within\"");
         }
         return new ApprovalTerms(
-                new Quorum(counts), waits, use == null ? ApprovalTerms.USE_WITHIN : duration(fields, use), uses, glass);
+                new Quorum(counts),
+                waits,
+                use == null ? ApprovalTerms.USE_WITHIN : duration(fields, use),
+                uses,
+                glass,
+                passkeys != null && effect(fields, "passkeys", passkeys));
     }
 
     private static SortedMap<String, Integer> counts(JsonFields fields) {

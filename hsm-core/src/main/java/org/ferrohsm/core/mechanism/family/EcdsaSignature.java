@@ -2,10 +2,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.mechanism.family;
 
+import java.util.Arrays;
+import java.util.Optional;
 import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.core.fault.HsmException;
 
 /** ECDSA signatures in the engines' DER and in PKCS#11's two halves r and s (PKCS#11 3.2 section 6.3.1). */
-final class EcdsaSignature {
+public final class EcdsaSignature {
     private EcdsaSignature() {}
 
     /** r and s in {@code width} bytes each. */
@@ -18,8 +21,17 @@ final class EcdsaSignature {
         return halves;
     }
 
+    /** Like {@link #toHalves}, for input from outside: empty unless it is exactly the DER of two such numbers. */
+    public static Optional<byte[]> parse(byte[] der, int width) {
+        try {
+            return Optional.of(toHalves(der, width)).filter(halves -> Arrays.equals(toDer(halves), der));
+        } catch (HsmException | IndexOutOfBoundsException e) {
+            return Optional.empty();
+        }
+    }
+
     /** The DER of two equal halves. */
-    static byte[] toDer(byte[] halves) {
+    public static byte[] toDer(byte[] halves) {
         int half = halves.length / 2;
         return Der.element(Der.SEQUENCE, Der.unsigned(halves, 0, half), Der.unsigned(halves, half, half));
     }

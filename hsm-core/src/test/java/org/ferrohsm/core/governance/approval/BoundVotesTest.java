@@ -49,7 +49,8 @@ class BoundVotesTest {
             12,
             13,
             null,
-            null);
+            null,
+            false);
     private final List<Vote> votes = List.of(alice.vote(request, Verdict.APPROVE), bob.vote(request, Verdict.APPROVE));
 
     /** What can still be read of the changes, and why the others are refused. */

@@ -80,7 +80,8 @@ class QuorumSequencesTest {
                 1000,
                 1,
                 null,
-                null);
+                null,
+                false);
     }
 
     private Map<String, Vote> sign() {

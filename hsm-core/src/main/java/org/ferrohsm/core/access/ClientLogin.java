@@ -1,0 +1,87 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.core.access;
+
+import java.time.Clock;
+import java.util.Deque;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.ferrohsm.core.admin.ClientOperations.Client;
+import org.ferrohsm.core.audit.AuditAction;
+import org.ferrohsm.core.audit.AuditEvent;
+import org.ferrohsm.core.audit.AuditLog;
+import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.core.session.Application;
+import org.ferrohsm.core.session.Session;
+
+/**
+ * The login of one credential. It has an application of its own, whose handles never leave the daemon: a credential cannot be
+ * used for PKCS#11 calls.
+ */
+final class ClientLogin {
+    /** What the token says about a credential. {@code notBefore} keeps a clock that was set back from reviving it. */
+    record Grant(Client client, Credential credential, String requester, long notBefore) {
+        boolean hasExpired(Clock clock) {
+            return Math.max(clock.millis(), notBefore) >= credential.expires();
+        }
+    }
+
+    private final Supplier<Optional<Grant>> grant;
+    private final Supplier<Session> newSession;
+    private final Application application;
+    private final AuditLog audit;
+    private final Deque<Session> idle = new ConcurrentLinkedDeque<>();
+    private final Map<Class<?>, Object> caches = new ConcurrentHashMap<>();
+
+    ClientLogin(Supplier<Optional<Grant>> grant, Session first, Supplier<Session> newSession, AuditLog audit) {
+        this.grant = grant;
+        this.newSession = newSession;
+        this.application = first.application();
+        this.audit = audit;
+        idle.push(first);
+    }
+
+    /** Empty once the credential has been revoked or has expired. */
+    Optional<Grant> grant(Clock clock) {
+        return grant.get().filter(present -> !present.hasExpired(clock));
+    }
+
+    Application application() {
+        return application;
+    }
+
+    <T> T run(Grant present, Function<ClientCall, T> work) {
+        Session session = Objects.requireNonNullElseGet(idle.poll(), newSession);
+        try {
+            return work.apply(new ClientCall(this, present, session));
+        } finally {
+            synchronized (session) {
+                session.abortAll();
+            }
+            idle.push(session);
+            application.measure();
+        }
+    }
+
+    <T> T cache(Class<T> type, Supplier<T> empty) {
+        return type.cast(caches.computeIfAbsent(type, absent -> empty.get()));
+    }
+
+    HsmException refuse(Session session, String why) {
+        audit.refusals()
+                .record(AuditEvent.of(AuditAction.CLIENT_CALL)
+                        .actor(session.access().actor())
+                        .session(session.handle())
+                        .token(session.access().token())
+                        .failed(Fault.ACTION_PROHIBITED)
+                        .detail("reason", why)
+                        .build());
+        return Fault.ACTION_PROHIBITED.because(why);
+    }
+}

@@ -1,0 +1,177 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.core.access;
+
+import java.nio.ByteBuffer;
+import java.security.MessageDigest;
+import java.security.SecureRandom;
+import java.time.Clock;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import org.ferrohsm.core.access.ClientLogin.Grant;
+import org.ferrohsm.core.audit.AuditAction;
+import org.ferrohsm.core.audit.AuditEvent;
+import org.ferrohsm.core.audit.AuditLog;
+import org.ferrohsm.core.ck.Ckf;
+import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.core.governance.Registry;
+import org.ferrohsm.core.governance.people.Requesters;
+import org.ferrohsm.core.seal.CredentialWrap;
+import org.ferrohsm.core.service.Gate;
+import org.ferrohsm.core.service.SessionService;
+import org.ferrohsm.core.session.Application;
+import org.ferrohsm.core.session.Caller;
+import org.ferrohsm.core.session.Session;
+import org.ferrohsm.core.token.Holder;
+import org.ferrohsm.core.token.Role;
+import org.ferrohsm.core.token.Slots;
+import org.ferrohsm.core.token.TokenDescription;
+
+/** Checks the credential of every call, and keeps a login for each credential while the service that presented it is connected. */
+public final class ClientLogins {
+    private record Key(Application service, ByteBuffer digest) {}
+
+    private final Registry registry;
+    private final Slots slots;
+    private final SessionService sessions;
+    private final Gate gate;
+    private final AuditLog audit;
+    private final Clock clock;
+    private final SecureRandom random;
+    private final Map<Key, ClientLogin> logins = new ConcurrentHashMap<>();
+
+    public ClientLogins(
+            Registry registry,
+            Slots slots,
+            SessionService sessions,
+            Gate gate,
+            AuditLog audit,
+            Clock clock,
+            SecureRandom random) {
+        this.registry = registry;
+        this.slots = slots;
+        this.sessions = sessions;
+        this.gate = gate;
+        this.audit = audit;
+        this.clock = clock;
+        this.random = random;
+    }
+
+    /**
+     * Runs {@code work} as the client that {@code secret} belongs to.
+     *
+     * @throws HsmException PIN_INCORRECT unless the credential is valid now
+     */
+    public <T> T as(Application service, String secret, Function<ClientCall, T> work) {
+        Key key = new Key(service, ByteBuffer.wrap(Credential.digestOf(secret)));
+        ClientLogin login = logins.get(key);
+        if (login == null) {
+            login = logins.computeIfAbsent(key, absent -> login(service, secret));
+            endLapsed();
+        }
+        Optional<Grant> grant = login.grant(clock);
+        try {
+            return login.run(grant.orElseThrow(ClientLogins::invalid), work);
+        } finally {
+            // The service cannot free this memory itself, and would be refused for ever.
+            if (grant.isEmpty() || service.quota().exceedsMemory() || service.isClosed()) {
+                end(key);
+            }
+        }
+    }
+
+    /** Ends the logins that came through some services. */
+    public void endAll(Predicate<Application> services) {
+        logins.keySet().stream().filter(key -> services.test(key.service)).forEach(this::end);
+    }
+
+    private void endLapsed() {
+        logins.forEach((key, login) -> {
+            try {
+                if (login.grant(clock).isEmpty()) {
+                    end(key);
+                }
+            } catch (HsmException e) {
+                // A damaged token fails its own clients' calls, not those of others.
+                end(key);
+            }
+        });
+    }
+
+    private void end(Key key) {
+        ClientLogin login = logins.remove(key);
+        if (login != null) {
+            gate.sessionsClosed(login.application().close());
+        }
+    }
+
+    private ClientLogin login(Application service, String secret) {
+        Matcher parts = Credential.SECRET.matcher(secret);
+        if (!parts.matches() || !slots.contents().containsKey(Long.valueOf(parts.group(1)))) {
+            throw invalid();
+        }
+        TokenDescription token = slots.token(Long.parseLong(parts.group(1))).orElseThrow(ClientLogins::invalid);
+        String name = parts.group(2);
+        byte[] digest = Credential.digestOf(secret);
+        Supplier<Optional<Grant>> watched = registry.watch(token.id(), rows -> find(rows, name, digest));
+        Grant grant = watched.get().orElseThrow(ClientLogins::invalid);
+
+        Holder holder = new Holder(Role.USER, Requesters.client(name));
+        Caller caller = new Caller(
+                service.account(),
+                service.caller().pid(),
+                "credential " + grant.credential().info().id(),
+                Caller.Privilege.CLIENT);
+        AuditEvent.Builder event = AuditEvent.of(AuditAction.LOGIN)
+                .actor(caller.actor().as(holder.name()))
+                .token(token.id());
+        if (grant.hasExpired(clock)
+                || !grant.credential().account().map(service.account()::equals).orElse(true)) {
+            String why = grant.hasExpired(clock)
+                    ? "the credential has expired"
+                    : "the credential is for a service under another account";
+            audit.refusals()
+                    .record(event.failed(Fault.PIN_INCORRECT)
+                            .detail("reason", why)
+                            .build());
+            throw Fault.PIN_INCORRECT.because(why + ": create a new one with `ferrohsm client`");
+        }
+        audit.append(event.detail("role", Role.USER.name()).build());
+
+        Application application = new Application(caller, service.quota(), "", random);
+        Supplier<Session> open =
+                () -> sessions.open(application, token.slot(), Ckf.CKF_SERIAL_SESSION | Ckf.CKF_RW_SESSION);
+        Session first = open.get();
+        first.access()
+                .login(
+                        holder,
+                        first.access().mark(holder),
+                        token.initialisation(),
+                        CredentialWrap.unwrap(
+                                secret, token.id(), grant.credential().wrappedKey()));
+        return new ClientLogin(watched, first, open, audit);
+    }
+
+    private static Optional<Grant> find(Registry.Rows rows, String name, byte[] digest) {
+        return ClientRow.find(rows, name)
+                .flatMap(row -> row.credentials().stream()
+                        .filter(each -> MessageDigest.isEqual(each.digest(), digest))
+                        .findFirst()
+                        .map(credential -> new Grant(
+                                row.client(),
+                                credential,
+                                Requesters.of(name, row.client().owners()),
+                                rows.book().now())));
+    }
+
+    private static HsmException invalid() {
+        return Fault.PIN_INCORRECT.because(
+                "the credential is unknown, revoked or expired: create one with `ferrohsm client token`");
+    }
+}

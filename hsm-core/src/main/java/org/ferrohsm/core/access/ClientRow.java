@@ -1,0 +1,51 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.core.access;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.ferrohsm.core.admin.ClientOperations.Client;
+import org.ferrohsm.core.admin.ClientOperations.Right;
+import org.ferrohsm.core.audit.RecordFields;
+import org.ferrohsm.core.audit.cbor.CborWriter;
+import org.ferrohsm.core.governance.Registry;
+
+/** A client with its credentials, as the token stores it. */
+record ClientRow(Client client, List<Credential> credentials) {
+    static final String KIND = "client/";
+
+    static Optional<ClientRow> find(Registry.Rows rows, String name) {
+        return rows.get(KIND + name).map(ClientRow::decode);
+    }
+
+    /** The change that stores this row. */
+    Optional<Registry.Change> stored(String description, boolean needsApproval) {
+        RecordFields fields = RowFields.begin();
+        fields.put(2, client.name());
+        fields.put(3, String.join(" ", client.owners()));
+        fields.put(4, client.rights().stream().map(Right::name).collect(Collectors.joining(" ")));
+        fields.put(5, String.join(" ", client.keys()));
+        fields.put(6, String.join(" ", client.issuers()));
+        fields.put(7, String.join(" ", client.subjects()));
+        RowFields.putList(fields, 8, credentials, Credential::encode);
+        return Optional.of(new Registry.Change(
+                description, needsApproval, KIND + client.name(), CborWriter.encode(fields.dictionary())));
+    }
+
+    static ClientRow decode(byte[] row) {
+        return RowFields.decode(
+                row,
+                fields -> new ClientRow(
+                        new Client(
+                                fields.text(2),
+                                RowFields.words(fields.text(3)),
+                                RowFields.words(fields.text(4)).stream()
+                                        .map(Right::valueOf)
+                                        .toList(),
+                                RowFields.words(fields.text(5)),
+                                RowFields.words(fields.text(6)),
+                                RowFields.words(fields.text(7))),
+                        RowFields.list(fields, 8, Credential::decode)));
+    }
+}

@@ -1,0 +1,202 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.core.access;
+
+import java.security.SecureRandom;
+import java.time.Clock;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.ferrohsm.core.admin.ClientOperations.Client;
+import org.ferrohsm.core.admin.ClientOperations.ClientInfo;
+import org.ferrohsm.core.admin.ClientOperations.CredentialInfo;
+import org.ferrohsm.core.admin.ClientOperations.NewCredential;
+import org.ferrohsm.core.audit.AuditAction;
+import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.core.governance.Registry;
+import org.ferrohsm.core.governance.people.Requesters;
+import org.ferrohsm.core.seal.CredentialWrap;
+import org.ferrohsm.core.service.Gate;
+import org.ferrohsm.core.session.Session;
+import org.ferrohsm.core.token.Holder;
+import org.ferrohsm.core.token.Role;
+import org.ferrohsm.core.token.TokenKeys;
+
+/** Adds and removes clients and credentials. Granting access needs approval under a policy; removing and revoking never wait. */
+public final class Clients {
+    private static final int MAX_CLIENTS = 256;
+    private static final int MAX_CREDENTIALS = 16;
+    private static final int MAX_DAYS = 366;
+
+    /** Audit records must have room for all owners. */
+    private static final int LONGEST_REQUESTER = 256;
+
+    private final Registry registry;
+    private final Clock clock;
+    private final SecureRandom random;
+
+    public Clients(Registry registry, Clock clock, SecureRandom random) {
+        this.registry = registry;
+        this.clock = clock;
+        this.random = random;
+    }
+
+    public List<ClientInfo> list(UUID token) {
+        return registry.read(token, rows -> Optional.of(rows.all(ClientRow.KIND))).orElse(List.of()).stream()
+                .map(ClientRow::decode)
+                .map(row -> new ClientInfo(
+                        row.client(),
+                        row.credentials().stream().map(Credential::info).toList()))
+                .toList();
+    }
+
+    /** When the next client will be left without a valid credential. */
+    public Optional<Long> nextExpiry(UUID token) {
+        return list(token).stream()
+                .flatMap(each -> each.credentials().stream().map(CredentialInfo::expires).max(Long::compare).stream())
+                .filter(time -> time > clock.millis())
+                .min(Long::compare);
+    }
+
+    public void put(Session session, Client client, boolean replace) {
+        requireOfficer(session);
+        check(client);
+        change(session, rows -> {
+            if (replace) {
+                ClientRow before = require(rows, client.name());
+                // A former owner still knows the secrets, and could approve what they ask for with them.
+                boolean keep = client.owners().containsAll(before.client().owners());
+                return new ClientRow(client, keep ? before.credentials() : List.of())
+                        .stored("change " + describe(client), true);
+            }
+            if (ClientRow.find(rows, client.name()).isPresent()) {
+                throw Fault.ARGUMENTS_BAD.because(
+                        "the client " + client.name() + " already exists: use --replace to change it");
+            }
+            if (rows.all(ClientRow.KIND).size() >= MAX_CLIENTS) {
+                throw Fault.ARGUMENTS_BAD.because("a token can have at most " + MAX_CLIENTS + " clients");
+            }
+            return new ClientRow(client, List.of()).stored("add " + describe(client), true);
+        });
+    }
+
+    public void remove(Session session, String name) {
+        requireOfficer(session);
+        change(session, rows -> {
+            require(rows, name);
+            return Optional.of(new Registry.Change("remove the client " + name, false, ClientRow.KIND + name, null));
+        });
+    }
+
+    public NewCredential createCredential(
+            Session session, String name, boolean certificate, long days, Optional<String> account) {
+        if (days < 1 || days > MAX_DAYS) {
+            throw Fault.ARGUMENTS_BAD.because("a credential can be valid for 1 to " + MAX_DAYS + " days");
+        }
+        account.ifPresent(Names::requireWord);
+        Holder holder = holder(session);
+        TokenKeys keys = session.access().keys();
+        String secret = Credential.newSecret(session.slot(), name, certificate, random);
+        long now = registry.read(keys.token(), rows -> Optional.of(rows.book().now()))
+                .orElseGet(clock::millis);
+        Credential credential = new Credential(
+                Credential.digestOf(secret),
+                certificate,
+                now + TimeUnit.DAYS.toMillis(days),
+                account,
+                CredentialWrap.wrap(secret, keys.token(), new PrivateRows(keys, random).tokenKey(), random));
+        registry.change(keys, Gate.asker(session), AuditAction.CLIENT_CHANGE, rows -> {
+            ClientRow row = requireControl(holder, require(rows, name));
+            List<Credential> all = Stream.concat(
+                            row.credentials().stream().filter(each -> each.expires() > now), Stream.of(credential))
+                    .toList();
+            if (all.size() > MAX_CREDENTIALS) {
+                throw Fault.ARGUMENTS_BAD.because(
+                        "a client can have at most " + MAX_CREDENTIALS + " credentials: revoke one");
+            }
+            String what = "create " + (certificate ? "a certificate credential" : "an API token") + " valid for " + days
+                    + " days" + account.map(only -> " through " + only).orElse("") + " for " + describe(row.client());
+            return new ClientRow(row.client(), all).stored(what, holder.role() == Role.SO);
+        });
+        return new NewCredential(credential.info(), secret);
+    }
+
+    public void revokeCredential(Session session, String name, String id) {
+        Holder holder = holder(session);
+        change(session, rows -> {
+            ClientRow row = requireControl(holder, require(rows, name));
+            List<Credential> rest = row.credentials().stream()
+                    .filter(each -> !each.info().id().equals(id))
+                    .toList();
+            if (rest.size() == row.credentials().size()) {
+                throw Fault.ARGUMENTS_BAD.because(
+                        name + " has no credential with that id: see `ferrohsm client list --credentials`");
+            }
+            return new ClientRow(row.client(), rest)
+                    .stored("revoke the credential " + id + " of the client " + name, false);
+        });
+    }
+
+    /** Refuses everybody but the SO. */
+    public static void requireOfficer(Session session) {
+        if (session.access().role() != Role.SO) {
+            throw Fault.USER_NOT_LOGGED_IN.because("only the SO can change clients and issuers: log in as SO");
+        }
+    }
+
+    private void change(Session session, Function<Registry.Rows, Optional<Registry.Change>> planner) {
+        registry.change(session.access().keys(), Gate.asker(session), AuditAction.CLIENT_CHANGE, planner);
+    }
+
+    private static Holder holder(Session session) {
+        Holder holder = session.access().holder();
+        if (holder == null) {
+            throw Fault.USER_NOT_LOGGED_IN.because("log in as SO, or by name as an owner of the client");
+        }
+        return holder;
+    }
+
+    private static ClientRow requireControl(Holder holder, ClientRow row) {
+        if (holder.role() != Role.SO && !row.client().owners().contains(holder.name())) {
+            throw Fault.ACTION_PROHIBITED.because(
+                    "only the SO and the client's owners can manage its credentials: an owner logs in with NAME:PIN");
+        }
+        return row;
+    }
+
+    private static ClientRow require(Registry.Rows rows, String name) {
+        return ClientRow.find(rows, name)
+                .orElseThrow(() ->
+                        Fault.ARGUMENTS_BAD.because("there is no client " + name + ": see `ferrohsm client list`"));
+    }
+
+    private static void check(Client client) {
+        Stream.of(List.of(client.name()), client.owners(), client.issuers())
+                .flatMap(List::stream)
+                .forEach(Names::requireName);
+        Stream.concat(client.keys().stream(), client.subjects().stream()).forEach(Names::requireWord);
+        if (client.owners().isEmpty()) {
+            throw Fault.ARGUMENTS_BAD.because("a client needs an owner");
+        }
+        if (Requesters.of(client.name(), client.owners()).length() > LONGEST_REQUESTER
+                || describe(client).length() > 3 * LONGEST_REQUESTER) {
+            throw Fault.ARGUMENTS_BAD.because(
+                    "the client has too many owners or patterns for approvers to read: use fewer");
+        }
+    }
+
+    private static String describe(Client client) {
+        return "the client " + client.name() + part("owners", client.owners()) + part("rights", client.rights())
+                + part("keys", client.keys()) + part("issuers", client.issuers()) + part("subjects", client.subjects());
+    }
+
+    private static String part(String name, List<?> items) {
+        return items.isEmpty()
+                ? ""
+                : items.stream().map(Object::toString).collect(Collectors.joining(", ", "; " + name + ": ", ""));
+    }
+}

@@ -1,0 +1,39 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.core.access;
+
+import java.nio.charset.StandardCharsets;
+import java.security.SecureRandom;
+import java.util.Arrays;
+import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.core.seal.Binding;
+import org.ferrohsm.core.seal.Envelope;
+import org.ferrohsm.core.seal.Hkdf;
+import org.ferrohsm.core.secret.SecretBytes;
+import org.ferrohsm.core.token.TokenKeys;
+
+/** Seals data so that only a login can read it, bound to a name. */
+public record PrivateRows(TokenKeys keys, SecureRandom random) {
+    /** Seals {@code plain} and wipes it. */
+    public byte[] seal(String name, byte[] plain) {
+        try (SecretBytes key = key(name)) {
+            return Envelope.seal(key, new byte[0], plain, random);
+        } finally {
+            Arrays.fill(plain, (byte) 0);
+        }
+    }
+
+    public byte[] open(String name, byte[] sealed) {
+        try (SecretBytes key = key(name)) {
+            return Envelope.open(key, new byte[0], sealed, name);
+        }
+    }
+
+    SecretBytes tokenKey() {
+        return keys.tokenKey().orElseThrow(() -> Fault.USER_NOT_LOGGED_IN.because("the login has ended"));
+    }
+
+    private SecretBytes key(String name) {
+        return Hkdf.key(tokenKey(), Binding.of("ferrohsm service row").with(name.getBytes(StandardCharsets.UTF_8)));
+    }
+}

@@ -1,0 +1,88 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.core.access;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.ferrohsm.core.admin.ClientOperations.Right;
+import org.ferrohsm.core.admin.ServiceOperations.RecordDetail;
+import org.ferrohsm.core.admin.ServiceOperations.RecordInfo;
+import org.ferrohsm.core.admin.ServiceOperations.RecordPage;
+import org.ferrohsm.core.audit.AuditEvent;
+import org.ferrohsm.core.audit.AuditRecord;
+import org.ferrohsm.core.audit.cbor.CborException;
+import org.ferrohsm.core.ck.Ckm;
+import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.core.token.Transactions;
+import org.ferrohsm.store.api.AuditRow;
+import org.ferrohsm.store.api.StoreReader;
+
+/** Searches the audit log backwards for the records of a client's token. */
+public final class RecordViews {
+    /** Bounds the work for one page, however few records match. */
+    private static final int MAX_READ = 2000;
+
+    private RecordViews() {}
+
+    /** The number of records that the log has ever had. */
+    public static long count(Transactions store) {
+        return store.read(StoreReader::lastAudit).orElse(-1) + 1;
+    }
+
+    public static RecordPage search(ClientCall caller, String search, long before, long limit) {
+        caller.require(Right.AUDIT);
+        Transactions store = caller.session().access().store();
+        long end = Math.max(0, Math.min(before, count(store)));
+        long start = Math.max(0, end - MAX_READ);
+        List<AuditRow> rows = store.read(tx -> tx.audit(start, MAX_READ)).stream()
+                .filter(row -> row.seq() < end)
+                .toList();
+        List<RecordInfo> found = new ArrayList<>();
+        long next = 0;
+        for (int i = rows.size() - 1; i >= 0 && found.size() < limit; i--) {
+            next = rows.get(i).seq();
+            AuditRecord record = decode(rows.get(i));
+            if (caller.token().equals(record.event().token())) {
+                Optional.of(view(record)).filter(each -> matches(each, search)).ifPresent(found::add);
+            }
+        }
+        return new RecordPage(found, next > 0 ? Optional.of(next) : Optional.empty());
+    }
+
+    private static AuditRecord decode(AuditRow row) {
+        try {
+            return AuditRecord.parse(row.record());
+        } catch (CborException e) {
+            throw Fault.DEVICE_ERROR.because(
+                    "audit record " + row.seq() + " is damaged: run `ferrohsm audit verify`", e);
+        }
+    }
+
+    private static boolean matches(RecordInfo record, String search) {
+        String wanted = search.toLowerCase(Locale.ROOT);
+        return Stream.concat(
+                        Stream.of(record.operation(), record.result(), record.actor()),
+                        record.details().stream().map(RecordDetail::value))
+                .anyMatch(text -> text.toLowerCase(Locale.ROOT).contains(wanted));
+    }
+
+    private static RecordInfo view(AuditRecord record) {
+        AuditEvent event = record.event();
+        List<RecordDetail> details = new ArrayList<>();
+        event.detail().forEach((name, value) -> details.add(new RecordDetail(name, value.toString())));
+        Optional.ofNullable(event.object()).ifPresent(id -> details.add(new RecordDetail("object", id.toString())));
+        Optional.ofNullable(event.mechanism())
+                .ifPresent(type -> details.add(new RecordDetail("mechanism", Ckm.name(type))));
+        return new RecordInfo(
+                record.seq(),
+                record.wallMillis(),
+                event.operation(),
+                event.result(),
+                Objects.toString(event.actor(), ""),
+                details);
+    }
+}

@@ -1,0 +1,167 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.core.access;
+
+import java.time.Clock;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.ferrohsm.core.admin.ClientOperations.Right;
+import org.ferrohsm.core.admin.ServiceOperations.CastVote;
+import org.ferrohsm.core.admin.ServiceOperations.PasskeyVote;
+import org.ferrohsm.core.admin.ServiceOperations.RequestInfo;
+import org.ferrohsm.core.admin.ServiceOperations.VotingPasskey;
+import org.ferrohsm.core.ck.Ckm;
+import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.core.governance.approval.Assertion;
+import org.ferrohsm.core.governance.approval.Dossier;
+import org.ferrohsm.core.governance.approval.Request;
+import org.ferrohsm.core.governance.approval.RequestState;
+import org.ferrohsm.core.governance.approval.Subject;
+import org.ferrohsm.core.governance.approval.Verdict;
+import org.ferrohsm.core.governance.approval.Vote;
+import org.ferrohsm.core.governance.people.Approver;
+import org.ferrohsm.core.governance.people.Passkey;
+import org.ferrohsm.core.governance.people.People;
+import org.ferrohsm.core.governance.people.Requesters;
+import org.ferrohsm.core.service.GovernanceService;
+
+/** Approval requests for clients. A client sees its own; with the right "review" it sees all, and can submit votes. */
+public final class RequestViews {
+    private final GovernanceService governance;
+    private final Clock clock;
+
+    public RequestViews(GovernanceService governance, Clock clock) {
+        this.governance = governance;
+        this.clock = clock;
+    }
+
+    /** Leaves out the passkeys, which only matter for voting on one request. */
+    public List<RequestInfo> list(ClientCall caller) {
+        return open(caller.token())
+                .filter(each -> isVisible(caller, each))
+                .map(each -> view(each, People.NOBODY))
+                .toList();
+    }
+
+    /** When each undecided request was opened, oldest first. */
+    public List<Long> pendingSince(UUID token) {
+        return open(token)
+                .filter(each -> each.state() == RequestState.PENDING)
+                .map(each -> each.request().opened())
+                .toList();
+    }
+
+    public RequestInfo show(ClientCall caller, UUID id) {
+        return view(require(caller, id), caller.has(Right.REVIEW) ? governance.people(caller.token()) : People.NOBODY);
+    }
+
+    public RequestInfo vote(ClientCall caller, UUID id, Vote vote) {
+        caller.require(Right.REVIEW);
+        governance.vote(caller.token(), require(caller, id).request().id(), vote);
+        return show(caller, id);
+    }
+
+    public RequestInfo vote(ClientCall caller, UUID id, PasskeyVote vote) {
+        caller.require(Right.REVIEW);
+        byte[] digest = require(caller, id).request().digest();
+        Verdict verdict = Arrays.stream(Verdict.values())
+                .filter(each -> lower(each).equals(vote.verdict()) && vote.time() >= 0)
+                .findFirst()
+                .orElseThrow(() ->
+                        Fault.ARGUMENTS_BAD.because("a vote needs a time, and the verdict approve, deny or revoke"));
+        byte[] key = governance.people(caller.token()).all().stream()
+                .map(Approver::key)
+                .filter(each -> Passkey.decode(each)
+                        .filter(passkey -> Arrays.equals(passkey.id(), vote.id()))
+                        .isPresent())
+                .findFirst()
+                .orElseThrow(() ->
+                        Fault.FUNCTION_REJECTED.because("the passkey does not belong to an approver of this token"));
+        return vote(
+                caller,
+                id,
+                new Vote(
+                        digest,
+                        verdict,
+                        key,
+                        vote.time(),
+                        vote.signature(),
+                        new Assertion(vote.authenticatorData(), vote.clientData())));
+    }
+
+    private Stream<Dossier> open(UUID token) {
+        return governance.requests(token).stream().filter(each -> !each.isOverdue(clock.millis()));
+    }
+
+    private Dossier require(ClientCall caller, UUID id) {
+        return governance
+                .request(caller.token(), id)
+                .filter(each -> isVisible(caller, each))
+                .orElseThrow(
+                        () -> Fault.OBJECT_HANDLE_INVALID.because("this client cannot see a request with that id"));
+    }
+
+    private static boolean isVisible(ClientCall caller, Dossier dossier) {
+        return caller.has(Right.REVIEW)
+                || dossier.request()
+                        .subject()
+                        .requester()
+                        .startsWith(Requesters.client(caller.client().name()) + " ");
+    }
+
+    private RequestInfo view(Dossier dossier, People people) {
+        Request request = dossier.request();
+        Subject subject = request.subject();
+        Long mechanism = subject.mechanism();
+        List<CastVote> votes = new ArrayList<>();
+        dossier.votes()
+                .forEach((name, vote) -> votes.add(new CastVote(
+                        people.with(vote.key()).map(Approver::person).orElse(name),
+                        lower(vote.verdict()),
+                        vote.time(),
+                        vote.encode())));
+        return new RequestInfo(
+                request.id(),
+                lower(dossier.isOverdue(clock.millis()) ? RequestState.EXPIRED : dossier.state()),
+                subject.operation().toString(),
+                request.label(),
+                mechanism == null ? "" : Ckm.name(mechanism),
+                subject.requester(),
+                Objects.toString(request.description(), ""),
+                Objects.toString(request.purpose(), ""),
+                request.quorum().toString(),
+                request.uses(),
+                request.opened(),
+                Objects.requireNonNullElse(dossier.usableUntil(), request.decideBy()),
+                Objects.toString(dossier.reason(), ""),
+                Optional.ofNullable(subject.data()),
+                request.digest(),
+                request.encode(),
+                votes,
+                passkeys(request, people));
+    }
+
+    private static List<VotingPasskey> passkeys(Request request, People people) {
+        return people.all().stream()
+                .filter(each -> request.passkeys()
+                        && !each.asks(request.subject().requester())
+                        && !Collections.disjoint(
+                                each.groups(), request.quorum().counts().keySet()))
+                .flatMap(
+                        each -> Passkey.decode(each.key())
+                                .map(key -> new VotingPasskey(each.person(), key.origin(), key.id()))
+                                .stream())
+                .toList();
+    }
+
+    private static String lower(Enum<?> constant) {
+        return constant.name().toLowerCase(Locale.ROOT);
+    }
+}

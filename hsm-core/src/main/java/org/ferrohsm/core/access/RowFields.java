@@ -1,0 +1,60 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.core.access;
+
+import java.util.List;
+import java.util.function.Function;
+import org.ferrohsm.core.audit.RecordFields;
+import org.ferrohsm.core.audit.cbor.CborException;
+import org.ferrohsm.core.audit.cbor.CborValue;
+import org.ferrohsm.core.fault.Fault;
+
+/** Lists and versions in the rows of clients, issuers and waiting calls. */
+public final class RowFields {
+    private static final long FORMAT = 1;
+
+    private RowFields() {}
+
+    /** The fields of a new row, beginning with its version. */
+    public static RecordFields begin() {
+        RecordFields fields = new RecordFields();
+        fields.put(1, FORMAT);
+        return fields;
+    }
+
+    /** Decodes a row that has been unsealed. */
+    public static <T> T decode(byte[] row, Function<RecordFields, T> decoder) {
+        try {
+            RecordFields fields = RecordFields.parseSealed(row);
+            if (fields.number(1) != FORMAT) {
+                throw new CborException("unsupported format version");
+            }
+            T value = decoder.apply(fields);
+            fields.requireNoMore();
+            return value;
+        } catch (CborException | IllegalArgumentException e) {
+            throw Fault.DEVICE_ERROR.because("a newer release has written this token's service data: upgrade", e);
+        }
+    }
+
+    /** The words of a text that {@code String.join(" ", words)} made. */
+    public static List<String> words(String text) {
+        return text.isEmpty() ? List.of() : List.of(text.split(" ", -1));
+    }
+
+    /** A list is a map from positions to items, and absent if it is empty. */
+    public static <T> void putList(RecordFields fields, int field, List<T> items, Function<T, RecordFields> encoder) {
+        RecordFields list = new RecordFields();
+        for (int i = 0; i < items.size(); i++) {
+            list.put(i, encoder.apply(items.get(i)).dictionary());
+        }
+        fields.put(field, items.isEmpty() ? null : list.dictionary());
+    }
+
+    /** Reads what {@link #putList} wrote. */
+    public static <T> List<T> list(RecordFields fields, int field, Function<RecordFields, T> decoder) {
+        return fields.optionalDictionary(field).entries().values().stream()
+                .map(item -> decoder.apply(RecordFields.of((CborValue.Dictionary) item)))
+                .toList();
+    }
+}

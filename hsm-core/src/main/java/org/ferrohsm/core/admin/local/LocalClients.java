@@ -1,0 +1,44 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.core.admin.local;
+
+import java.util.List;
+import java.util.Optional;
+import org.ferrohsm.core.admin.ClientOperations;
+
+/** Clients and credentials in this process. */
+record LocalClients(LocalAdministration hsm) implements ClientOperations {
+    @Override
+    public List<ClientInfo> list(long session) {
+        return hsm.asOfficer("list a token's clients")
+                .clientServices()
+                .clients()
+                .list(hsm.token(session));
+    }
+
+    @Override
+    public void put(long session, Client client, boolean replace) {
+        hsm.services().clients().put(hsm.session(session), client, replace);
+        if (!replace) {
+            // A client of this name may have existed before the token was initialised again.
+            hsm.services().calls().forget(hsm.session(session), client.name());
+        }
+    }
+
+    @Override
+    public void remove(long session, String name) {
+        hsm.services().clients().remove(hsm.session(session), name);
+        hsm.services().calls().forget(hsm.session(session), name);
+    }
+
+    @Override
+    public NewCredential createCredential(
+            long session, String client, boolean certificate, long days, Optional<String> account) {
+        return hsm.services().clients().createCredential(hsm.session(session), client, certificate, days, account);
+    }
+
+    @Override
+    public void revokeCredential(long session, String client, String id) {
+        hsm.services().clients().revokeCredential(hsm.session(session), client, id);
+    }
+}

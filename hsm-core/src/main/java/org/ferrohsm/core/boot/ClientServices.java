@@ -1,0 +1,58 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.core.boot;
+
+import java.security.SecureRandom;
+import java.time.Clock;
+import org.ferrohsm.core.access.ClientLogins;
+import org.ferrohsm.core.access.Clients;
+import org.ferrohsm.core.access.RequestViews;
+import org.ferrohsm.core.audit.UsageLeases;
+import org.ferrohsm.core.engine.Engines;
+import org.ferrohsm.core.governance.Governance;
+import org.ferrohsm.core.governance.Registry;
+import org.ferrohsm.core.governance.ledger.GovernanceTime;
+import org.ferrohsm.core.issuer.IssuerDirectory;
+import org.ferrohsm.core.issuer.Issuers;
+import org.ferrohsm.core.issuer.JwtSigner;
+import org.ferrohsm.core.keyring.KeyCalls;
+import org.ferrohsm.core.keyring.KeyRings;
+import org.ferrohsm.core.keyring.KeyUses;
+import org.ferrohsm.core.service.Gate;
+import org.ferrohsm.core.token.Slots;
+
+/** The parts behind the HTTP service. A runtime wires them on first use, so other programs do not load them. */
+public record ClientServices(
+        Clients clients,
+        ClientLogins logins,
+        KeyRings rings,
+        KeyCalls calls,
+        RequestViews requests,
+        IssuerDirectory directory,
+        Issuers issuers,
+        JwtSigner signer) {
+    static ClientServices of(
+            HsmRuntime runtime,
+            Governance governance,
+            Slots slots,
+            Gate gate,
+            UsageLeases leases,
+            GovernanceTime time) {
+        Engines engines = runtime.engines();
+        SecureRandom random = engines.random();
+        Clock clock = time.clock();
+        Registry registry = new Registry(governance, slots);
+        IssuerDirectory directory = new IssuerDirectory(registry, slots, time);
+        Issuers issuers = new Issuers(registry, directory, engines);
+        KeyUses uses = new KeyUses(runtime.crypto(), runtime.messages(), runtime.objects(), runtime.governance());
+        return new ClientServices(
+                new Clients(registry, clock, random),
+                new ClientLogins(registry, slots, runtime.sessions(), gate, runtime.auditLog(), clock, random),
+                new KeyRings(runtime.keys(), runtime.objects(), clock, random),
+                new KeyCalls(uses, runtime.governance(), runtime.auditLog(), clock, random),
+                new RequestViews(runtime.governance(), clock),
+                directory,
+                issuers,
+                new JwtSigner(issuers, directory, leases, engines, clock));
+    }
+}

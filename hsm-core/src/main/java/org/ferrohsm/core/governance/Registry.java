@@ -1,0 +1,165 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.core.governance;
+
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.ferrohsm.core.audit.AuditAction;
+import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.core.governance.approval.Digests;
+import org.ferrohsm.core.governance.ledger.Book;
+import org.ferrohsm.core.governance.policy.GovernedOperation;
+import org.ferrohsm.core.token.Initialisation;
+import org.ferrohsm.core.token.Slots;
+import org.ferrohsm.core.token.TokenKeys;
+import org.ferrohsm.store.api.StoreReader;
+import org.ferrohsm.store.api.StoreWriter;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The governance rows that describe clients and issuers. They are protected like the policy. Unlike the policy, they end when
+ * the token is initialised again, because they contain secrets of the old token key.
+ */
+public final class Registry {
+    private static final String PREFIX = "service/";
+    private static final int LONGEST_DESCRIPTION = 1000;
+
+    private final Governance governance;
+    private final Slots slots;
+
+    public Registry(Governance governance, Slots slots) {
+        this.governance = governance;
+        this.slots = slots;
+    }
+
+    /** The rows in one transaction. The hint of a row is the number of the token's initialisation. */
+    public record Rows(StoreReader tx, Book book, long initialisation) {
+        public Optional<byte[]> get(String name) {
+            return book.hint(PREFIX + name)
+                    .filter(hint -> number(hint) == initialisation)
+                    .flatMap(hint -> book.row(tx, PREFIX + name));
+        }
+
+        /** The rows whose names begin with {@code kind}, ordered by name. */
+        public List<byte[]> all(String kind) {
+            Set<String> names = new TreeSet<>();
+            book.forEach((name, hint) -> {
+                if (name.startsWith(PREFIX + kind)) {
+                    names.add(name.substring(PREFIX.length()));
+                }
+            });
+            return names.stream().flatMap(name -> get(name).stream()).toList();
+        }
+    }
+
+    /**
+     * A change of one row.
+     *
+     * @param description states the whole change, because it is what approvers sign
+     * @param needsApproval whether the administration quorum decides, if a policy is in force
+     * @param content null to remove the row
+     */
+    public record Change(String description, boolean needsApproval, String row, byte @Nullable [] content) {}
+
+    /** Reads one snapshot; empty if the token has no governance data. */
+    public <T> Optional<T> read(UUID token, Function<Rows, Optional<T>> reader) {
+        if (slots.governance(token) == null) {
+            return Optional.empty();
+        }
+        long initialisation = slots.initialisation(token).number();
+        return governance
+                .store()
+                .read(tx -> governance
+                        .ledger()
+                        .read(tx, token)
+                        .flatMap(book -> reader.apply(new Rows(tx, book, initialisation))));
+    }
+
+    /** Like {@link #read}, but reads again only after the token's governance has changed. */
+    public <T> Supplier<Optional<T>> watch(UUID token, Function<Rows, Optional<T>> reader) {
+        record Seen<V>(byte @Nullable [] book, Initialisation initialisation, Optional<V> value) {}
+        AtomicReference<Seen<T>> last = new AtomicReference<>();
+        return () -> {
+            byte[] book = slots.governance(token);
+            Initialisation initialisation = slots.initialisation(token);
+            Seen<T> seen = last.get();
+            if (seen == null || !Arrays.equals(seen.book, book) || !seen.initialisation.equals(initialisation)) {
+                seen = new Seen<>(book, initialisation, read(token, reader));
+                last.set(seen);
+            }
+            return seen.value;
+        };
+    }
+
+    /**
+     * Makes and records the change that {@code planner} returns, if any.
+     *
+     * @param keys those of the login that makes the change
+     * @throws HsmException FUNCTION_REJECTED until it is approved
+     */
+    public void change(TokenKeys keys, Asker asker, AuditAction action, Function<Rows, Optional<Change>> planner) {
+        Optional<HsmException> refusal = governance.store().write(tx -> {
+            slots.requireSame(tx, keys.token(), keys.initialisation());
+            Rows rows = new Rows(
+                    tx,
+                    governance.ledger().readOrBegin(tx, keys.token()),
+                    keys.initialisation().number());
+            return planner.apply(rows).flatMap(change -> make(tx, rows, asker, action, change));
+        });
+        if (refusal.isPresent()) {
+            throw refusal.get();
+        }
+    }
+
+    private Optional<HsmException> make(StoreWriter tx, Rows rows, Asker asker, AuditAction action, Change change) {
+        if (change.description.length() > LONGEST_DESCRIPTION) {
+            throw Fault.ARGUMENTS_BAD.because(
+                    "the change is too long for approvers to read: use fewer or shorter names");
+        }
+        Book book = rows.book;
+        byte[] digest = Digests.of("ferrohsm-service-change-v1", change.description.getBytes(StandardCharsets.UTF_8));
+        Deed deed = new Deed(
+                book.token(), asker, action, GovernedOperation.PEOPLE, null, null, null, null, change.description);
+        Governance.Work work = writer -> {
+            write(writer, rows, change);
+            return List.of(deed.event(action).requestHash(digest).detail("change", change.description));
+        };
+        Optional<InForce> policy = change.needsApproval ? Governance.policy(tx, book) : Optional.empty();
+        if (policy.isPresent()) {
+            return governance.perform(tx, book, policy.get(), deed, digest, work);
+        }
+        governance.ledger().save(tx, book, work.run(tx));
+        return Optional.empty();
+    }
+
+    private static void write(StoreWriter tx, Rows rows, Change change) {
+        rows.book.forEach((name, hint) -> {
+            if (name.startsWith(PREFIX) && number(hint) != rows.initialisation) {
+                rows.book.remove(tx, name);
+            }
+        });
+        if (change.content == null) {
+            rows.book.remove(tx, PREFIX + change.row);
+        } else {
+            rows.book.put(
+                    tx,
+                    PREFIX + change.row,
+                    change.content,
+                    ByteBuffer.allocate(Long.BYTES).putLong(rows.initialisation).array());
+        }
+    }
+
+    private static long number(byte[] hint) {
+        return ByteBuffer.wrap(hint).getLong();
+    }
+}

@@ -1,0 +1,90 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.core.governance.approval;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.StreamReadFeature;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import org.ferrohsm.core.engine.Engines;
+import org.ferrohsm.core.engine.WebSignature;
+import org.ferrohsm.core.governance.people.Passkey;
+import org.ferrohsm.core.seal.HostJce;
+import org.ferrohsm.core.text.Jwk;
+
+/** What a passkey signs when it votes, and the checks of WebAuthn level 3, section 7.2. */
+public record Assertion(byte[] authenticatorData, byte[] clientData) {
+    private static final JsonFactory JSON = JsonFactory.builder()
+            .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
+            .build();
+    private static final int MAX_BYTES = 1024;
+    private static final int FLAGS_AT = 32;
+    private static final int MIN_BYTES = 37;
+    private static final int PRESENT_AND_VERIFIED = 0x05;
+    private static final int SYNCED = 0x08;
+
+    /** Why the vote does not count; empty if it does. */
+    Optional<String> objection(Vote vote, Passkey passkey, Engines engines) {
+        if (authenticatorData.length < MIN_BYTES || Math.max(authenticatorData.length, clientData.length) > MAX_BYTES) {
+            return Optional.of("its assertion is malformed");
+        }
+        byte[] signed = ByteBuffer.allocate(authenticatorData.length + Subject.HASH)
+                .put(authenticatorData)
+                .put(HostJce.sha256().digest(clientData))
+                .array();
+        if (!WebSignature.of(passkey.publicKey())
+                .orElseThrow()
+                .verifies(engines, passkey.publicKey(), signed, vote.signature())) {
+            return Optional.of("its signature is wrong");
+        }
+        Map<String, String> client = members();
+        if (!"webauthn.get".equals(client.get("type")) || !challenge(vote).equals(client.get("challenge"))) {
+            return Optional.of("the passkey has signed something else");
+        }
+        byte[] party = HostJce.sha256().digest(passkey.relyingParty().getBytes(StandardCharsets.US_ASCII));
+        if (!passkey.origin().equals(client.get("origin"))
+                || !client.getOrDefault("crossOrigin", "false").equals("false")
+                || client.containsKey("topOrigin")
+                || !Arrays.equals(party, Arrays.copyOf(authenticatorData, FLAGS_AT))) {
+            return Optional.of("it was not cast on " + passkey.origin());
+        }
+        int flags = authenticatorData[FLAGS_AT];
+        if ((flags & PRESENT_AND_VERIFIED) != PRESENT_AND_VERIFIED) {
+            return Optional.of("the passkey did not verify its user");
+        }
+        return (flags & SYNCED) != 0 && !passkey.synced()
+                ? Optional.of("the passkey is synced, but was enrolled as bound to one device")
+                : Optional.empty();
+    }
+
+    /** It leaves out the key, because a browser offers one challenge to all passkeys. */
+    private static String challenge(Vote vote) {
+        byte[] fields = ByteBuffer.allocate(Subject.HASH + 1 + Long.BYTES)
+                .put(vote.request())
+                .put((byte) vote.verdict().code())
+                .putLong(vote.time())
+                .array();
+        return Jwk.base64(Digests.of("ferrohsm-approval-vote-v2", fields));
+    }
+
+    private Map<String, String> members() {
+        Map<String, String> members = new HashMap<>();
+        try (JsonParser in = JSON.createParser(clientData)) {
+            in.nextToken();
+            for (String name = in.nextFieldName(); name != null; name = in.nextFieldName()) {
+                in.nextToken();
+                members.put(name, in.getText());
+                in.skipChildren();
+            }
+            return members;
+        } catch (IOException e) {
+            return Map.of();
+        }
+    }
+}

@@ -1,0 +1,74 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.core.governance.people;
+
+import java.util.Arrays;
+import java.util.HexFormat;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.ferrohsm.core.audit.RecordFields;
+import org.ferrohsm.core.audit.cbor.CborException;
+import org.ferrohsm.core.audit.cbor.CborWriter;
+import org.ferrohsm.core.engine.WebSignature;
+import org.ferrohsm.core.seal.HostJce;
+
+/**
+ * An approver's WebAuthn credential. Its encoding takes the place of an Ed25519 key in the list of approvers and in votes.
+ *
+ * @param publicKey a SubjectPublicKeyInfo
+ * @param origin of the only page on which its votes count; the host is the relying party
+ * @param synced whether it can be copied to other devices (the flag BE)
+ */
+public record Passkey(byte[] publicKey, String origin, byte[] id, boolean synced) {
+    private static final Pattern ORIGIN = Pattern.compile("(https://[a-z0-9.-]{1,253}|http://localhost)(:[0-9]{1,5})?");
+    private static final int MAX_BYTES = 1023;
+
+    /** The passkey that an approver's key encodes; empty if it is anything else. */
+    public static Optional<Passkey> decode(byte[] key) {
+        if (key.length == Approver.KEY_LENGTH) {
+            return Optional.empty();
+        }
+        try {
+            RecordFields fields = RecordFields.parse(key);
+            return Optional.of(
+                            new Passkey(fields.anyBytes(1), fields.text(2), fields.anyBytes(3), fields.number(4) == 1))
+                    .filter(passkey -> passkey.isValid() && Arrays.equals(passkey.encode(), key));
+        } catch (CborException e) {
+            return Optional.empty();
+        }
+    }
+
+    private boolean isValid() {
+        return ORIGIN.matcher(origin).matches()
+                && id.length > 0
+                && Math.max(id.length, publicKey.length) <= MAX_BYTES
+                && WebSignature.of(publicKey).isPresent();
+    }
+
+    public byte[] encode() {
+        RecordFields fields = new RecordFields();
+        fields.put(1, publicKey);
+        fields.put(2, origin);
+        fields.put(3, id);
+        fields.put(4, synced ? 1 : 0);
+        return CborWriter.encode(fields.dictionary());
+    }
+
+    public String relyingParty() {
+        return origin.replaceAll("^https?://|:[0-9]+$", "");
+    }
+
+    /** An approver's key for people. The page that created a passkey shows the same fingerprint. */
+    public static String describe(byte[] key) {
+        return decode(key)
+                .map(passkey -> (passkey.synced ? "synced " : "") + "passkey " + passkey.fingerprint() + " for "
+                        + passkey.origin)
+                .orElseGet(() -> HexFormat.of().formatHex(key));
+    }
+
+    private String fingerprint() {
+        return HexFormat.of()
+                .formatHex(HostJce.sha256().digest(publicKey), 0, 12)
+                .replaceAll("(.{4})(?!$)", "$1 ");
+    }
+}

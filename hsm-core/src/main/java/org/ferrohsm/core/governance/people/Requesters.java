@@ -1,0 +1,25 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.core.governance.people;
+
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** How requests and policies name a client of the HTTP service. No user's name can contain a colon, so nobody can pose as one. */
+public final class Requesters {
+    private Requesters() {}
+
+    /** For example {@code client:ci owner:alice owner:bob}. */
+    public static String of(String client, List<String> owners) {
+        return client(client)
+                + owners.stream().map(person -> " " + owner(person)).collect(Collectors.joining());
+    }
+
+    public static String client(String name) {
+        return "client:" + name;
+    }
+
+    static String owner(String person) {
+        return "owner:" + person;
+    }
+}

@@ -1,0 +1,38 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.core.governance.policy;
+
+import java.util.List;
+
+/** Patterns in which {@code *} matches any characters. */
+public final class Glob {
+    private Glob() {}
+
+    public static boolean matchesAny(List<String> patterns, String text) {
+        return patterns.stream().anyMatch(pattern -> like(pattern, text));
+    }
+
+    /** Without going back, as a regular expression would: programs choose labels, and a pattern may have many stars. */
+    private static boolean like(String pattern, String label) {
+        int star = pattern.indexOf('*');
+        if (star < 0) {
+            return pattern.equals(label);
+        }
+        int last = pattern.lastIndexOf('*');
+        int end = label.length() - (pattern.length() - last - 1);
+        if (end < star
+                || !label.startsWith(pattern.substring(0, star))
+                || !label.endsWith(pattern.substring(last + 1))) {
+            return false;
+        }
+        int at = star;
+        for (String part : pattern.substring(star, last).split("\\*", -1)) {
+            int found = label.indexOf(part, at);
+            if (found < 0 || found + part.length() > end) {
+                return false;
+            }
+            at = found + part.length();
+        }
+        return true;
+    }
+}

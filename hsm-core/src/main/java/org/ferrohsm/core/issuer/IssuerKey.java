@@ -1,0 +1,96 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.core.issuer;
+
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.security.KeyPair;
+import java.security.PrivateKey;
+import java.util.Base64;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import org.ferrohsm.core.access.PrivateRows;
+import org.ferrohsm.core.admin.IssuerOperations.KeyState;
+import org.ferrohsm.core.admin.IssuerOperations.PublishedKey;
+import org.ferrohsm.core.audit.RecordFields;
+import org.ferrohsm.core.engine.Engines;
+import org.ferrohsm.core.engine.WebSignature;
+import org.ferrohsm.core.governance.ledger.GovernanceTime.Mark;
+import org.ferrohsm.core.seal.HostJce;
+import org.ferrohsm.core.text.Jwk;
+
+/**
+ * A key of an issuer.
+ *
+ * @param sealed the private key under the token key; empty once it is retired
+ * @param seconds how long its state lasts from {@code since}
+ */
+record IssuerKey(String kid, KeyState state, byte[] publicKey, byte[] sealed, Mark since, long seconds) {
+    /** A key whose state and time are set when it joins an issuer. Its kid is the thumbprint of RFC 7638. */
+    static IssuerKey generate(WebSignature algorithm, Engines engines, PrivateRows sealer) {
+        KeyPair pair = algorithm.generate(engines);
+        byte[] publicKey = pair.getPublic().getEncoded();
+        String members = Jwk.members(publicKey).entrySet().stream()
+                .map(member -> "\"" + member.getKey() + "\":\"" + member.getValue() + "\"")
+                .collect(Collectors.joining(",", "{", "}"));
+        String kid = Jwk.base64(HostJce.sha256().digest(members.getBytes(StandardCharsets.US_ASCII)));
+        return new IssuerKey(
+                kid,
+                KeyState.NEXT,
+                publicKey,
+                sealer.seal("issuer-key/" + kid, pair.getPrivate().getEncoded()),
+                new Mark(0, 0, ""),
+                0);
+    }
+
+    PrivateKey open(WebSignature algorithm, Engines engines, PrivateRows sealer) {
+        return algorithm.open(engines, sealer.open("issuer-key/" + kid, sealed));
+    }
+
+    /** What audit records name as the object: the first half of the thumbprint. */
+    UUID id() {
+        ByteBuffer thumbprint = ByteBuffer.wrap(Base64.getUrlDecoder().decode(kid));
+        return new UUID(thumbprint.getLong(), thumbprint.getLong());
+    }
+
+    IssuerKey become(KeyState next, Mark now, long duration) {
+        return new IssuerKey(kid, next, publicKey, next == KeyState.RETIRED ? new byte[0] : sealed, now, duration);
+    }
+
+    long age(Mark now) {
+        return TimeUnit.MILLISECONDS.toSeconds(now.since(since));
+    }
+
+    boolean isDue(Mark now) {
+        return age(now) >= seconds;
+    }
+
+    PublishedKey published() {
+        return new PublishedKey(
+                kid, state, publicKey, since.millis(), since.millis() + TimeUnit.SECONDS.toMillis(seconds));
+    }
+
+    RecordFields encode() {
+        RecordFields fields = new RecordFields();
+        fields.put(1, kid);
+        fields.put(2, state.name());
+        fields.put(3, publicKey);
+        fields.put(4, sealed);
+        fields.put(5, since.millis());
+        fields.put(6, since.nanos());
+        fields.put(7, since.boot());
+        fields.put(8, seconds);
+        return fields;
+    }
+
+    static IssuerKey decode(RecordFields fields) {
+        return new IssuerKey(
+                fields.text(1),
+                KeyState.valueOf(fields.text(2)),
+                fields.anyBytes(3),
+                fields.anyBytes(4),
+                new Mark(fields.number(5), fields.number(6), fields.text(7)),
+                fields.number(8));
+    }
+}

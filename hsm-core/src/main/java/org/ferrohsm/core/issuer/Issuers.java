@@ -1,0 +1,205 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.core.issuer;
+
+import java.net.URL;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import org.ferrohsm.core.access.Clients;
+import org.ferrohsm.core.access.Names;
+import org.ferrohsm.core.access.PrivateRows;
+import org.ferrohsm.core.admin.IssuerOperations.IssuerSettings;
+import org.ferrohsm.core.admin.IssuerOperations.KeyState;
+import org.ferrohsm.core.audit.AuditAction;
+import org.ferrohsm.core.engine.Engines;
+import org.ferrohsm.core.engine.WebSignature;
+import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.core.governance.Registry;
+import org.ferrohsm.core.governance.ledger.GovernanceTime.Mark;
+import org.ferrohsm.core.seal.HostJce;
+import org.ferrohsm.core.service.Gate;
+import org.ferrohsm.core.session.Session;
+
+/** Creates and changes issuers. Keys are generated before the transaction, which would otherwise hold up the store. */
+public final class Issuers {
+    private static final int MAX_ISSUERS = 32;
+    private static final Pattern URL =
+            Pattern.compile("(https://[^/?#@]+|http://(localhost|127\\.0\\.0\\.1)(:[0-9]+)?)(/[^?#]*)?");
+
+    private final Registry registry;
+    private final IssuerDirectory directory;
+    private final Engines engines;
+
+    public Issuers(Registry registry, IssuerDirectory directory, Engines engines) {
+        this.registry = registry;
+        this.directory = directory;
+        this.engines = engines;
+    }
+
+    /** Synchronized because names are unique across tokens. */
+    public synchronized void create(Session session, IssuerSettings settings) {
+        Clients.requireOfficer(session);
+        check(settings);
+        boolean taken = directory.find(settings.name()).isPresent();
+        IssuerKey first = generate(session, settings);
+        IssuerKey second = generate(session, settings);
+        change(session, rows -> {
+            if (taken || Issuer.find(rows, settings.name()).isPresent()) {
+                throw Fault.ARGUMENTS_BAD.because("this store already has an issuer " + settings.name());
+            }
+            if (rows.all(Issuer.KIND).size() >= MAX_ISSUERS) {
+                throw Fault.ARGUMENTS_BAD.because("a token can have at most " + MAX_ISSUERS + " issuers");
+            }
+            return Issuer.of(settings, first, second, List.of(), rows.book().moment())
+                    .stored("create " + describe(settings), true);
+        });
+    }
+
+    public void setAudiences(Session session, String name, List<String> audiences) {
+        update(session, forOfficer(session, name), (issuer, now) -> {
+            IssuerSettings old = issuer.settings();
+            IssuerSettings settings = new IssuerSettings(
+                    name, old.url(), old.algorithm(), audiences, old.maxLifetime(), old.rotateAfter(), old.cacheFor());
+            check(settings);
+            return new Issuer(settings, issuer.active(), issuer.next(), issuer.retired())
+                    .stored("change " + describe(settings), true);
+        });
+    }
+
+    public void importKey(Session session, String name, String kid, byte[] publicKey, long keepFor) {
+        update(session, forOfficer(session, name), (issuer, now) -> {
+            Names.requireWord(kid);
+            Timetable.requireDuration(keepFor);
+            if (!WebSignature.of(publicKey).equals(Optional.of(issuer.algorithm()))) {
+                throw Fault.ARGUMENTS_BAD.because("the key does not fit the issuer's algorithm, " + issuer.algorithm());
+            }
+            if (issuer.info(now).keys().stream().anyMatch(key -> key.kid().equals(kid))) {
+                throw Fault.ARGUMENTS_BAD.because("the key set already has the kid " + kid);
+            }
+            if (issuer.retired().size() >= Timetable.MAX_RETIRED) {
+                throw Fault.ARGUMENTS_BAD.because("the key set already has " + Timetable.MAX_RETIRED + " retired keys");
+            }
+            return issuer.with(new IssuerKey(kid, KeyState.RETIRED, publicKey, new byte[0], now, keepFor))
+                    .stored(
+                            "let an outside key sign for the issuer " + name + " for " + Duration.ofSeconds(keepFor)
+                                    + "; kid: " + kid + "; SHA-256: "
+                                    + HexFormat.of().formatHex(HostJce.sha256().digest(publicKey)),
+                            true);
+        });
+    }
+
+    public void rotate(Session session, String name) {
+        Issuer issuer = forOfficer(session, name);
+        long wait = Timetable.notice(issuer.settings()) - issuer.next().age(directory.now(issuer));
+        if (wait > 0) {
+            throw Fault.ACTION_PROHIBITED.because("verifiers may not have the next key yet: wait " + wait
+                    + " seconds, or use `ferrohsm issuer revoke` if the active key has leaked");
+        }
+        rotate(session, issuer);
+    }
+
+    /** Rotates unless another thread or process has already replaced the active key of {@code seen}. */
+    void rotate(Session session, Issuer seen) {
+        IssuerKey fresh = generate(session, seen.settings());
+        update(
+                session,
+                seen,
+                (issuer, now) -> issuer.active().kid().equals(seen.active().kid())
+                        ? issuer.rotated(fresh, now)
+                                .stored(
+                                        "rotate the issuer " + seen.settings().name() + " to the key "
+                                                + issuer.next().kid(),
+                                        false)
+                        : Optional.empty());
+    }
+
+    public void revoke(Session session, String name, boolean all) {
+        Issuer seen = forOfficer(session, name);
+        IssuerKey fresh = generate(session, seen.settings());
+        IssuerKey spare = generate(session, seen.settings());
+        update(
+                session,
+                seen,
+                (issuer, now) -> all
+                        ? Issuer.of(issuer.settings(), spare, fresh, List.of(), now)
+                                .stored("revoke all keys of the issuer " + name, false)
+                        : Issuer.of(
+                                        issuer.settings(),
+                                        issuer.next(),
+                                        fresh,
+                                        issuer.retired().stream()
+                                                .filter(key -> !key.kid()
+                                                        .equals(seen.active().kid()))
+                                                .toList(),
+                                        now)
+                                .stored("revoke the key " + issuer.active().kid() + " of the issuer " + name, false));
+    }
+
+    public void remove(Session session, String name) {
+        update(
+                session,
+                forOfficer(session, name),
+                (issuer, now) -> Optional.of(new Registry.Change(
+                        "remove the issuer " + name + " and destroy its keys", true, Issuer.KIND + name, null)));
+    }
+
+    private Issuer forOfficer(Session session, String name) {
+        Clients.requireOfficer(session);
+        return directory.find(session.access().token(), name).orElseThrow(IssuerDirectory::unknown);
+    }
+
+    private void update(Session session, Issuer seen, BiFunction<Issuer, Mark, Optional<Registry.Change>> planner) {
+        change(
+                session,
+                rows -> planner.apply(
+                        Issuer.find(rows, seen.settings().name())
+                                .filter(issuer -> issuer.algorithm() == seen.algorithm())
+                                .orElseThrow(IssuerDirectory::unknown),
+                        rows.book().moment()));
+    }
+
+    private void change(Session session, Function<Registry.Rows, Optional<Registry.Change>> planner) {
+        registry.change(session.access().keys(), Gate.asker(session), AuditAction.ISSUER_CHANGE, planner);
+    }
+
+    private IssuerKey generate(Session session, IssuerSettings settings) {
+        return IssuerKey.generate(
+                WebSignature.valueOf(settings.algorithm()),
+                engines,
+                new PrivateRows(session.access().keys(), engines.random()));
+    }
+
+    private static void check(IssuerSettings settings) {
+        Names.requireName(settings.name());
+        Names.requireWord(settings.url());
+        settings.audiences().forEach(Names::requireWord);
+        if (!URL.matcher(settings.url()).matches()) {
+            throw Fault.ARGUMENTS_BAD.because("an issuer's URL must begin with https:// and have no query or fragment");
+        }
+        if (settings.audiences().isEmpty()) {
+            throw Fault.ARGUMENTS_BAD.because("an issuer needs an audience");
+        }
+        if (Arrays.stream(WebSignature.values()).noneMatch(each -> each.name().equals(settings.algorithm()))) {
+            throw Fault.ARGUMENTS_BAD.because("the algorithm must be ES256, EdDSA or RS256");
+        }
+        Timetable.check(settings);
+    }
+
+    private static String describe(IssuerSettings settings) {
+        return "the issuer %s; URL: %s; algorithm: %s; audiences: %s; longest lifetime: %s; rotation: %s; caching: %s"
+                .formatted(
+                        settings.name(),
+                        settings.url(),
+                        settings.algorithm(),
+                        String.join(", ", settings.audiences()),
+                        Duration.ofSeconds(settings.maxLifetime()),
+                        Duration.ofSeconds(settings.rotateAfter()),
+                        Duration.ofSeconds(settings.cacheFor()));
+    }
+}

@@ -1,0 +1,119 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.core.issuer;
+
+import java.nio.charset.StandardCharsets;
+import java.security.PrivateKey;
+import java.time.Clock;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.ferrohsm.core.access.ClientCall;
+import org.ferrohsm.core.access.PrivateRows;
+import org.ferrohsm.core.admin.ClientOperations.Client;
+import org.ferrohsm.core.admin.IssuerOperations.IssuedJwt;
+import org.ferrohsm.core.admin.IssuerOperations.IssuerSettings;
+import org.ferrohsm.core.admin.IssuerOperations.JwtOrder;
+import org.ferrohsm.core.audit.AuditAction;
+import org.ferrohsm.core.audit.LeaseKey;
+import org.ferrohsm.core.audit.UsageLeases;
+import org.ferrohsm.core.engine.Engines;
+import org.ferrohsm.core.engine.WebSignature;
+import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.core.governance.policy.Glob;
+import org.ferrohsm.core.mechanism.family.EcdsaSignature;
+import org.ferrohsm.core.text.Jwk;
+import org.ferrohsm.core.token.Identities;
+import org.ferrohsm.core.token.TokenAccess;
+
+/** Signs the JWTs that an issuer's rules and a client's rights allow, and rotates the key first if that is due. */
+public final class JwtSigner {
+    private static final long DEFAULT_LIFETIME = 300;
+    private static final int P256_WIDTH = 32;
+
+    private record Opened(String kid, PrivateKey key) {}
+
+    private static final class OpenedKeys {
+        final Map<String, Opened> byIssuer = new ConcurrentHashMap<>();
+    }
+
+    private final Issuers issuers;
+    private final IssuerDirectory directory;
+    private final UsageLeases leases;
+    private final Engines engines;
+    private final Clock clock;
+
+    public JwtSigner(Issuers issuers, IssuerDirectory directory, UsageLeases leases, Engines engines, Clock clock) {
+        this.issuers = issuers;
+        this.directory = directory;
+        this.leases = leases;
+        this.engines = engines;
+        this.clock = clock;
+    }
+
+    public IssuedJwt issue(ClientCall caller, String name, JwtOrder order) {
+        if (!caller.client().issuers().contains(name)) {
+            throw caller.refuse("cannot use that issuer");
+        }
+        Issuer issuer = directory.find(caller.token(), name).orElseThrow(IssuerDirectory::unknown);
+        if (issuer.active().isDue(directory.now(issuer))) {
+            issuers.rotate(caller.session(), issuer);
+            issuer = directory.find(caller.token(), name).orElseThrow(IssuerDirectory::unknown);
+        }
+        Claims claims = claims(caller, issuer.settings(), order);
+        IssuerKey key = order.nextKey() ? issuer.next() : issuer.active();
+        String header = "{\"alg\":\"" + issuer.algorithm() + "\",\"typ\":\"JWT\",\"kid\":\"" + key.kid() + "\"}";
+        String signed =
+                Jwk.base64(header.getBytes(StandardCharsets.US_ASCII)) + "." + Jwk.base64(claims.with(order.claims()));
+        return new IssuedJwt(
+                signed + "." + Jwk.base64(sign(caller, issuer, key, signed)), key.kid(), claims.lifetime());
+    }
+
+    private Claims claims(ClientCall caller, IssuerSettings settings, JwtOrder order) {
+        Client client = caller.client();
+        String subject = order.subject().orElse(client.name());
+        if (!subject.equals(client.name()) && !Glob.matchesAny(client.subjects(), subject)) {
+            throw caller.refuse("cannot get tokens for that subject");
+        }
+        String audience = order.audience().orElse(settings.audiences().get(0));
+        if (!settings.audiences().contains(audience)) {
+            throw Fault.ARGUMENTS_BAD.because("the audience must be one of " + String.join(", ", settings.audiences()));
+        }
+        long lifetime = order.lifetime().orElse(Math.min(DEFAULT_LIFETIME, settings.maxLifetime()));
+        if (lifetime < 1 || lifetime > settings.maxLifetime()) {
+            throw Fault.ARGUMENTS_BAD.because("the lifetime must be 1 to " + settings.maxLifetime() + " seconds");
+        }
+        return new Claims(
+                settings.url(),
+                subject,
+                audience,
+                client.name(),
+                Identities.next(engines.random()),
+                clock.instant().getEpochSecond(),
+                lifetime);
+    }
+
+    private byte[] sign(ClientCall caller, Issuer issuer, IssuerKey key, String text) {
+        WebSignature algorithm = issuer.algorithm();
+        TokenAccess access = caller.session().access();
+        Map<String, Opened> cache = caller.cache(OpenedKeys.class, OpenedKeys::new).byIssuer;
+        Opened opened = cache.get(issuer.settings().name());
+        if (opened == null || !opened.kid.equals(key.kid())) {
+            opened = new Opened(
+                    key.kid(), key.open(algorithm, engines, new PrivateRows(access.keys(), engines.random())));
+            cache.put(issuer.settings().name(), opened);
+        }
+        byte[] signature = algorithm.sign(engines, opened.key, text.getBytes(StandardCharsets.US_ASCII));
+        leases.acquire(new LeaseKey(
+                        access.actor(),
+                        caller.session().handle(),
+                        access.token(),
+                        key.id(),
+                        1,
+                        AuditAction.SIGN,
+                        algorithm.mechanism()))
+                .used();
+        return algorithm == WebSignature.ES256
+                ? EcdsaSignature.parse(signature, P256_WIDTH).orElseThrow()
+                : signature;
+    }
+}

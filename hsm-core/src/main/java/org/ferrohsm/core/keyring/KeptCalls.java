@@ -1,0 +1,137 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.core.keyring;
+
+import java.security.SecureRandom;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.ferrohsm.core.access.ClientCall;
+import org.ferrohsm.core.access.PrivateRows;
+import org.ferrohsm.core.access.RowFields;
+import org.ferrohsm.core.audit.RecordFields;
+import org.ferrohsm.core.audit.cbor.CborWriter;
+import org.ferrohsm.core.token.TokenAccess;
+import org.ferrohsm.core.token.Transactions;
+import org.ferrohsm.store.api.StoreReader;
+import org.ferrohsm.store.api.StoreWriter;
+
+/** The store entries with one client's kept calls. No approval depends on them. */
+final class KeptCalls {
+    private static final long KEEP_MILLIS = TimeUnit.HOURS.toMillis(1);
+    private static final long UNDECIDED = Long.MAX_VALUE;
+    private static final int MAX_KEPT = 256;
+
+    /** A line of the index. {@code until} is set once the call is finished or its request is found closed. */
+    record Entry(UUID id, UUID request, byte[] digest, boolean finished, long until) {
+        RecordFields encode() {
+            RecordFields fields = new RecordFields();
+            fields.put(1, id);
+            fields.put(2, request);
+            fields.put(3, digest);
+            fields.put(4, finished ? 1 : 0);
+            fields.put(5, until);
+            return fields;
+        }
+
+        static Entry decode(RecordFields fields) {
+            return new Entry(
+                    fields.uuid(1), fields.uuid(2), fields.anyBytes(3), fields.number(4) == 1, fields.number(5));
+        }
+    }
+
+    private final Transactions store;
+    private final UUID token;
+    private final String index;
+    private final PrivateRows sealer;
+    private final long now;
+
+    KeptCalls(ClientCall caller, SecureRandom random, long now) {
+        TokenAccess access = caller.session().access();
+        this.store = access.store();
+        this.token = access.token();
+        this.index = prefix(caller.client().name());
+        this.sealer = new PrivateRows(access.keys(), random);
+        this.now = now;
+    }
+
+    static void clear(TokenAccess access, String client) {
+        access.store().write(tx -> {
+            tx.entryNames(access.token()).stream()
+                    .filter(name -> name.startsWith(prefix(client)))
+                    .forEach(name -> tx.removeEntry(access.token(), name));
+            return true;
+        });
+    }
+
+    private static String prefix(String client) {
+        return "calls/" + client + "/";
+    }
+
+    /** The index, after starting the last hour of calls whose request has closed, and removing those that are past it. */
+    List<Entry> tidy(Predicate<UUID> isClosed) {
+        List<Entry> entries = store.read(this::entries);
+        Set<UUID> closed = entries.stream()
+                .filter(each -> each.until == UNDECIDED)
+                .map(Entry::request)
+                .filter(isClosed)
+                .collect(Collectors.toSet());
+        if (closed.isEmpty() && entries.stream().allMatch(each -> each.until > now)) {
+            return entries;
+        }
+        return store.write(tx -> write(
+                tx,
+                entries(tx).stream()
+                        .map(each -> each.until == UNDECIDED && closed.contains(each.request)
+                                ? new Entry(each.id, each.request, each.digest, false, now + KEEP_MILLIS)
+                                : each)));
+    }
+
+    Optional<KeptCall> get(UUID id) {
+        return store.read(tx -> read(tx, index + id, KeptCall::decode));
+    }
+
+    void put(UUID id, UUID request, KeptCall call) {
+        boolean finished = call.result().isPresent();
+        Entry entry = new Entry(id, request, call.digest(), finished, finished ? now + KEEP_MILLIS : UNDECIDED);
+        byte[] sealed = sealer.seal(index + id, call.encode());
+        store.write(tx -> {
+            tx.putEntry(token, index + id, sealed);
+            return write(
+                    tx, Stream.concat(Stream.of(entry), entries(tx).stream().filter(each -> !each.id.equals(id))));
+        });
+    }
+
+    private List<Entry> write(StoreWriter tx, Stream<Entry> entries) {
+        List<Entry> kept = new ArrayList<>();
+        for (Entry entry : entries.sorted(Comparator.comparingLong(Entry::until).reversed())
+                .toList()) {
+            if (entry.until > now && kept.size() < MAX_KEPT) {
+                kept.add(entry);
+            } else {
+                tx.removeEntry(token, index + entry.id);
+            }
+        }
+        RecordFields fields = RowFields.begin();
+        RowFields.putList(fields, 2, kept, Entry::encode);
+        tx.putEntry(token, index, sealer.seal(index, CborWriter.encode(fields.dictionary())));
+        return kept;
+    }
+
+    private List<Entry> entries(StoreReader tx) {
+        return read(tx, index, fields -> RowFields.list(fields, 2, Entry::decode))
+                .orElse(List.of());
+    }
+
+    private <T> Optional<T> read(StoreReader tx, String name, Function<RecordFields, T> decoder) {
+        return tx.entry(token, name).map(row -> RowFields.decode(sealer.open(name, row), decoder));
+    }
+}

@@ -1,0 +1,132 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.core.keyring;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.LongStream;
+import org.ferrohsm.core.access.ClientCall;
+import org.ferrohsm.core.admin.ServiceOperations.KeyInfo;
+import org.ferrohsm.core.admin.ServiceOperations.KeyVersion;
+import org.ferrohsm.core.attribute.AttributeSet;
+import org.ferrohsm.core.attribute.Template;
+import org.ferrohsm.core.ck.Cka;
+import org.ferrohsm.core.ck.Cko;
+import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.core.object.PolicyTags;
+import org.ferrohsm.core.token.TokenAccess;
+
+/** The versions of a key by number. There is at least one. */
+record KeyRing(NavigableMap<Long, RingKey> versions, boolean ambiguous) {
+    private static final int MAX_CACHED = 1024;
+
+    private record Seen(long revision, Optional<KeyRing> ring) {}
+
+    private static final class Cache {
+        final Map<String, Seen> rings = new ConcurrentHashMap<>();
+    }
+
+    /** The client's key with this label. Other keys look the same as missing ones. */
+    static KeyRing require(ClientCall caller, String label) {
+        KeyRing ring = find(caller, label)
+                .orElseThrow(() -> Fault.KEY_HANDLE_INVALID.because(
+                        "the client " + caller.client().name() + " has no key with that label"));
+        if (ring.ambiguous) {
+            throw Fault.OPERATION_ACTIVE.because(
+                    "several unrelated keys have that label: rename or destroy all but one");
+        }
+        return ring;
+    }
+
+    static Optional<KeyRing> find(ClientCall caller, String label) {
+        if (!caller.sees(label)) {
+            return Optional.empty();
+        }
+        TokenAccess access = caller.session().access();
+        Map<String, Seen> cache = caller.cache(Cache.class, Cache::new).rings;
+        long revision = access.store().revision();
+        Seen seen = cache.get(label);
+        if (seen == null || seen.revision != revision) {
+            seen = new Seen(revision, read(access, label));
+            if (cache.size() >= MAX_CACHED) {
+                cache.clear();
+            }
+            if (seen.ring.isPresent()) {
+                cache.put(label, seen);
+            }
+        }
+        return seen.ring;
+    }
+
+    /** The private and secret keys that match, oldest first within each class. */
+    static long[] search(TokenAccess access, Template template) {
+        return LongStream.of(Cko.CKO_PRIVATE_KEY, Cko.CKO_SECRET_KEY)
+                .flatMap(kind -> Arrays.stream(access.find(template.toBuilder()
+                        .put(Cka.CKA_CLASS, kind)
+                        .put(Cka.CKA_TOKEN, true)
+                        .put(Cka.CKA_PRIVATE, true)
+                        .build())))
+                .toArray();
+    }
+
+    /** Empty if the key has been destroyed since it was found. */
+    static Optional<RingKey> open(TokenAccess access, long handle) {
+        try {
+            return Optional.of(RingKey.of(handle, access.open(handle, Fault.KEY_HANDLE_INVALID)));
+        } catch (HsmException e) {
+            if (e.fault() != Fault.KEY_HANDLE_INVALID) {
+                throw e;
+            }
+            return Optional.empty();
+        }
+    }
+
+    private static Optional<KeyRing> read(TokenAccess access, String label) {
+        NavigableMap<Long, RingKey> versions = new TreeMap<>();
+        boolean ambiguous = false;
+        for (long handle :
+                search(access, Template.builder().put(Cka.CKA_LABEL, label).build())) {
+            RingKey key = open(access, handle).orElse(null);
+            if (key != null) {
+                // If two processes make the same version at once, the one that was stored first counts.
+                RingKey rival = versions.putIfAbsent(key.number(), key);
+                ambiguous |= rival != null
+                        && (rival.created().isEmpty() || key.created().isEmpty() || rival.type() != key.type());
+            }
+        }
+        return versions.isEmpty() ? Optional.empty() : Optional.of(new KeyRing(versions, ambiguous));
+    }
+
+    RingKey newest() {
+        return versions.lastEntry().getValue();
+    }
+
+    /** A version by number; 0 is the newest. */
+    RingKey version(long number) {
+        RingKey key = number == 0 ? newest() : versions.get(number);
+        if (key == null) {
+            throw Fault.KEY_HANDLE_INVALID.because("the key has no version " + number);
+        }
+        return key;
+    }
+
+    KeyInfo info() {
+        RingKey key = newest();
+        AttributeSet attributes = key.attributes();
+        return new KeyInfo(
+                key.label(),
+                key.type().nameOf(attributes),
+                attributes.flag(Cka.CKA_SIGN),
+                attributes.flag(Cka.CKA_DECRYPT),
+                List.copyOf(PolicyTags.of(attributes)),
+                versions.values().stream()
+                        .map(each -> new KeyVersion(each.number(), each.id(), each.created(), each.publicKey()))
+                        .toList());
+    }
+}

@@ -1,0 +1,136 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.core.keyring;
+
+import java.util.Objects;
+import java.util.Optional;
+import org.ferrohsm.core.admin.ClientOperations.Right;
+import org.ferrohsm.core.admin.ServiceOperations.CallResult;
+import org.ferrohsm.core.admin.ServiceOperations.KeyCall;
+import org.ferrohsm.core.ck.Cka;
+import org.ferrohsm.core.ck.Ckg;
+import org.ferrohsm.core.ck.Ckm;
+import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.core.governance.policy.Decision;
+import org.ferrohsm.core.governance.policy.GovernedOperation;
+import org.ferrohsm.core.mechanism.family.EcdsaSignature;
+import org.ferrohsm.core.mechanism.parameter.MessageParameters;
+import org.ferrohsm.core.operation.OperationKind;
+import org.ferrohsm.core.operation.Output;
+import org.ferrohsm.core.service.CryptoService;
+import org.ferrohsm.core.service.GovernanceService;
+import org.ferrohsm.core.service.MessageOutcome;
+import org.ferrohsm.core.service.MessageService;
+import org.ferrohsm.core.service.ObjectService;
+import org.ferrohsm.core.session.Session;
+
+/** Carries out one call through the ordinary services, so the profile, the policy and the audit log apply as to any program. */
+public final class KeyUses {
+    private static final byte[] NOTHING = new byte[0];
+
+    private final CryptoService crypto;
+    private final MessageService messages;
+    private final ObjectService objects;
+    private final GovernanceService governance;
+
+    public KeyUses(CryptoService crypto, MessageService messages, ObjectService objects, GovernanceService governance) {
+        this.crypto = crypto;
+        this.messages = messages;
+        this.objects = objects;
+        this.governance = governance;
+    }
+
+    boolean needsApproval(Session session, RingKey key, KeyCall call) {
+        if (governance.inForce(session.access().token()).isEmpty()) {
+            return false;
+        }
+        Right operation = call.operation();
+        Long mechanism = operation == Right.DESTROY
+                ? null
+                : Long.valueOf(Algorithm.of(key.type(), call).call().type());
+        boolean choosesNonce = operation != Right.ENCRYPT || key.type() != RingType.AES;
+        return governance.explain(
+                        session,
+                        key.handleFor(operation, session.access()),
+                        GovernedOperation.valueOf(operation.name()),
+                        mechanism,
+                        choosesNonce)
+                instanceof Decision.NeedsApproval;
+    }
+
+    CallResult run(Session session, RingKey key, KeyCall call) {
+        if (call.operation() == Right.DESTROY) {
+            destroy(session, key);
+            return new CallResult(Right.DESTROY, key.number(), "", NOTHING, Optional.empty());
+        }
+        if (key.attributes().flag(Cka.CKA_ALWAYS_AUTHENTICATE)) {
+            throw Fault.KEY_FUNCTION_NOT_PERMITTED.because(
+                    "the key needs a PIN for each use, and PINs are never sent over HTTP");
+        }
+        Algorithm algorithm = Algorithm.of(key.type(), call);
+        long handle = key.handleFor(call.operation(), session.access());
+        int derWidth = call.der() ? key.type().width : 0;
+        byte[] result = switch (call.operation()) {
+            case SIGN -> {
+                crypto.signInit(session, algorithm.call(), handle);
+                byte[] signature = crypto.sign(session, algorithm.input(), Output.UNLIMITED)
+                        .require();
+                yield derWidth > 0 ? EcdsaSignature.toDer(signature) : signature;
+            }
+            case VERIFY -> {
+                byte[] signature = derWidth > 0
+                        ? EcdsaSignature.parse(call.extra(), derWidth).orElse(NOTHING)
+                        : call.extra();
+                yield new byte[] {(byte) (verifies(session, handle, algorithm, signature) ? 1 : 0)};
+            }
+            case ENCRYPT -> encrypt(session, handle, algorithm, call.extra());
+            default -> {
+                crypto.decryptInit(session, algorithm.call(), handle);
+                yield crypto.decrypt(session, algorithm.input(), Output.UNLIMITED)
+                        .require();
+            }
+        };
+        return new CallResult(call.operation(), key.number(), algorithm.name(), result, Optional.empty());
+    }
+
+    private boolean verifies(Session session, long key, Algorithm algorithm, byte[] signature) {
+        crypto.verifyInit(session, algorithm.call(), key);
+        try {
+            crypto.verify(session, algorithm.input(), signature);
+            return true;
+        } catch (HsmException e) {
+            if (e.fault() != Fault.SIGNATURE_INVALID && e.fault() != Fault.SIGNATURE_LEN_RANGE) {
+                throw e;
+            }
+            return false;
+        }
+    }
+
+    private byte[] encrypt(Session session, long key, Algorithm algorithm, byte[] associated) {
+        if (algorithm.call().type() != Ckm.CKM_AES_GCM) {
+            crypto.encryptInit(session, algorithm.call(), key);
+            return crypto.encrypt(session, algorithm.input(), Output.UNLIMITED).require();
+        }
+        // The token chooses the nonce, so an approval does not depend on it.
+        MessageParameters parameters = new MessageParameters(
+                new byte[Algorithm.NONCE_BYTES], 0, Ckg.CKG_GENERATE_RANDOM, NOTHING, Algorithm.TAG_BITS, -1);
+        messages.encryptInit(session, algorithm.call(), key);
+        MessageOutcome sealed = messages.whole(
+                session, OperationKind.MESSAGE_ENCRYPT, parameters, associated, algorithm.input(), Output.UNLIMITED);
+        messages.finish(session, OperationKind.MESSAGE_ENCRYPT);
+        return Algorithm.join(
+                Objects.requireNonNull(sealed.nonce()),
+                sealed.output().require(),
+                Objects.requireNonNull(sealed.tag()));
+    }
+
+    /** The public key goes too, unless the policy protects it separately. */
+    private void destroy(Session session, RingKey key) {
+        objects.destroy(session, key.handle());
+        key.publicHalf(session.access()).stream()
+                .filter(half ->
+                        governance.explain(session, half, GovernedOperation.DESTROY, null) instanceof Decision.Allow)
+                .forEach(half -> objects.destroy(session, half));
+    }
+}

@@ -1,0 +1,82 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.core.keyring;
+
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.security.SecureRandom;
+import java.time.Clock;
+import java.util.Arrays;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.UUID;
+import org.ferrohsm.core.admin.ClientOperations.Right;
+import org.ferrohsm.core.attribute.AttributeSet;
+import org.ferrohsm.core.attribute.Template;
+import org.ferrohsm.core.ck.Cka;
+import org.ferrohsm.core.ck.Cko;
+import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.core.object.HsmObject;
+import org.ferrohsm.core.token.TokenAccess;
+
+/**
+ * One version of a key: an ordinary private or secret key whose CKA_ID contains its number. A key with any other CKA_ID is
+ * version 1.
+ */
+record RingKey(long handle, UUID id, RingType type, AttributeSet attributes, long number, Optional<Long> created) {
+    /** "fhsm" in ASCII. */
+    private static final int MARK = 0x6668736d;
+
+    private static final int ID_LENGTH = 24;
+
+    static RingKey of(long handle, HsmObject key) {
+        ByteBuffer id = ByteBuffer.wrap(key.attributes().bytes(Cka.CKA_ID));
+        boolean numbered = id.remaining() == ID_LENGTH && id.getInt() == MARK;
+        return new RingKey(
+                handle,
+                key.id(),
+                RingType.of(key),
+                key.attributes(),
+                numbered ? Integer.toUnsignedLong(id.getInt()) : 1,
+                numbered ? Optional.of(id.getLong()) : Optional.empty());
+    }
+
+    static byte[] newId(long number, Clock clock, SecureRandom random) {
+        return ByteBuffer.allocate(ID_LENGTH)
+                .putInt(MARK)
+                .putInt(Math.toIntExact(number))
+                .putLong(clock.millis())
+                .putLong(random.nextLong())
+                .array();
+    }
+
+    String label() {
+        return new String(attributes.bytes(Cka.CKA_LABEL), StandardCharsets.UTF_8);
+    }
+
+    byte[] publicKey() {
+        return attributes.bytes(Cka.CKA_PUBLIC_KEY_INFO);
+    }
+
+    /** The handle of the matching public key, if the token has it. */
+    OptionalLong publicHalf(TokenAccess access) {
+        Template wanted = Template.builder()
+                .put(Cka.CKA_CLASS, Cko.CKO_PUBLIC_KEY)
+                .put(Cka.CKA_ID, attributes.bytes(Cka.CKA_ID))
+                .put(Cka.CKA_LABEL, attributes.bytes(Cka.CKA_LABEL))
+                .put(Cka.CKA_PUBLIC_KEY_INFO, publicKey())
+                .build();
+        return Arrays.stream(access.find(wanted)).findFirst();
+    }
+
+    /** The handle of the object that carries out an operation. */
+    long handleFor(Right operation, TokenAccess access) {
+        if (type.isSecret() || (operation != Right.VERIFY && operation != Right.ENCRYPT)) {
+            return handle;
+        }
+        return publicHalf(access)
+                .orElseThrow(() -> Fault.KEY_FUNCTION_NOT_PERMITTED.because(
+                        "the token has no public key with this key's label and id: fetch the public key and "
+                                + operation + " locally"));
+    }
+}

@@ -1,0 +1,41 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.core.governance.ledger;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Clock;
+import java.util.UUID;
+import org.ferrohsm.core.audit.cbor.CborReader;
+import org.ferrohsm.core.seal.RootKey;
+import org.ferrohsm.core.seal.SealKeyFile;
+import org.ferrohsm.store.Stores;
+import org.ferrohsm.store.api.Scopes;
+import org.ferrohsm.store.api.TokenStore;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class BookTest {
+    @Test
+    void a_book_with_all_the_requests_that_may_be_open_can_be_read(@TempDir Path folder) {
+        SecureRandom random = new SecureRandom();
+        GovernanceTime time = new GovernanceTime(Clock.systemUTC(), () -> 0, "boot");
+        try (TokenStore store = Stores.open("memory:");
+                RootKey root = RootKey.open(store, new SealKeyFile(folder.resolve("seal.key")), random)) {
+            RowSealer sealer = new RowSealer(root, random);
+            Book book = Book.empty(Scopes.STORE, sealer, time);
+            byte[] encoded = store.write(tx -> {
+                for (int i = 0; i < 350; i++) {
+                    book.put(tx, "request/" + new UUID(0, i), new byte[1], new byte[16]);
+                }
+                return book.encode(1, 1);
+            });
+            assertTrue(encoded.length > CborReader.MAX_LENGTH);
+            assertTrue(Book.decode(Scopes.STORE, sealer, encoded, time)
+                    .hint("request/" + new UUID(0, 349))
+                    .isPresent());
+        }
+    }
+}

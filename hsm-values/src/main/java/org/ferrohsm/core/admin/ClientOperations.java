@@ -1,0 +1,80 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.core.admin;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/** The programs and people that can use a token through the HTTP service (docs/spec/service.md). */
+public interface ClientOperations {
+    /** Something that a client can be allowed to do. The token's policy applies as well. */
+    enum Right {
+        SIGN,
+        VERIFY,
+        ENCRYPT,
+        DECRYPT,
+        REWRAP,
+        CREATE,
+        ROTATE,
+        DESTROY,
+        /** Read the policy and all approval requests, and submit signed votes. */
+        REVIEW,
+        /** Read the token's audit records. */
+        AUDIT,
+        /** Read metrics and the status. */
+        MONITOR;
+
+        @Override
+        public String toString() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    /**
+     * A client and everything that it may do.
+     *
+     * @param owners the people who control it, and therefore cannot approve its requests
+     * @param keys the labels of its keys; {@code *} matches any characters
+     * @param issuers the issuers that it can get JWTs from
+     * @param subjects patterns for the {@code sub} of those JWTs, besides its own name
+     */
+    record Client(
+            String name,
+            List<String> owners,
+            List<Right> rights,
+            List<String> keys,
+            List<String> issuers,
+            List<String> subjects) {}
+
+    /**
+     * What is public about a credential.
+     *
+     * @param certificate whether the service keeps it for the holder of a certificate; otherwise it is an API token
+     * @param expires in milliseconds since 1970
+     * @param account the only account that can present it to the daemon
+     */
+    record CredentialInfo(String id, boolean certificate, long expires, Optional<String> account) {}
+
+    /** A client with its credentials. */
+    record ClientInfo(Client client, List<CredentialInfo> credentials) {}
+
+    /** A new credential. The token does not keep the secret. */
+    record NewCredential(CredentialInfo info, String secret) {}
+
+    /** For the daemon's officers. */
+    List<ClientInfo> list(long session);
+
+    /** For the SO: adds a client, or replaces one. Removing an owner revokes all its credentials. */
+    void put(long session, Client client, boolean replace);
+
+    /** For the SO: removes a client, without waiting for approval. */
+    void remove(long session, String name);
+
+    /** For the SO, or an owner who has logged in by name. */
+    NewCredential createCredential(
+            long session, String client, boolean certificate, long days, Optional<String> account);
+
+    /** For the SO, or an owner who has logged in by name. */
+    void revokeCredential(long session, String client, String id);
+}
