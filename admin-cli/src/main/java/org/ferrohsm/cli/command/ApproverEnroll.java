@@ -14,6 +14,7 @@ import org.ferrohsm.cli.output.ExitCode;
 import org.ferrohsm.client.Session;
 import org.ferrohsm.core.admin.GovernanceOperations.Enrollment;
 import org.ferrohsm.core.governance.people.ApproverKey;
+import org.ferrohsm.core.governance.people.Passkey;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -42,7 +43,7 @@ public final class ApproverEnroll extends Verb {
             names = "--public",
             required = true,
             paramLabel = "FILE",
-            description = "the public key: the FILE.pub that `approver keygen` wrote")
+            description = "the FILE.pub that `approver keygen` wrote, or a passkey file from the approvals page")
     Path open = Path.of("");
 
     @Option(
@@ -76,12 +77,14 @@ public final class ApproverEnroll extends Verb {
     ExitCode run() {
         Set<String> theirs = new TreeSet<>();
         accounts.forEach(account -> theirs.add(Account.of(account)));
-        Enrollment approver = new Enrollment(
-                name,
-                person == null ? name : person,
-                ApproverKey.publicKey(TextFile.text(open)),
-                groups,
-                List.copyOf(theirs));
+        String file = TextFile.text(open);
+        boolean passkey = PasskeyFile.is(file);
+        byte[] key = passkey ? PasskeyFile.read(file) : ApproverKey.publicKey(file);
+        if (passkey) {
+            invocation.remark("This is the " + Passkey.describe(key)
+                    + ". Check with its owner that the page showed the same fingerprint.");
+        }
+        Enrollment approver = new Enrollment(name, person == null ? name : person, key, groups, List.copyOf(theirs));
         try (Hsm hsm = invocation.open()) {
             Token token = choice.in(hsm);
             Session session = pin.login(invocation, hsm, token);

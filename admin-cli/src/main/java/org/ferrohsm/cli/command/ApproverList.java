@@ -3,12 +3,12 @@
 package org.ferrohsm.cli.command;
 
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.ferrohsm.cli.output.ExitCode;
 import org.ferrohsm.core.admin.GovernanceOperations.Enrollment;
+import org.ferrohsm.core.governance.people.Passkey;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -34,7 +34,7 @@ public final class ApproverList extends Verb {
                 row.put("person", approver.person());
                 row.put("groups", approver.groups());
                 row.put("accounts", approver.accounts());
-                row.put("key", HexFormat.of().formatHex(approver.key()));
+                row.put("key", Passkey.describe(approver.key()));
                 rows.add(row);
             }
             invocation.output().table(List.of("name", "person", "groups", "accounts", "key"), rows);

@@ -69,6 +69,7 @@ public final class FerroHsm {
                 .addSubcommand(new RandomBytes(invocation))
                 .addSubcommand(new Shell(invocation))
                 .addSubcommand(new DaemonCommand())
+                .addSubcommand(new ServeCommand())
                 .addSubcommand(new Completion(invocation))
                 .addSubcommand(new HelpCommand());
         root.getCommandSpec()
@@ -143,6 +144,25 @@ public final class FerroHsm {
                         new ApprovalExport(run),
                         new ApprovalSign(run),
                         new ApprovalImport(run)));
+        nouns.put(
+                ClientCommand.class,
+                run -> List.of(
+                        new ClientAdd(run),
+                        new ClientList(run),
+                        new ClientToken(run),
+                        new ClientCertificate(run),
+                        new ClientRevoke(run),
+                        new ClientRemove(run)));
+        nouns.put(
+                IssuerCommand.class,
+                run -> List.of(
+                        new IssuerChange.Create(run),
+                        new IssuerList(run),
+                        new IssuerChange.Audiences(run),
+                        new IssuerChange.Import(run),
+                        new IssuerChange.Rotate(run),
+                        new IssuerChange.Revoke(run),
+                        new IssuerChange.Remove(run)));
         nouns.put(
                 AuditCommand.class,
                 run -> List.of(

@@ -28,6 +28,11 @@ final class TextFile {
         return content;
     }
 
+    /** The bytes of a file that need not be text. */
+    static byte[] bytes(Path file) {
+        return read(file, SmallText::bytes);
+    }
+
     /** The file's lines, without what editors and mail put into it. */
     static String text(Path file) {
         return read(file, SmallText::read);

@@ -1,0 +1,62 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.cli;
+
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.KeyPairGenerator;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class ClientTest extends CliTest {
+    @BeforeEach
+    void makeToken() {
+        operator.makesToken("demo");
+    }
+
+    private Operator.Outcome asOfficer(String line) {
+        return operator.succeeds((line + " --so-pin env:SO_PIN").split(" ", -1));
+    }
+
+    private String shows(String line) {
+        return operator.succeeds(line.split(" ", -1)).out();
+    }
+
+    @Test
+    void a_token_is_printed_alone_and_listed_by_its_id_until_it_is_revoked() {
+        assertTrue(operator.runs("client", "add", "ci", "--owner", "ann", "--allow", "sign")
+                .err()
+                .contains("--keys"));
+        asOfficer("client add ci --owner ann --allow sign --keys release*");
+        Operator.Outcome made = asOfficer("client token ci");
+        assertTrue(made.out().matches("fhsm_[0-9]+_ci_[0-9a-f]{64}\n"), made.out());
+        String id = made.err().split(" ", -1)[2];
+        assertTrue(shows("client list").matches("(?s).*ci +ann +sign +release\\*.*"));
+        assertTrue(shows("client list --credentials").contains(id));
+        asOfficer("client revoke ci " + id);
+        assertFalse(shows("client list --credentials").contains(id));
+        asOfficer("client remove ci");
+        assertFalse(shows("client list").contains("ann"));
+    }
+
+    @Test
+    void an_issuer_is_listed_with_its_changes_until_it_is_removed() throws Exception {
+        Path old = Files.write(
+                operator.folder().resolve("old.der"),
+                KeyPairGenerator.getInstance("Ed25519")
+                        .generateKeyPair()
+                        .getPublic()
+                        .getEncoded());
+        asOfficer("issuer create login --url https://id.example --audience shop --algorithm EdDSA --cache-for 2m");
+        asOfficer("issuer update login --audience bank");
+        asOfficer("issuer import login --kid legacy --public " + old);
+        assertTrue(shows("issuer list").contains("bank"));
+        assertTrue(shows("issuer list --keys").matches("(?s).*active.*next.*legacy +retired.*"));
+        assertTrue(asOfficer("issuer revoke login --all").out().contains("120 seconds"));
+        asOfficer("issuer remove login");
+        assertFalse(shows("issuer list").contains("login"));
+    }
+}
