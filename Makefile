@@ -13,7 +13,7 @@ JDK25 = $(shell scripts/build-java.sh 25 2>/dev/null)
 # In the C locale Java 17 can name no file beyond ASCII.
 MVN = LC_ALL=C.UTF-8 JAVA_HOME=$(JDK) mvn -q -B -ntp
 
-PRODUCT := hsm-values pkcs11-wire hsm-client token-store hsm-core hsm-embedded ferrohsm-embedded jca-provider pkcs11-native pkcs11-bridge admin-cli
+PRODUCT := hsm-values pkcs11-wire hsm-client token-store hsm-core hsm-embedded ferrohsm-embedded jca-provider pkcs11-native pkcs11-bridge admin-cli rest-sidecar
 # Folders too, so that a deleted file is noticed.
 SOURCES := $(shell find pom.xml .mvn $(PRODUCT) \( -name target -o -path '*/src/test' \) -prune \
 	-o \( -type f -o -type d -path '*/src/*' \) ! -name .jqwik-database -print)
@@ -78,6 +78,7 @@ packages: release  ## installs, upgrades and removes the release on a fresh Debi
 	@interop-tests/packages/run.sh target/release
 
 pages: dist | deps  ## follows every page of the documentation, or PAGES, in bash and zsh
+	@.ci/provision.sh pages
 	@interop-tests/pages/run.sh dist $(PAGES)
 
 large: dist  ## signs and encrypts a file of SIZE (5G) in constant memory
@@ -179,6 +180,14 @@ crash-daemon: dist  ## kills the daemon ROUNDS times (default 200) while program
 bench: dist  ## JMH benchmarks, and the PKCS#11 library against SoftHSM2
 	@.ci/provision.sh build test bench
 	@benchmarks/run.sh
+
+SERVICE_CHECKS := $(addprefix service-,clients browser openapi monitoring kubernetes soak bench)
+.PHONY: service $(SERVICE_CHECKS)
+service: $(SERVICE_CHECKS)  ## checks the HTTP service from outside; each part is a target too (CONTRIBUTING.md)
+
+$(SERVICE_CHECKS): dist
+	@.ci/provision.sh service
+	@interop-tests/service/run.sh $(@:service-%=%) $(SECONDS)
 
 format: | deps  ## formats the Java sources
 	@$(MVN) -pl '!ferrohsm-bom' spotless:apply

@@ -30,6 +30,7 @@
     <module>jca-provider</module>
     <module>pkcs11-bridge</module>
     <module>admin-cli</module>
+    <module>rest-sidecar</module>
     <module>interop-tests</module>
     <module>benchmarks</module>
   </modules>
@@ -56,6 +57,7 @@
     <bouncycastle.version>1.87</bouncycastle.version>
     <grpc.version>1.85.1</grpc.version>
     <jackson.version>2.23.0</jackson.version>
+    <jetty.version>12.1.15</jetty.version>
     <jmh.version>1.37</jmh.version>
     <jose4j.version>0.9.7</jose4j.version>
     <jazzer.version>0.30.0</jazzer.version>
@@ -68,6 +70,7 @@
     <nimbus-jose-jwt.version>10.10</nimbus-jose-jwt.version>
     <pdfbox.version>3.0.8</pdfbox.version>
     <picocli.version>4.7.7</picocli.version>
+    <prometheus.version>1.10.0</prometheus.version>
     <slf4j.version>2.0.17</slf4j.version>
     <spring-boot.version>4.1.2</spring-boot.version>
     <sqlite-jdbc.version>3.54.1.0</sqlite-jdbc.version>
@@ -155,6 +158,11 @@
       <dependency>
         <groupId>org.ferrohsm</groupId>
         <artifactId>admin-cli</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.ferrohsm</groupId>
+        <artifactId>rest-sidecar</artifactId>
         <version>${project.version}</version>
       </dependency>
 

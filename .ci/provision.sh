@@ -4,7 +4,7 @@
 #
 # Installs what the build, the tests and the demo need and this machine lacks. Looks for commands and files first, so that
 # it costs nothing where all is there; runs apt-get only when something is missing and only when it may, and else names
-# the packages. With arguments, looks for those sets only: build demo test fuzz engine image release large packages bench.
+# the packages. With arguments, looks for those sets only: build demo test fuzz engine image release large packages bench pages service.
 set -u
 
 # set, a command or the pattern of a file, the Debian package that has it
@@ -54,6 +54,13 @@ release python3        python3
 large /usr/bin/time    time
 packages debootstrap   debootstrap
 image dpkg-deb         dpkg
+pages curl             curl
+pages jq               jq
+service curl           curl
+service chromium       chromium
+service wrk            wrk
+service softhsm2-util  softhsm2
+service /usr/lib/python3*/ensurepip python3-venv
 bench softhsm2-util    softhsm2
 bench p11-kit          p11-kit
 bench /usr/include/p11-kit-1/p11-kit/pkcs11.h libp11-kit-dev

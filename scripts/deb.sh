@@ -86,7 +86,8 @@ END
 
 mkdir -p "$work/ferrohsm/$tree/lib/java" "$work/libferrohsm-pkcs11/$tree/lib/java"
 give ferrohsm usr/bin usr/share "$tree/bin" "$tree/share" \
-    $(cd "$all" && ls "$tree"/lib/java/ferrohsm-cli.* "$tree"/lib/java/picocli-*.jar)
+    $(cd "$all" && ls "$tree"/lib/java/ferrohsm-cli.* "$tree"/lib/java/picocli-*.jar) \
+    $(cd "$all" && ls "$tree"/lib/java/ferrohsm-service.jar "$tree"/lib/java/jetty-*.jar "$tree"/lib/java/prometheus-*.jar)
 give libferrohsm-pkcs11 "$tree/lib/libferrohsm-pkcs11.so" \
     $(cd "$all" && ls "$tree"/lib/java/ferrohsm-pkcs11-bridge.jar)
 rm -f "$all/usr/lib/libferrohsm-pkcs11.so"
@@ -135,5 +136,5 @@ install -m 644 deploy/debian/ferrohsm.conf "$command/etc/ferrohsm/ferrohsm.conf"
 finish ferrohsm "libferrohsm-pkcs11 (= $version), adduser" "software HSM: command and daemon" <<END
 FerroHSM keeps keys in tokens, where programs can use them but not read them. Programs use them through PKCS#11 or Java; policies say which
 operations need the approval of several people, and every use is in a log that anyone can verify. This package has the command
-ferrohsm, the daemon and the documentation.
+ferrohsm, the daemon, the HTTP service and the documentation.
 END

@@ -48,7 +48,7 @@ for file in "$dist"/lib/java/*.jar; do
     [ -e "target/java/${file##*/}" ] || case ${file##*/} in ferrohsm-*) ;; *) rm -f "$file" ;; esac
 done
 for file in target/java/*.jar pkcs11-bridge/target/ferrohsm-pkcs11-bridge.jar jca-provider/target/ferrohsm-jca.jar \
-    admin-cli/target/ferrohsm-cli.jar; do
+    admin-cli/target/ferrohsm-cli.jar rest-sidecar/target/ferrohsm-service.jar; do
     case $file in
         *AmazonCorrettoCryptoProvider*"$accp".jar) ;;
         *AmazonCorrettoCryptoProvider*) continue ;;

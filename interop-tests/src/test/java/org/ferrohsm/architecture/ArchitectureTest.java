@@ -53,12 +53,13 @@ class ArchitectureTest {
                     "org.ferrohsm.embedded",
                     "org.ferrohsm.jca",
                     "org.ferrohsm.bridge",
+                    "org.ferrohsm.rest",
                     "org.ferrohsm.cli");
 
     @Test
     void the_rules_look_at_the_whole_product() {
         assertTrue(CLASSES.size() > LEAST_CLASSES, () -> "only " + CLASSES.size() + " classes were found");
-        for (String room : List.of("store", "core", "wire", "client", "embedded", "jca", "bridge", "cli")) {
+        for (String room : List.of("store", "core", "wire", "client", "embedded", "jca", "bridge", "rest", "cli")) {
             assertTrue(
                     CLASSES.stream().anyMatch(type -> type.getPackageName().startsWith("org.ferrohsm." + room)),
                     () -> "no class of " + room + " was found");
@@ -75,6 +76,8 @@ class ArchitectureTest {
                 .definedBy("org.ferrohsm.bridge..")
                 .layer("cli")
                 .definedBy("org.ferrohsm.cli..")
+                .layer("rest")
+                .definedBy("org.ferrohsm.rest..")
                 .layer("embedded")
                 .definedBy("org.ferrohsm.embedded..")
                 .layer("client")
@@ -91,14 +94,16 @@ class ArchitectureTest {
                 .mayNotBeAccessedByAnyLayer()
                 .whereLayer("cli")
                 .mayNotBeAccessedByAnyLayer()
+                .whereLayer("rest")
+                .mayNotBeAccessedByAnyLayer()
                 .whereLayer("embedded")
                 .mayOnlyBeAccessedByLayers("jca", "cli")
                 .whereLayer("client")
-                .mayOnlyBeAccessedByLayers("jca", "cli", "embedded")
+                .mayOnlyBeAccessedByLayers("jca", "cli", "rest", "embedded")
                 .whereLayer("wire")
                 .mayOnlyBeAccessedByLayers("client", "bridge")
                 .whereLayer("core")
-                .mayOnlyBeAccessedByLayers("jca", "bridge", "cli", "embedded", "client", "wire")
+                .mayOnlyBeAccessedByLayers("jca", "bridge", "cli", "rest", "embedded", "client", "wire")
                 .whereLayer("store")
                 .mayOnlyBeAccessedByLayers("core")
                 .check(CLASSES);
@@ -134,9 +139,9 @@ class ArchitectureTest {
     }
 
     @Test
-    void the_provider_needs_nothing_of_the_core_but_its_values() {
+    void the_provider_and_the_service_need_nothing_of_the_core_but_its_values() {
         List<String> needed = CLASSES.stream()
-                .filter(resideInAnyPackage("org.ferrohsm.jca.."))
+                .filter(resideInAnyPackage("org.ferrohsm.jca..", "org.ferrohsm.rest.."))
                 .flatMap(type -> type.getDirectDependenciesFromSelf().stream())
                 .map(dependency -> dependency.getTargetClass().getBaseComponentType())
                 .filter(resideInAnyPackage("org.ferrohsm.core..", "org.ferrohsm.embedded.."))
@@ -175,11 +180,20 @@ class ArchitectureTest {
         confine("java.sql..", "org.ferrohsm.store.sqlite..");
         confine("org.sqlite..", "org.ferrohsm.store.sqlite..");
         confine("picocli..", "org.ferrohsm.cli..");
-        confine("com.fasterxml.jackson..", "org.ferrohsm.cli..", "org.ferrohsm.core.governance.policy..");
+        confine(
+                "com.fasterxml.jackson..",
+                "org.ferrohsm.cli..",
+                "org.ferrohsm.rest..",
+                "org.ferrohsm.core.issuer..",
+                "org.ferrohsm.core.governance.approval..",
+                "org.ferrohsm.core.governance.policy..");
+        confine("org.eclipse.jetty..", "org.ferrohsm.rest.http..");
+        confine("io.prometheus..", "org.ferrohsm.rest.watch..");
         // Time stamps, witnesses and S3 are reached by HTTP: that is what these anchors of the audit log are.
         confine("java.net.http..", "org.ferrohsm.rest..", "org.ferrohsm.core.anchor..");
         confine(
                 "org.bouncycastle..",
+                "org.ferrohsm.rest.tls..",
                 FAMILY + "..",
                 "org.ferrohsm.core.anchor..",
                 "org.ferrohsm.core.engine..",
@@ -291,7 +305,7 @@ class ArchitectureTest {
     @Test
     void time_comes_from_a_clock_that_was_given() {
         noClasses()
-                .that(are(not(resideInAnyPackage("org.ferrohsm.core.boot.."))))
+                .that(are(not(resideInAnyPackage("org.ferrohsm.core.boot..", "org.ferrohsm.rest.boot.."))))
                 .should()
                 .callMethod(System.class, "currentTimeMillis")
                 .orShould()

@@ -1,0 +1,81 @@
+# SPDX-FileCopyrightText: The FerroHSM authors
+# SPDX-License-Identifier: Apache-2.0
+#
+# Each alert is silent for the first half hour, and fires in the second.
+rule_files: [alerts.yaml]
+tests:
+  - interval: 1m
+    input_series:
+      - {series: 'up{job="ferrohsm"}', values: 1x30 0x30}
+    promql_expr_test:
+      - {expr: ALERTS, eval_time: 30m, exp_samples: []}
+      - expr: ALERTS
+        eval_time: 60m
+        exp_samples:
+          - {labels: 'ALERTS{alertname="FerroHsmDown",alertstate="firing",severity="critical",job="ferrohsm"}', value: 1}
+  - interval: 1m
+    input_series:
+      - {series: 'ferrohsm_http_requests_total{status="200"}', values: 0+100x60}
+      - {series: 'ferrohsm_http_requests_total{status="503"}', values: 0x30 0+5x30}
+    promql_expr_test:
+      - {expr: ALERTS, eval_time: 30m, exp_samples: []}
+      - expr: ALERTS
+        eval_time: 60m
+        exp_samples:
+          - {labels: 'ALERTS{alertname="FerroHsmErrors",alertstate="firing",severity="critical"}', value: 1}
+  - interval: 1m
+    input_series:
+      - {series: 'ferrohsm_http_request_seconds_bucket{route="/sign",le="0.1"}', values: 0+100x30 3000x30}
+      - {series: 'ferrohsm_http_request_seconds_bucket{route="/sign",le="1.0"}', values: 0+100x61}
+      - {series: 'ferrohsm_http_request_seconds_bucket{route="/sign",le="+Inf"}', values: 0+100x61}
+    promql_expr_test:
+      - {expr: ALERTS, eval_time: 30m, exp_samples: []}
+      - expr: ALERTS
+        eval_time: 60m
+        exp_samples:
+          - {labels: 'ALERTS{alertname="FerroHsmSlow",alertstate="firing",severity="warning"}', value: 1}
+  - interval: 1m
+    input_series:
+      - {series: 'ferrohsm_auth_failures_total', values: 0+1x30 30+60x30}
+    promql_expr_test:
+      - {expr: ALERTS, eval_time: 30m, exp_samples: []}
+      - expr: ALERTS
+        eval_time: 60m
+        exp_samples:
+          - {labels: 'ALERTS{alertname="FerroHsmAuthFailures",alertstate="firing",severity="warning"}', value: 1}
+  - interval: 1m
+    input_series:
+      - {series: 'ferrohsm_http_requests_total{status="429"}', values: 0x30 0+5x30}
+    promql_expr_test:
+      - {expr: ALERTS, eval_time: 30m, exp_samples: []}
+      - expr: ALERTS
+        eval_time: 60m
+        exp_samples:
+          - {labels: 'ALERTS{alertname="FerroHsmRateLimited",alertstate="firing",severity="warning"}', value: 1}
+  - interval: 1m
+    input_series:
+      - {series: 'ferrohsm_request_oldest_seconds', values: 12000+60x60}
+    promql_expr_test:
+      - {expr: ALERTS, eval_time: 30m, exp_samples: []}
+      - expr: ALERTS
+        eval_time: 60m
+        exp_samples:
+          - {labels: 'ALERTS{alertname="FerroHsmApprovalWaiting",alertstate="firing",severity="warning"}', value: 1}
+  - interval: 1m
+    input_series:
+      - {series: 'ferrohsm_credential_expiry_seconds', values: 607000-60x60}
+    promql_expr_test:
+      - {expr: ALERTS, eval_time: 30m, exp_samples: []}
+      - expr: ALERTS
+        eval_time: 60m
+        exp_samples:
+          - {labels: 'ALERTS{alertname="FerroHsmCredentialExpiring",alertstate="firing",severity="warning"}', value: 1}
+  - interval: 1m
+    input_series:
+      - {series: 'ferrohsm_certificate_expiry_seconds', values: 1212000-60x60}
+    promql_expr_test:
+      - {expr: ALERTS, eval_time: 30m, exp_samples: []}
+      - expr: ALERTS
+        eval_time: 60m
+        exp_samples:
+          - {labels: 'ALERTS{alertname="FerroHsmCertificateExpiring",alertstate="firing",severity="warning"}', value: 1}

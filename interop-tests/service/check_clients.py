@@ -1,0 +1,71 @@
+# SPDX-FileCopyrightText: The FerroHSM authors
+# SPDX-License-Identifier: Apache-2.0
+"""Unmodified clients over HTTPS: curl, OpenSSL, SOPS, cosign, hvac and PyJWT."""
+import os
+import signal
+import ssl
+
+import hvac
+import jwt
+
+from machine import SO, Machine, b64, daemon_of, free_port, need, until
+
+need("curl", "openssl", "sops", "cosign")
+with Machine() as machine:
+    mtls = f"https://127.0.0.1:{free_port()}"
+    service = machine.serve("https", "--listen-mtls", mtls)
+    token = machine.client("app", "--allow create,rotate,sign,verify,encrypt,decrypt,rewrap --keys '*' --issuers login")
+    machine.env |= {"VAULT_ADDR": service.url, "VAULT_TOKEN": token, "VAULT_CACERT": machine.certificate, "CURL_CA_BUNDLE": machine.certificate}
+
+    print("curl with a client certificate, and OpenSSL:", machine.sh(f"""
+        new='openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes'
+        $new -subj /CN=ca -keyout ca.key -out ca.crt
+        $new -subj /CN=app -CA ca.crt -CAkey ca.key -addext subjectAltName=URI:spiffe://example/app -keyout app.key -out app.crt
+        ferrohsm client certificate app --ca ca.crt --san uri:spiffe://example/app {SO} >&2
+        ferrohsm key generate --type rsa:2048 --label local --pin env:PIN >&2
+        curl='curl -fsS --retry 5 --retry-all-errors --cert app.crt --key app.key'
+        $curl {mtls}/api/v1/keys/local/public >local.pem
+        $curl {mtls}/api/v1/keys/local/sign --json '{{"data": "aGk="}}' | cut -d '"' -f 10 | base64 -d >hi.sig
+        printf hi | openssl dgst -sha256 -verify local.pem -signature hi.sig"""))
+
+    vault = hvac.Client(service.url, token, session=machine.http())
+    transit = vault.secrets.transit
+    assert vault.is_authenticated() and not vault.sys.is_sealed()
+    transit.create_key("data")
+    first = transit.encrypt_data("data", b64(b"secret"))["data"]["ciphertext"]
+    transit.rotate_key("data")
+    second = transit.rewrap_data("data", first)["data"]["ciphertext"]
+    assert second.startswith("vault:v2:") and transit.decrypt_data("data", second)["data"]["plaintext"] == b64(b"secret")
+    assert len(transit.generate_data_key("data", "plaintext")["data"]["plaintext"]) == 44
+    for kind in "ecdsa-p384", "ed25519", "rsa-2048":
+        transit.create_key(kind, key_type=kind)
+        signature = transit.sign_data(kind, b64(b"hi"))["data"]["signature"]
+        assert transit.verify_signed_data(kind, b64(b"hi"), signature=signature)["data"]["valid"]
+    print("hvac:", transit.list_keys()["data"]["keys"])
+
+    machine.sh("echo 'password: hunter2' >plain.yaml; sops encrypt --hc-vault-transit $VAULT_ADDR/v1/sops/keys/data plain.yaml >secret.yaml")
+    transit.rotate_key("data")
+    assert machine.sh("sops rotate -i secret.yaml; grep -q vault:v3: secret.yaml; sops decrypt secret.yaml") == "password: hunter2"
+    print("SOPS: encrypted, rotated and decrypted")
+
+    # Keeps cosign from fetching the trust root of the public Sigstore.
+    machine.env["TUF_MIRROR"] = service.url
+    print("cosign:", machine.sh("""
+        cosign generate-key-pair --kms hashivault://image
+        cosign sign-blob --yes --key hashivault://image --use-signing-config=false --new-bundle-format=false --tlog-upload=false plain.yaml | base64 -d >blob.sig
+        openssl dgst -sha256 -verify cosign.pub -signature blob.sig plain.yaml"""))
+
+    issuer = service.url + "/issuers/login"
+    machine.sh(f"ferrohsm issuer create login --url {issuer} --audience api --algorithm EdDSA {SO}")
+    http = machine.http(token)
+    signed = http.post(service.url + "/api/v1/issuers/login/tokens", json={}).json()["token"]
+    keys = jwt.PyJWKClient(http.get(issuer + "/.well-known/openid-configuration").json()["jwks_uri"], ssl_context=ssl.create_default_context(cafile=machine.certificate))
+    print("PyJWT:", jwt.decode(signed, keys.get_signing_key_from_jwt(signed), ["EdDSA"], audience="api", issuer=issuer))
+
+    assert http.post(service.url + "/api/v1/keys/data/encrypt", json={"plaintext": b64(bytes(700_000))}).ok
+    assert machine.sh("head -c 2000000 /dev/zero | curl -s -o /dev/null -w '%{http_code}' --oauth2-bearer $VAULT_TOKEN --json @- $VAULT_ADDR/api/v1/keys") == "413"
+    os.kill(daemon_of(service), signal.SIGKILL)
+    until(lambda: http.get(service.url + "/api/v1/keys/data").ok)
+    service.terminate()
+    service.wait(120)
+    print(machine.sh("ferrohsm audit verify"))

@@ -1,0 +1,34 @@
+# SPDX-FileCopyrightText: The FerroHSM authors
+# SPDX-License-Identifier: Apache-2.0
+"""Checks the metrics and alert rules with promtool, and runs the dashboard's queries in a Prometheus that scrapes the service."""
+import json
+import re
+import subprocess
+
+from machine import PROJECT, SO, Machine, free_port, need, until
+
+FILES = PROJECT / "deploy/monitoring"
+
+need("prometheus", "promtool")
+with Machine() as machine:
+    print(machine.sh(f"cd '{FILES}'; promtool check rules alerts.yaml; promtool test rules alerts-test.yaml"))
+    rules = (FILES / "alerts.yaml").read_text()
+    assert set(re.findall(r"alert: (\w+)", rules)) == set(re.findall(r"alertname=\"(\w+)", (FILES / "alerts-test.yaml").read_text()))
+
+    service = machine.serve("https")
+    token = machine.client("prometheus", "--allow monitor")
+    machine.sh(f"ferrohsm issuer create login --url https://id.example --audience api {SO}")
+    metrics = machine.http(token).get(service.url + "/metrics").text
+    subprocess.run(["promtool", "check", "metrics"], input=metrics, text=True, check=True)
+    assert set(re.findall(r"ferrohsm_\w+", rules)) <= set(re.findall(r"ferrohsm_\w+", metrics))
+
+    (machine.home / "prometheus.yaml").write_text(json.dumps({"scrape_configs": [{
+        "job_name": "ferrohsm", "scrape_interval": "1s", "scheme": "https", "tls_config": {"ca_file": machine.certificate},
+        "authorization": {"credentials": token}, "static_configs": [{"targets": [f"127.0.0.1:{service.port}"]}]}]}))
+    address = f"127.0.0.1:{free_port()}"
+    machine.start("prometheus", "--config.file=prometheus.yaml", "--storage.tsdb.path=data", f"--web.listen-address={address}", "--log.level=error")
+    until(lambda: machine.http().get(f"http://{address}/api/v1/query?query=ferrohsm_ready==1").json()["data"]["result"])
+    for panel in json.loads((FILES / "dashboard.json").read_text())["panels"]:
+        query = panel["targets"][0]["expr"].replace("$__rate_interval", "1m")
+        series = until(lambda: machine.http().get(f"http://{address}/api/v1/query", params={"query": query}).json()["data"]["result"])
+        print(f"{panel['title']}: {series[0]['value'][1]}")

@@ -1,0 +1,79 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.rest.api;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.function.Function;
+import org.ferrohsm.core.admin.IssuerOperations;
+import org.ferrohsm.core.admin.IssuerOperations.IssuedJwt;
+import org.ferrohsm.core.admin.IssuerOperations.IssuerInfo;
+import org.ferrohsm.core.admin.IssuerOperations.JwtOrder;
+import org.ferrohsm.core.text.Jwk;
+import org.ferrohsm.rest.http.Exchange;
+import org.ferrohsm.rest.http.Fields;
+import org.ferrohsm.rest.http.Json;
+import org.ferrohsm.rest.http.Problem;
+import org.ferrohsm.rest.http.Reply;
+import org.ferrohsm.rest.http.Router;
+import org.ferrohsm.rest.http.Sha256;
+
+/** JWTs for clients, and key sets and discovery for everybody. */
+public record IssuerRoutes(IssuerOperations issuers) {
+    public void addTo(Router router) {
+        router.add("POST", "/api/v1/issuers/{name}/tokens", this::issue);
+        router.publish("/issuers/{name}/jwks.json", call -> document(call, IssuerRoutes::keySet));
+        router.publish(
+                "/issuers/{name}/.well-known/openid-configuration", call -> document(call, IssuerRoutes::discovery));
+    }
+
+    private Reply issue(Exchange call) {
+        Fields body = call.fields("subject", "audience", "lifetime", "claims", "key");
+        IssuedJwt jwt = issuers.issue(
+                call.credential(),
+                call.variable("name"),
+                new JwtOrder(
+                        body.optionalText("subject"),
+                        body.optionalText("audience"),
+                        body.number("lifetime"),
+                        body.get("claims").map(JsonNode::toString).orElse("{}"),
+                        body.choice("key", "active", "next").equals("next")));
+        return Reply.json(
+                Json.object().put("token", jwt.token()).put("kid", jwt.kid()).put("expiresIn", jwt.lifetime()));
+    }
+
+    private Reply document(Exchange call, Function<IssuerInfo, JsonNode> content) {
+        IssuerInfo issuer = issuers.find(call.variable("name"))
+                .orElseThrow(() -> Problem.notFound("there is no issuer with that name"));
+        String text = content.apply(issuer).toString();
+        String tag = '"' + Jwk.base64(Sha256.of(text)) + '"';
+        Reply reply = call.header("If-None-Match").orElse("").contains(tag)
+                ? Reply.empty(304)
+                : Reply.text("application/json", text);
+        return reply.header("ETag", tag)
+                .header("Cache-Control", "public, max-age=" + issuer.settings().cacheFor())
+                .header("Access-Control-Allow-Origin", "*");
+    }
+
+    private static JsonNode keySet(IssuerInfo issuer) {
+        return Json.object()
+                .set(
+                        "keys",
+                        Json.array(
+                                issuer.keys(),
+                                key -> KeyRoutes.jwk(key.publicKey(), key.kid())
+                                        .put("use", "sig")
+                                        .put("alg", issuer.settings().algorithm())));
+    }
+
+    private static JsonNode discovery(IssuerInfo issuer) {
+        String url = issuer.settings().url();
+        ObjectNode document =
+                Json.object().put("issuer", url).put("jwks_uri", url + (url.endsWith("/") ? "" : "/") + "jwks.json");
+        document.putArray("response_types_supported").add("id_token");
+        document.putArray("subject_types_supported").add("public");
+        document.putArray("id_token_signing_alg_values_supported")
+                .add(issuer.settings().algorithm());
+        return document;
+    }
+}

@@ -1,0 +1,101 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.rest.api;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.Comparator;
+import java.util.Optional;
+import org.ferrohsm.core.admin.ServiceOperations;
+import org.ferrohsm.core.admin.ServiceOperations.KeyInfo;
+import org.ferrohsm.core.admin.ServiceOperations.KeyPage;
+import org.ferrohsm.core.admin.ServiceOperations.KeyVersion;
+import org.ferrohsm.core.text.Jwk;
+import org.ferrohsm.rest.http.Exchange;
+import org.ferrohsm.rest.http.Fields;
+import org.ferrohsm.rest.http.Json;
+import org.ferrohsm.rest.http.Problem;
+import org.ferrohsm.rest.http.Reply;
+import org.ferrohsm.rest.http.Router;
+import org.ferrohsm.rest.tls.Pem;
+
+/** Lists, shows, creates and rotates keys. */
+public record KeyRoutes(ServiceOperations service) {
+    public void addTo(Router router) {
+        router.add("GET", "/api/v1/keys", this::list);
+        router.add("POST", "/api/v1/keys", this::create);
+        router.add(
+                "GET",
+                "/api/v1/keys/{label}",
+                call -> Reply.json(view(service.key(call.credential(), call.variable("label")))));
+        router.add("GET", "/api/v1/keys/{label}/public", this::publicKey);
+        router.add(
+                "POST",
+                "/api/v1/keys/{label}/rotate",
+                call -> Reply.json(view(service.rotateKey(call.credential(), call.variable("label")))));
+    }
+
+    private Reply list(Exchange call) {
+        KeyPage page = service.keys(
+                call.credential(),
+                call.query("search").orElse(""),
+                call.number("cursor", 0, Long.MAX_VALUE).orElse(0L),
+                call.number("limit", 1, 1000).orElse(100L));
+        return Reply.json(Json.page(page.keys(), KeyRoutes::view, page.next()));
+    }
+
+    private Reply create(Exchange call) {
+        Fields body = call.fields("label", "type", "usage", "tags");
+        String usage = body.get("usage").isPresent() ? body.choice("usage", "sign", "encrypt") : "";
+        KeyInfo key = service.createKey(
+                call.credential(),
+                body.text("label"),
+                body.text("type"),
+                usage.equals("sign"),
+                usage.equals("encrypt"),
+                body.texts("tags"));
+        return Reply.json(view(key)).status(201).header("Location", "/api/v1/keys/" + key.label());
+    }
+
+    private Reply publicKey(Exchange call) {
+        Optional<Long> wanted = call.number("version", 1, Integer.MAX_VALUE);
+        KeyVersion version = service.key(call.credential(), call.variable("label")).versions().stream()
+                .filter(each -> each.publicKey().length > 0 && wanted.orElse(each.number()) == each.number())
+                .max(Comparator.comparingLong(KeyVersion::number))
+                .orElseThrow(() -> Problem.notFound("the key is a secret key, or has no such version"));
+        return switch (call.query("format").orElse("pem")) {
+            case "pem" -> Reply.text("application/x-pem-file", Pem.write("PUBLIC KEY", version.publicKey()));
+            case "jwk" -> Reply.json(jwk(version.publicKey(), version.id().toString()));
+            default -> throw Problem.invalid("\"format\" must be pem or jwk");
+        };
+    }
+
+    static ObjectNode jwk(byte[] publicKey, String kid) {
+        ObjectNode jwk = Json.object();
+        Jwk.members(publicKey).forEach(jwk::put);
+        if (jwk.isEmpty()) {
+            throw Problem.invalid("this type of key is only available as PEM");
+        }
+        return jwk.put("kid", kid);
+    }
+
+    private static JsonNode view(KeyInfo key) {
+        ObjectNode view = Json.object().put("label", key.label()).put("type", key.type());
+        ArrayNode usage = view.putArray("usage");
+        if (key.signs()) {
+            usage.add("sign");
+        }
+        if (key.decrypts()) {
+            usage.add("encrypt");
+        }
+        view.set("tags", Json.texts(key.tags()));
+        return view.set("versions", Json.array(key.versions(), version -> {
+            ObjectNode item = Json.object()
+                    .put("version", version.number())
+                    .put("id", version.id().toString());
+            version.created().ifPresent(time -> item.put("created", Json.time(time)));
+            return item;
+        }));
+    }
+}

@@ -1,0 +1,103 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.rest.boot;
+
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.Set;
+import org.ferrohsm.core.boot.ConfigKey;
+import org.ferrohsm.core.boot.ConfigValues;
+import org.ferrohsm.core.fault.HsmException;
+
+/** The {@code serve.*} settings, checked. */
+record Settings(
+        URI listen,
+        Optional<URI> listenMtls,
+        Optional<URI> url,
+        Path folder,
+        int rate,
+        int connections,
+        Optional<URI> collector,
+        Optional<Path> kmsSocket,
+        String kmsKey) {
+    static Settings of(ConfigValues config) {
+        Optional<URI> mtls = listener(config, ConfigKey.SERVE_LISTEN_MTLS);
+        if (mtls.isPresent() && !isSecure(mtls.get())) {
+            throw config.wrong(ConfigKey.SERVE_LISTEN_MTLS, "must begin with https://");
+        }
+        return new Settings(
+                listener(config, ConfigKey.SERVE_LISTEN).orElseThrow(() -> malformed(config, ConfigKey.SERVE_LISTEN)),
+                mtls,
+                address(config, ConfigKey.SERVE_URL),
+                config.path(ConfigKey.SERVE_FOLDER),
+                number(config, ConfigKey.SERVE_RATE),
+                number(config, ConfigKey.SERVE_CONNECTIONS),
+                address(config, ConfigKey.SERVE_OTLP),
+                Optional.of(config.path(ConfigKey.SERVE_KMS_SOCKET))
+                        .filter(path -> !path.toString().isEmpty()),
+                config.value(ConfigKey.SERVE_KMS_KEY));
+    }
+
+    static boolean isSecure(URI address) {
+        return address.getScheme().equals("https");
+    }
+
+    boolean usesTls() {
+        return isSecure(listen) || listenMtls.isPresent();
+    }
+
+    /** The name by which the service is reached. Passkeys do not work on an IP address. */
+    String host() {
+        return url.map(URI::getHost)
+                .orElse(
+                        Set.of("127.0.0.1", "0.0.0.0", "[::]", "[::1]").contains(listen.getHost())
+                                ? "localhost"
+                                : listen.getHost());
+    }
+
+    /** The base of all links, which never comes from a request. */
+    String publicUrl(int port) {
+        return url.map(URI::toString).orElse(listen.getScheme() + "://" + host() + ":" + port);
+    }
+
+    private static Optional<URI> listener(ConfigValues config, ConfigKey key) {
+        return address(config, key).map(address -> {
+            if (address.getPort() < 0 || address.getPort() > 65535) {
+                throw malformed(config, key);
+            }
+            if (!isSecure(address) && !address.getHost().matches("localhost|127(\\.[0-9]+){3}|\\[::1]")) {
+                throw config.wrong(key, "would send credentials over the network unencrypted: use https://");
+            }
+            return address;
+        });
+    }
+
+    private static Optional<URI> address(ConfigValues config, ConfigKey key) {
+        String text = config.value(key).replaceFirst("/$", "");
+        if (text.isEmpty()) {
+            return Optional.empty();
+        }
+        try {
+            URI address = new URI(text);
+            if (address.getHost() == null || !text.matches("https?://[^/?#@]+")) {
+                throw malformed(config, key);
+            }
+            return Optional.of(address);
+        } catch (URISyntaxException e) {
+            throw malformed(config, key);
+        }
+    }
+
+    private static HsmException malformed(ConfigValues config, ConfigKey key) {
+        return config.wrong(key, "must look like https://HOST:PORT");
+    }
+
+    private static int number(ConfigValues config, ConfigKey key) {
+        if (!config.value(key).matches("[1-9][0-9]{0,5}")) {
+            throw config.wrong(key, "must be a number from 1 to 999999");
+        }
+        return Integer.parseInt(config.value(key));
+    }
+}

@@ -1,0 +1,159 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.rest.http;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.security.cert.X509Certificate;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import java.util.function.IntConsumer;
+import org.eclipse.jetty.http.HttpException;
+import org.eclipse.jetty.io.EndPoint;
+import org.eclipse.jetty.server.Request;
+import org.jspecify.annotations.Nullable;
+
+/** A request. Its body is read only when a route asks for it, after the caller has been authenticated. */
+public final class Exchange {
+    private static final int MAX_BODY = 1 << 20;
+    private static final int CHUNK = 2048;
+    private static final long BODY_DEADLINE = TimeUnit.SECONDS.toNanos(30);
+
+    private final Request request;
+    private Map<String, String> variables = Map.of();
+    private @Nullable String credential;
+    private IntConsumer meter = calls -> {};
+
+    Exchange(Request request) {
+        this.request = request;
+    }
+
+    public String method() {
+        return request.getMethod();
+    }
+
+    /** The path as it was sent. */
+    public String path() {
+        return Objects.toString(request.getHttpURI().getPath(), "");
+    }
+
+    public List<String> headers(String name) {
+        return request.getHeaders().getValuesList(name);
+    }
+
+    public Optional<String> header(String name) {
+        return Optional.ofNullable(request.getHeaders().get(name));
+    }
+
+    /** What the caller says it is doing, for approvers. */
+    public String purpose() {
+        return new String(
+                header("FerroHSM-Purpose").orElse("").getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8);
+    }
+
+    /** The chain whose key the caller has proved to hold. It has not been validated. */
+    public List<X509Certificate> certificates() {
+        EndPoint.SslSessionData tls =
+                request.getConnectionMetaData().getConnection().getEndPoint().getSslSessionData();
+        return tls == null || tls.peerCertificates() == null ? List.of() : List.of(tls.peerCertificates());
+    }
+
+    /** Sets the caller's credential, and what counts its calls. */
+    public void authenticated(String secret, IntConsumer rateLimit) {
+        credential = secret;
+        meter = rateLimit;
+    }
+
+    public String credential() {
+        return Objects.requireNonNull(credential, "the route is public");
+    }
+
+    /** Counts calls against the client's rate limit. */
+    public void charge(int calls) {
+        meter.accept(calls);
+    }
+
+    void matched(Map<String, String> found) {
+        variables = found;
+    }
+
+    /** A variable of the route's path; empty if this route has none of that name. */
+    public String variable(String name) {
+        return variables.getOrDefault(name, "");
+    }
+
+    /** The variable {@code id}. */
+    public UUID id() {
+        try {
+            return UUID.fromString(variable("id"));
+        } catch (IllegalArgumentException e) {
+            throw Problem.notFound("the id is not a UUID");
+        }
+    }
+
+    public Optional<String> query(String name) {
+        List<String> values;
+        try {
+            values = Request.extractQueryParameters(request).getValuesOrEmpty(name);
+        } catch (IllegalArgumentException | IllegalStateException | HttpException.RuntimeException e) {
+            throw Problem.invalid("the query is malformed");
+        }
+        if (values.size() > 1) {
+            throw Problem.invalid("the query has \"" + name + "\" twice");
+        }
+        return values.stream().findFirst();
+    }
+
+    public Optional<Long> number(String name, long least, long most) {
+        return query(name).map(text -> {
+            long number = text.matches("[0-9]{1,18}") ? Long.parseLong(text) : -1;
+            if (number < least || number > most) {
+                throw Problem.invalid("\"" + name + "\" must be a number from " + least + " to " + most);
+            }
+            return number;
+        });
+    }
+
+    public boolean hasType(String type) {
+        return header("Content-Type").orElse("").split(";", 2)[0].strip().equalsIgnoreCase(type);
+    }
+
+    /** The JSON body, which can have only the fields that are {@code known}. */
+    public Fields fields(String... known) {
+        if (!hasType("application/json")) {
+            throw new Problem(
+                    415, "unsupported-media-type", "send JSON with Content-Type: application/json (curl --json)");
+        }
+        return new Fields(Json.parse(body()), false).only(List.of(known));
+    }
+
+    public byte[] body() {
+        requireSize(request.getLength());
+        ByteArrayOutputStream body = new ByteArrayOutputStream();
+        byte[] chunk = new byte[CHUNK];
+        try (InputStream in = Request.asInputStream(request)) {
+            for (int length = in.read(chunk); length >= 0; length = in.read(chunk)) {
+                body.write(chunk, 0, length);
+                requireSize(body.size());
+                if (System.nanoTime() - request.getHeadersNanoTime() > BODY_DEADLINE) {
+                    throw new Problem(408, "timeout", "the body did not arrive within 30 seconds");
+                }
+            }
+        } catch (IOException | HttpException.RuntimeException e) {
+            throw Problem.invalid("the body is incomplete");
+        }
+        return body.toByteArray();
+    }
+
+    private static void requireSize(long length) {
+        if (length > MAX_BODY) {
+            throw new Problem(413, "too-large", "a body can have at most 1 MiB: sign a digest, or encrypt a data key");
+        }
+    }
+}

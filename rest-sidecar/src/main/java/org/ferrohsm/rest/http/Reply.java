@@ -1,0 +1,72 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.rest.http;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import org.eclipse.jetty.http.HttpFields;
+import org.eclipse.jetty.server.Response;
+import org.eclipse.jetty.util.Callback;
+
+/** An answer. Unless it says otherwise, nobody may cache it. */
+public final class Reply {
+    private final Map<String, String> headers = new LinkedHashMap<>();
+    private final byte[] body;
+    private Map<String, String> trailers = Map.of();
+    private int status = 200;
+
+    private Reply(byte[] body) {
+        this.body = body;
+        headers.put("Cache-Control", "no-store");
+        headers.put("X-Content-Type-Options", "nosniff");
+    }
+
+    public static Reply of(String type, byte[] body) {
+        return new Reply(body).header("Content-Type", type);
+    }
+
+    public static Reply text(String type, String body) {
+        return of(type, body.getBytes(StandardCharsets.UTF_8));
+    }
+
+    public static Reply json(JsonNode body) {
+        return of("application/json", Json.bytes(body));
+    }
+
+    public static Reply empty(int status) {
+        return new Reply(new byte[0]).status(status);
+    }
+
+    public Reply status(int code) {
+        status = code;
+        return this;
+    }
+
+    public int status() {
+        return status;
+    }
+
+    public Reply header(String name, String value) {
+        headers.put(name, value);
+        return this;
+    }
+
+    public Reply trailers(Map<String, String> fields) {
+        trailers = fields;
+        return this;
+    }
+
+    void send(Response response, Callback done) {
+        response.setStatus(status);
+        headers.forEach(response.getHeaders()::put);
+        if (!trailers.isEmpty()) {
+            HttpFields.Mutable fields = HttpFields.build();
+            trailers.forEach(fields::put);
+            response.setTrailersSupplier(() -> fields);
+        }
+        response.write(true, ByteBuffer.wrap(body), done);
+    }
+}

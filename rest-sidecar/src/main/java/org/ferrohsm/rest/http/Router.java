@@ -1,0 +1,98 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.rest.http;
+
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** The routes. Each path has only one spelling, so a proxy and the service agree on the route. */
+public final class Router {
+    /** A path such as {@code /api/v1/keys/{label}}, and what answers it. */
+    public record Route(String method, String path, boolean isPublic, Function<Exchange, Reply> handler) {}
+
+    private record Entry(String[] segments, Route route) {
+        boolean matches(String[] path) {
+            if (path.length != segments.length) {
+                return false;
+            }
+            for (int i = path.length - 1; i >= 0; i--) {
+                if (segments[i].startsWith("{") ? path[i].isEmpty() : !segments[i].equals(path[i])) {
+                    return false;
+                }
+            }
+            return true;
+        }
+    }
+
+    /** Path parameters, dot segments, and escapes of slashes or of characters that need none. */
+    private static final Pattern AMBIGUOUS =
+            Pattern.compile(";|/\\.\\.?(/|$)|%(2[d-f]|3[0-9]|[46][1-9a-f]|[57][0-9a]|5f)", Pattern.CASE_INSENSITIVE);
+
+    private final List<Entry> entries = new ArrayList<>();
+
+    /** Adds a route that needs a credential. */
+    public void add(String method, String path, Function<Exchange, Reply> handler) {
+        entries.add(new Entry(split(path), new Route(method, path, false, handler)));
+    }
+
+    /** Adds a document that anybody can get. */
+    public void publish(String path, Function<Exchange, Reply> handler) {
+        entries.add(new Entry(split(path), new Route("GET", path, true, handler)));
+    }
+
+    public List<Route> routes() {
+        return entries.stream().map(Entry::route).toList();
+    }
+
+    /** Finds a request's route and sets its variables. */
+    public Route find(Exchange exchange) {
+        if (AMBIGUOUS.matcher(exchange.path()).find()) {
+            throw Problem.invalid("the path has a semicolon, a dot segment or a needless escape");
+        }
+        String[] path = split(exchange.path());
+        String method = exchange.method().equals("HEAD") ? "GET" : exchange.method();
+        for (Entry entry : entries) {
+            if (entry.route.method.equals(method) && entry.matches(path)) {
+                exchange.matched(variables(entry.segments, path));
+                return entry.route;
+            }
+        }
+        String allowed = allowed(exchange);
+        throw allowed.isEmpty()
+                ? Problem.notFound("there is no such route: see /openapi.yaml")
+                : new Problem(405, "method-not-allowed", "this route takes " + allowed);
+    }
+
+    /** The value of the header Allow. */
+    public String allowed(Exchange exchange) {
+        String[] path = split(exchange.path());
+        return entries.stream()
+                .filter(entry -> entry.matches(path))
+                .map(entry -> entry.route.method)
+                .distinct()
+                .collect(Collectors.joining(", "));
+    }
+
+    private static Map<String, String> variables(String[] segments, String[] path) {
+        Map<String, String> variables = new HashMap<>();
+        for (int i = 0; i < path.length; i++) {
+            if (segments[i].startsWith("{")) {
+                variables.put(
+                        segments[i].substring(1, segments[i].length() - 1),
+                        URLDecoder.decode(path[i].replace("+", "%2B"), StandardCharsets.UTF_8));
+            }
+        }
+        return variables;
+    }
+
+    private static String[] split(String path) {
+        return path.split("/", -1);
+    }
+}

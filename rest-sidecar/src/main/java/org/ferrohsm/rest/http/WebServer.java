@@ -1,0 +1,190 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.rest.http;
+
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.URI;
+import java.net.UnixDomainSocketAddress;
+import java.nio.channels.SocketChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.function.Function;
+import javax.net.ssl.SSLContext;
+import org.eclipse.jetty.http2.server.HTTP2CServerConnectionFactory;
+import org.eclipse.jetty.server.Handler;
+import org.eclipse.jetty.server.HttpConfiguration;
+import org.eclipse.jetty.server.HttpConnectionFactory;
+import org.eclipse.jetty.server.NetworkConnectionLimit;
+import org.eclipse.jetty.server.Request;
+import org.eclipse.jetty.server.Response;
+import org.eclipse.jetty.server.SecureRequestCustomizer;
+import org.eclipse.jetty.server.Server;
+import org.eclipse.jetty.server.ServerConnector;
+import org.eclipse.jetty.server.SslConnectionFactory;
+import org.eclipse.jetty.server.handler.GracefulHandler;
+import org.eclipse.jetty.unixdomain.server.UnixDomainServerConnector;
+import org.eclipse.jetty.util.Callback;
+import org.eclipse.jetty.util.ssl.SslContextFactory;
+import org.eclipse.jetty.util.thread.QueuedThreadPool;
+import org.jspecify.annotations.Nullable;
+
+/** Listens for HTTP/1.1, with or without TLS, or for gRPC on a Unix socket. */
+public final class WebServer implements AutoCloseable {
+    private static final int SPARE_THREADS = 32;
+    private static final int MAX_HEADERS = 16 * 1024;
+    private static final long TIMEOUT_MILLIS = 30_000;
+    private static final long IDLE_AT_SHUTDOWN_MILLIS = 200;
+
+    private final Server server;
+    private final List<SslContextFactory> secured = new ArrayList<>();
+
+    /** Each connection can have a thread, so slow callers cannot starve the others. */
+    public WebServer(int connections) {
+        server = new Server(new QueuedThreadPool(connections + SPARE_THREADS));
+        server.addBean(new NetworkConnectionLimit(connections, server));
+        server.setStopTimeout(TIMEOUT_MILLIS);
+        server.setErrorHandler((request, response, done) -> {
+            int status = response.getStatus();
+            Problem problem = status == 503
+                    ? new Problem(status, "stopping", "the service is stopping: try again")
+                    : status == 500
+                            ? Problem.of(new IllegalStateException())
+                            : new Problem(
+                                    status,
+                                    "invalid-request",
+                                    "the request's path or headers are malformed or too long");
+            problem.reply(UUID.randomUUID()).send(response, done);
+            return true;
+        });
+    }
+
+    /** Binds an address, with plain HTTP if {@code tls} is null, and returns the port. */
+    public int listen(URI address, @Nullable SSLContext tls, boolean clientCertificates) throws IOException {
+        HttpConfiguration config = new HttpConfiguration();
+        config.setSendServerVersion(false);
+        config.setRequestHeaderSize(MAX_HEADERS);
+        // The cache would keep credentials, and match them regardless of case.
+        config.setHeaderCacheSize(0);
+        config.addCustomizer(new SecureRequestCustomizer(false));
+        HttpConnectionFactory http = new HttpConnectionFactory(config);
+        ServerConnector connector = tls == null
+                ? new ServerConnector(server, 1, -1, http)
+                : new ServerConnector(
+                        server,
+                        1,
+                        -1,
+                        new SslConnectionFactory(secure(tls, clientCertificates), http.getProtocol()),
+                        http);
+        connector.setHost(address.getHost());
+        connector.setPort(address.getPort());
+        connector.setIdleTimeout(TIMEOUT_MILLIS);
+        connector.setShutdownIdleTimeout(IDLE_AT_SHUTDOWN_MILLIS);
+        try {
+            connector.open();
+        } catch (IOException e) {
+            throw new IOException(
+                    "cannot listen on " + address + " ("
+                            + Objects.requireNonNullElse(e.getCause(), e).getMessage() + "): choose another address",
+                    e);
+        }
+        server.addConnector(connector);
+        return connector.getLocalPort();
+    }
+
+    private SslContextFactory.Server secure(SSLContext tls, boolean clientCertificates) {
+        SslContextFactory.Server factory = new SslContextFactory.Server();
+        factory.setSslContext(tls);
+        factory.setIncludeProtocols("TLSv1.3", "TLSv1.2");
+        factory.setIncludeCipherSuites("TLS_(AES|CHACHA20)_.*", "TLS_ECDHE_.*_(GCM|POLY1305)_.*");
+        factory.setRenegotiationAllowed(false);
+        factory.setNeedClientAuth(clientCertificates);
+        secured.add(factory);
+        return factory;
+    }
+
+    public void start(Function<Exchange, Reply> application) throws IOException {
+        server.setHandler(new GracefulHandler(new Handler.Abstract() {
+            @Override
+            public boolean handle(Request request, Response response, Callback done) {
+                Reply reply = application.apply(new Exchange(request));
+                if (!request.consumeAvailable()) {
+                    reply.header("Connection", "close");
+                }
+                reply.send(response, done);
+                return true;
+            }
+        }));
+        try {
+            server.start();
+        } catch (Exception e) {
+            throw new IOException("cannot start the HTTP server: " + e, e);
+        }
+    }
+
+    /** Serves HTTP/2 on a socket that only this user and root can use. */
+    public void startGrpc(Path socket, Function<Exchange, Reply> application) throws IOException {
+        if (isAbandoned(socket)) {
+            Files.delete(socket);
+        }
+        if (Files.exists(socket)) {
+            throw new IOException(socket + " is in use: choose another serve.kms.socket");
+        }
+        UnixDomainServerConnector connector =
+                new UnixDomainServerConnector(server, new HTTP2CServerConnectionFactory(new HttpConfiguration()));
+        // Bound in a private folder first, because its mode depends on the umask.
+        Path hidden = privateFolderBeside(socket).resolve("s");
+        connector.setUnixDomainPath(hidden);
+        connector.setShutdownIdleTimeout(IDLE_AT_SHUTDOWN_MILLIS);
+        server.addConnector(connector);
+        start(application);
+        Files.move(Files.setPosixFilePermissions(hidden, PosixFilePermissions.fromString("rw-------")), socket);
+        Files.delete(hidden.resolveSibling(""));
+        connector.setUnixDomainPath(socket);
+    }
+
+    private static Path privateFolderBeside(Path socket) throws IOException {
+        try {
+            return Files.createTempDirectory(socket.resolveSibling(""), ".");
+        } catch (IOException e) {
+            throw new IOException("cannot create " + socket + ": its folder must exist and be writable", e);
+        }
+    }
+
+    private static boolean isAbandoned(Path socket) throws IOException {
+        try {
+            SocketChannel.open(UnixDomainSocketAddress.of(socket)).close();
+            return false;
+        } catch (IOException e) {
+            return e instanceof ConnectException
+                    && Files.readAttributes(socket, BasicFileAttributes.class).isOther();
+        }
+    }
+
+    /** Uses another certificate for new connections. */
+    public void renew(SSLContext tls) throws IOException {
+        try {
+            for (SslContextFactory factory : secured) {
+                factory.reload(same -> same.setSslContext(tls));
+            }
+        } catch (Exception e) {
+            throw new IOException("cannot use the new certificate: " + e, e);
+        }
+    }
+
+    /** Stops accepting connections, and waits for the requests that are running. */
+    @Override
+    public void close() throws IOException {
+        try {
+            server.stop();
+        } catch (Exception e) {
+            throw new IOException("some requests were still running at shutdown", e);
+        }
+    }
+}

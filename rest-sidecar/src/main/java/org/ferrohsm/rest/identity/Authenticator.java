@@ -1,0 +1,91 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.rest.identity;
+
+import java.nio.ByteBuffer;
+import java.security.cert.X509Certificate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.ferrohsm.core.admin.ServiceOperations;
+import org.ferrohsm.core.admin.ServiceOperations.Identity;
+import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.rest.http.Exchange;
+import org.ferrohsm.rest.http.Problem;
+import org.ferrohsm.rest.http.Reply;
+import org.ferrohsm.rest.http.Sha256;
+
+/**
+ * Finds a request's credential and applies its client's rate limit. The daemon checks the credential again in every call;
+ * what is remembered here only says whose limit applies.
+ */
+public final class Authenticator {
+    private static final String BEARER = "Bearer ";
+    private static final int MAX_REMEMBERED = 10_000;
+
+    private final ServiceOperations service;
+    private final CertificateClients certificates;
+    private final Supplier<RateLimit> newLimit;
+    private final Map<String, RateLimit> byClient = new ConcurrentHashMap<>();
+    private final Map<ByteBuffer, RateLimit> byCredential = new ConcurrentHashMap<>();
+
+    public Authenticator(ServiceOperations service, CertificateClients certificates, int rate, LongSupplier nanos) {
+        this.service = service;
+        this.certificates = certificates;
+        this.newLimit = () -> new RateLimit(rate, nanos);
+    }
+
+    public Reply authenticated(Exchange exchange, Function<Exchange, Reply> handler) {
+        String credential = credential(exchange);
+        ByteBuffer digest = ByteBuffer.wrap(Sha256.of(credential));
+        RateLimit limit = byCredential.get(digest);
+        if (limit == null) {
+            Identity identity = service.identify(credential);
+            limit = byClient.computeIfAbsent(
+                    identity.slot() + " " + identity.client().name(), name -> newLimit.get());
+            if (byCredential.size() >= MAX_REMEMBERED) {
+                byCredential.clear();
+            }
+            byCredential.put(digest, limit);
+        }
+        limit.admit();
+        exchange.authenticated(credential, limit::charge);
+        try {
+            return handler.apply(exchange);
+        } catch (HsmException | Problem e) {
+            // Otherwise a revoked credential could go on using up its client's limit.
+            byCredential.remove(digest);
+            throw e;
+        }
+    }
+
+    private String credential(Exchange exchange) {
+        List<String> tokens = new ArrayList<>(exchange.headers("X-Vault-Token"));
+        exchange.headers("Authorization")
+                .forEach(value -> tokens.add(
+                        value.regionMatches(true, 0, BEARER, 0, BEARER.length())
+                                ? value.substring(BEARER.length()).strip()
+                                : ""));
+        List<X509Certificate> chain = exchange.certificates();
+        if (tokens.size() > (chain.isEmpty() ? 1 : 0)) {
+            throw Problem.invalid("the request has more than one credential");
+        }
+        if (!chain.isEmpty()) {
+            // A browser would present its certificate for any site that asks it to.
+            if (exchange.header("Origin").isPresent()
+                    || exchange.header("Sec-Fetch-Site").isPresent()) {
+                throw new Problem(403, "forbidden", "browsers cannot use client certificates here");
+            }
+            return certificates.credential(chain);
+        }
+        if (tokens.isEmpty() || !tokens.get(0).startsWith("fhsm_")) {
+            throw Problem.unauthenticated(
+                    "send an API token from `ferrohsm client token` as Authorization: Bearer fhsm_...");
+        }
+        return tokens.get(0);
+    }
+}

@@ -1,0 +1,164 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.rest.identity;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.cert.CRL;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateFactory;
+import java.security.cert.X509Certificate;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import javax.net.ssl.TrustManagerFactory;
+import javax.net.ssl.X509TrustManager;
+import org.ferrohsm.rest.http.Problem;
+import org.ferrohsm.rest.tls.Pem;
+
+/** The credentials that the service keeps for holders of client certificates, and the revocation lists beside them. */
+public final class CertificateClients {
+    private static final Pattern FILE =
+            Pattern.compile("ferrohsm-certificate-credential 1 (\\S+)\\s+(fhsc_\\S+)\\s+(.*)", Pattern.DOTALL);
+
+    /** The tags of GeneralName in RFC 5280. */
+    private static final Map<Integer, String> KINDS = Map.of(1, "email:", 2, "dns:", 6, "uri:");
+
+    private record Binding(String name, String credential, X509TrustManager authority) {
+        boolean trusts(List<X509Certificate> chain) {
+            try {
+                authority.checkClientTrusted(chain.toArray(X509Certificate[]::new), "UNKNOWN");
+                return true;
+            } catch (CertificateException e) {
+                return false;
+            }
+        }
+    }
+
+    private record Loaded(Map<Path, ByteBuffer> files, List<Binding> bindings, List<CRL> revoked) {
+        static final Loaded NOTHING = new Loaded(Map.of(), List.of(), List.of());
+    }
+
+    private final Path folder;
+    private volatile Loaded loaded = Loaded.NOTHING;
+
+    public CertificateClients(Path folder) {
+        this.folder = folder;
+    }
+
+    /** Reads the folder again. If a file cannot be read, no certificate is accepted, since it might be a revocation. */
+    public void reload() throws IOException {
+        try {
+            Map<Path, ByteBuffer> files = files();
+            if (!files.equals(loaded.files)) {
+                loaded = parse(files);
+            }
+        } catch (IOException | UncheckedIOException e) {
+            loaded = Loaded.NOTHING;
+            throw new IOException("no client certificate is accepted until this is fixed: " + e, e);
+        }
+    }
+
+    /** The credential of the one client that a chain identifies. */
+    String credential(List<X509Certificate> chain) {
+        Loaded now = loaded;
+        Set<String> names = names(chain.get(0));
+        List<Binding> found = now.bindings.stream()
+                .filter(binding -> names.contains(binding.name) && binding.trusts(chain))
+                .toList();
+        if (found.isEmpty()
+                || now.revoked.stream().anyMatch(list -> chain.stream().anyMatch(list::isRevoked))) {
+            throw unknown();
+        }
+        if (found.size() > 1) {
+            throw Problem.unauthenticated("the certificate matches several clients");
+        }
+        return found.get(0).credential;
+    }
+
+    private static Set<String> names(X509Certificate certificate) {
+        try {
+            // A trust manager does not check the dates of a certificate that is its own anchor.
+            certificate.checkValidity();
+            return Stream.ofNullable(certificate.getSubjectAlternativeNames())
+                    .flatMap(Collection::stream)
+                    .map(name -> KINDS.getOrDefault((Integer) name.get(0), " ") + name.get(1))
+                    .collect(Collectors.toSet());
+        } catch (CertificateException e) {
+            throw unknown();
+        }
+    }
+
+    private static Problem unknown() {
+        return Problem.unauthenticated(
+                "the certificate is expired, revoked, or not that of a client: see `ferrohsm client certificate`");
+    }
+
+    private Map<Path, ByteBuffer> files() throws IOException {
+        Map<Path, ByteBuffer> files = new TreeMap<>();
+        if (Files.exists(folder)) {
+            try (Stream<Path> all = Files.list(folder)) {
+                for (Path file : all.filter(each -> each.toString().matches(".*\\.(credential|crl)"))
+                        .toList()) {
+                    files.put(file, ByteBuffer.wrap(Files.readAllBytes(file)));
+                }
+            }
+        }
+        return files;
+    }
+
+    private static Loaded parse(Map<Path, ByteBuffer> files) throws IOException {
+        Loaded parsed = new Loaded(files, new ArrayList<>(), new ArrayList<>());
+        for (Map.Entry<Path, ByteBuffer> file : files.entrySet()) {
+            byte[] content = file.getValue().array();
+            try {
+                if (file.getKey().toString().endsWith(".crl")) {
+                    parsed.revoked.addAll(lists(content));
+                } else {
+                    parsed.bindings.add(binding(new String(content, StandardCharsets.UTF_8)));
+                }
+            } catch (GeneralSecurityException e) {
+                throw new IOException(file.getKey() + " is damaged", e);
+            }
+        }
+        return parsed;
+    }
+
+    private static Collection<? extends CRL> lists(byte[] content) throws GeneralSecurityException {
+        Collection<? extends CRL> lists =
+                CertificateFactory.getInstance("X.509").generateCRLs(new ByteArrayInputStream(content));
+        if (lists.isEmpty()) {
+            throw new GeneralSecurityException("not a revocation list");
+        }
+        return lists;
+    }
+
+    private static Binding binding(String text) throws GeneralSecurityException, IOException {
+        Matcher file = FILE.matcher(text);
+        if (!file.matches()) {
+            throw new GeneralSecurityException("not a certificate credential");
+        }
+        KeyStore anchors = KeyStore.getInstance("JKS");
+        anchors.load(null, null);
+        for (X509Certificate authority : Pem.certificates(file.group(3))) {
+            anchors.setCertificateEntry("ca" + anchors.size(), authority);
+        }
+        TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
+        trust.init(anchors);
+        return new Binding(file.group(1), file.group(2), (X509TrustManager) trust.getTrustManagers()[0]);
+    }
+}

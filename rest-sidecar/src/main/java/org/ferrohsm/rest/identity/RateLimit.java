@@ -1,0 +1,38 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.rest.identity;
+
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
+import org.ferrohsm.rest.http.Problem;
+
+/** The generic cell rate algorithm, with bursts of two seconds. A batch may overdraw, and the client then waits for longer. */
+final class RateLimit {
+    private static final long BURST = TimeUnit.SECONDS.toNanos(2);
+
+    private final long interval;
+    private final LongSupplier nanos;
+    private final AtomicLong paidUntil;
+
+    RateLimit(int perSecond, LongSupplier nanos) {
+        this.interval = TimeUnit.SECONDS.toNanos(1) / perSecond;
+        this.nanos = nanos;
+        this.paidUntil = new AtomicLong(nanos.getAsLong());
+    }
+
+    /** Counts one call, or refuses it. */
+    void admit() {
+        long now = nanos.getAsLong();
+        if (paidUntil.getAndUpdate(until -> until - now >= BURST ? until : Math.max(until, now) + interval) - now
+                >= BURST) {
+            throw new Problem(
+                    429, "rate-limited", "this client is making more calls than serve.rate allows: slow down");
+        }
+    }
+
+    /** Counts further calls in a request that has been admitted. */
+    void charge(int calls) {
+        paidUntil.addAndGet(calls * interval);
+    }
+}

@@ -1,0 +1,60 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+// Calls to the service. The API token stays in this tab, and is never sent by the browser on its own.
+
+const IDLE_MILLIS = 15 * 60 * 1000;
+
+export function signIn(token) {
+  sessionStorage.token = token;
+  sessionStorage.active = Date.now();
+}
+
+export const signOut = () => sessionStorage.clear();
+
+export function isSignedIn() {
+  if (Date.now() - sessionStorage.active > IDLE_MILLIS) signOut();
+  return Boolean(sessionStorage.token);
+}
+
+// Only the person keeps a sign-in alive; refreshing a page does not.
+for (const event of ['pointerdown', 'keydown']) {
+  addEventListener(event, () => isSignedIn() && signIn(sessionStorage.token));
+}
+
+export async function api(path, method = 'GET', body = undefined) {
+  const isFile = body instanceof Blob;
+  const response = await fetch(`/api/v1/${path}`, {
+    method,
+    headers: { Authorization: `Bearer ${sessionStorage.token}`, 'Content-Type': isFile ? 'text/plain' : 'application/json' },
+    body: isFile ? body : JSON.stringify(body),
+    signal: AbortSignal.timeout(30000),
+  }).catch(() => {
+    throw new Error('The service did not answer. Reload the page to see whether anything changed.');
+  });
+  const content = await (response.headers.get('Content-Type')?.includes('json') ? response.json() : response.text());
+  if (response.ok) return content;
+  if (response.status === 401) signOut();
+  const detail = content.detail ?? `the service answered ${response.status}`;
+  throw new Error(`${detail[0].toUpperCase()}${detail.slice(1)}.`);
+}
+
+/** One screenful of a list. The service may return short pages when few items match. */
+export async function search(path, query) {
+  const items = [];
+  let next = query.get('cursor');
+  for (let round = 0; round < 10 && items.length < 50; round++) {
+    const page = await api(`${path}?${new URLSearchParams({
+      search: query.get('search') ?? '', limit: 50 - items.length, ...(next && { cursor: next }),
+    })}`);
+    items.push(...page.items);
+    next = page.next;
+    if (!next) break;
+  }
+  return { items, next };
+}
+
+export const toHex = bytes => Array.from(new Uint8Array(bytes), byte => byte.toString(16).padStart(2, '0')).join('');
+export const fromHex = text => Uint8Array.from(text.match(/../g), pair => parseInt(pair, 16));
+export const toBase64 = bytes => btoa(String.fromCharCode(...new Uint8Array(bytes)));
+export const fromBase64 = text => Uint8Array.from(atob(text), character => character.charCodeAt(0));
+export const sha256 = async (...parts) => crypto.subtle.digest('SHA-256', await new Blob(parts).arrayBuffer());

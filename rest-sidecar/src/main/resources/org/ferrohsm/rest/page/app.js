@@ -1,0 +1,85 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+// Signs in, and shows the page that the address names.
+
+import { api, isSignedIn, signIn, signOut } from './api.js';
+import { action, fill, h, note, retime } from './dom.js';
+import { auditPage } from './audit.js';
+import { keysPage } from './keys.js';
+import { passkeyPage } from './passkey.js';
+import { requestsPage } from './requests.js';
+import { statusPage } from './status.js';
+
+const PAGES = [
+  { path: 'requests', title: 'Approvals', draw: requestsPage, isFor: () => true },
+  { path: 'keys', title: 'Keys', draw: keysPage, isFor: me => me.keys.length > 0 },
+  { path: 'audit', title: 'Audit', draw: auditPage, isFor: me => me.rights.includes('audit') },
+  { path: 'status', title: 'Status', draw: statusPage, isFor: me => me.rights.includes('monitor') },
+  { path: 'passkey', title: 'Passkey', draw: passkeyPage, isFor: me => me.rights.includes('review') },
+];
+const REFRESH_MILLIS = 5000;
+const [main, nav, who, stale] = ['main', 'nav', '#who', '#stale'].map(name => document.querySelector(name));
+let latest = 0;
+
+function showSignIn() {
+  const token = h('input', { type: 'password', autocomplete: 'current-password', required: true, placeholder: 'fhsm_…' });
+  const outcome = h('div');
+  const onsubmit = action(outcome, async () => {
+    if (!/^fhsm_[\w.-]+$/.test(token.value.trim())) throw new Error('An API token begins with fhsm_. Never enter a PIN here.');
+    signIn(token.value.trim());
+    await api('whoami');
+    await show();
+  });
+  [nav, who, stale].forEach(part => fill(part));
+  main.ariaBusy = null;
+  document.title = 'Sign in · FerroHSM';
+  fill(main,
+    h('h1', 'Sign in'),
+    h('p', 'Enter the API token that your security officer gave you.'),
+    h('form', { onsubmit }, h('label', 'API token', token), h('button.primary', 'Sign in')),
+    outcome,
+    h('p.quiet', 'Signing in never asks for your passkey. Your passkey is only for voting.'));
+  token.focus();
+}
+
+async function show() {
+  const turn = ++latest;
+  if (!isSignedIn()) return showSignIn();
+  const [path, query] = location.hash.split('?');
+  const [, name, item = ''] = path.split('/');
+  const page = PAGES.find(each => each.path === name) ?? PAGES[0];
+  let content;
+  main.ariaBusy = true;
+  try {
+    const me = await api('whoami');
+    fill(nav, PAGES.filter(each => each.isFor(me))
+      .map(each => h('a', { href: `#/${each.path}`, ariaCurrent: each === page ? 'page' : null }, each.title)));
+    fill(who, me.name, ' ', h('button.small', { onclick: () => { signOut(); show(); } }, 'Sign out'));
+    content = await page.draw(me, decodeURIComponent(item), new URLSearchParams(query));
+  } catch (error) {
+    if (!isSignedIn()) return showSignIn();
+    content = [h('h1', 'This page cannot be shown'), note('failed', error.message)];
+  }
+  if (turn !== latest) return;
+  document.title = `${page.title} · FerroHSM`;
+  main.ariaBusy = null;
+  fill(main, content);
+  main.focus({ preventScroll: true });
+  scrollTo(0, 0);
+}
+
+async function refresh() {
+  try {
+    if (!isSignedIn() && who.hasChildNodes()) showSignIn();
+    if (!document.hidden) await main.querySelector('.live')?.refresh();
+    main.querySelectorAll('time').forEach(retime);
+    fill(stale);
+  } catch {
+    stale.textContent ||= `Not updated since ${new Date().toLocaleTimeString()}. Trying again…`;
+  }
+  setTimeout(refresh, REFRESH_MILLIS);
+}
+
+addEventListener('hashchange', show);
+setTimeout(refresh, REFRESH_MILLIS);
+show();

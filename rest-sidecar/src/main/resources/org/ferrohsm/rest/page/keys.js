@@ -1,0 +1,76 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+// Finds, creates, rotates and destroys keys.
+
+import { api, search } from './api.js';
+import { action, facts, fill, go, h, nextLink, note, plain, quoted, searchForm, table, time } from './dom.js';
+
+const TYPES = ['ec:P-256', 'ec:P-384', 'ed25519', 'rsa:3072', 'aes:256', 'hmac:256'];
+
+const pathOf = label => `keys/${encodeURIComponent(label)}`;
+
+function createForm() {
+  const outcome = h('div');
+  const label = h('input', { required: true });
+  const type = h('select', TYPES.map(name => h('option', name)));
+  const tags = h('input');
+  const onsubmit = action(outcome, async () => {
+    await api('keys', 'POST', { label: label.value, type: type.value, tags: tags.value.match(/[^\s,]+/g) ?? [] });
+    go(`#/${pathOf(label.value)}`);
+  });
+  return h('details', h('summary', 'Create a key'),
+    h('form', { onsubmit }, h('label', 'Label', label), h('label', 'Type', type), h('label', 'Policy tags (optional)', tags), h('button.primary', 'Create')),
+    outcome);
+}
+
+async function list(me, query) {
+  const { items, next } = await search('keys', query);
+  return [
+    h('h1', 'Your keys in ', quoted(me.token)),
+    searchForm('keys', 'Label, type or tag', query),
+    me.rights.includes('create') && createForm(),
+    items.length === 0 ? h('p', 'No keys found. You can see keys whose label matches ', h('code', me.keys.join(', ')))
+      : table(['Label', 'Type', 'Usage', 'Tags', 'Version'], items.map(key => [
+        h('a', { href: `#/${pathOf(key.label)}` }, plain(key.label)), key.type, key.usage.join(', '), key.tags.join(', ') || '–', key.versions.at(-1).version])),
+    nextLink('keys', 'More keys', query, next),
+  ];
+}
+
+function destroyForm(key) {
+  const outcome = h('div');
+  const { version } = key.versions[0];
+  const isLast = key.versions.length === 1;
+  const typed = h('input', { required: true, autocomplete: 'off' });
+  const onsubmit = action(outcome, async () => {
+    if (typed.value !== key.label) throw new Error('That is not the label of this key. Nothing was changed.');
+    const { request } = await api(`${pathOf(key.label)}?version=${version}`, 'DELETE');
+    if (request) fill(outcome, note('pending', 'This ', h('a', { href: `#/requests/${request}` }, 'needs approval'), '. Press Destroy again once it is approved.'));
+    else go(isLast ? '#/keys' : location.hash);
+  });
+  return h('details', h('summary', isLast ? 'Destroy this key' : `Destroy the oldest version (${version})`),
+    h('p', 'This cannot be undone. Anything that it has encrypted becomes unreadable.'),
+    h('form', { onsubmit }, h('label', 'Type the label to confirm', typed), h('button.danger', 'Destroy')),
+    outcome);
+}
+
+async function detail(me, label) {
+  const key = await api(pathOf(label));
+  const pem = /^(ec|ed|rsa)/.test(key.type) && await api(`${pathOf(label)}/public`);
+  const outcome = h('div');
+  const copy = action(outcome, () => navigator.clipboard.writeText(pem).then(() => fill(outcome, note('done', 'Copied.'))));
+  const rotate = action(outcome, () => api(`${pathOf(label)}/rotate`, 'POST').then(() => go(location.hash)));
+  const id = text => me.rights.includes('audit') ? h('a', { href: `#/audit?search=${text}`, title: 'Audit records' }, text) : text;
+  return [
+    h('h1', 'The key ', quoted(key.label)),
+    facts({ Type: key.type, Usage: key.usage.join(', '), 'Policy tags': key.tags.join(', ') }),
+    pem && h('pre', pem),
+    h('div.actions',
+      pem && h('button', { onclick: copy }, 'Copy the public key'),
+      me.rights.includes('rotate') && h('button', { onclick: rotate }, 'Rotate to a new version')),
+    outcome,
+    table(['Version', 'Created', 'Id'], key.versions.map(each => [each.version, each.created ? time(each.created) : '–', h('code', id(each.id))])),
+    me.rights.includes('destroy') && destroyForm(key),
+  ];
+}
+
+export const keysPage = (me, label, query) => label ? detail(me, label) : list(me, query);

@@ -1,0 +1,676 @@
+# SPDX-FileCopyrightText: The FerroHSM authors
+# SPDX-License-Identifier: Apache-2.0
+openapi: 3.0.3
+info:
+  title: FerroHSM
+  version: '1'
+  description: >-
+    Keys, JWT issuers and approvals. The credential selects the token. A client certificate can take the place of the API token.
+    Vault's transit routes, below /v1, are described in docs/transit.md.
+  license: {name: Apache-2.0}
+servers:
+  - url: /
+security:
+  - apiToken: []
+paths:
+  /api/v1/whoami:
+    get:
+      operationId: whoami
+      summary: Show the caller and its rights
+      responses:
+        '200':
+          description: The client.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Identity'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/keys:
+    get:
+      operationId: listKeys
+      summary: List the client's keys
+      description: Searches labels, types and tags. If keys are created or destroyed between two pages, one can be repeated or skipped.
+      parameters:
+        - $ref: '#/components/parameters/Search'
+        - $ref: '#/components/parameters/Cursor'
+        - $ref: '#/components/parameters/Limit'
+      responses:
+        '200':
+          description: A page of keys.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/KeyList'}
+        default: {$ref: '#/components/responses/Problem'}
+    post:
+      operationId: createKey
+      summary: Generate a key
+      description: Needs the right `create`. Answers 409 if the label is taken.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/NewKey'}
+      responses:
+        '201':
+          description: The new key.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Key'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/keys/{label}:
+    get:
+      operationId: getKey
+      summary: Show a key
+      parameters:
+        - $ref: '#/components/parameters/Label'
+      responses:
+        '200':
+          description: The key.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Key'}
+        default: {$ref: '#/components/responses/Problem'}
+    delete:
+      operationId: destroyKey
+      summary: Destroy one version of a key
+      description: Needs the right `destroy`. The newest version must be the last to go.
+      parameters:
+        - $ref: '#/components/parameters/Label'
+        - $ref: '#/components/parameters/DestroyedVersion'
+        - $ref: '#/components/parameters/Purpose'
+      responses:
+        '204':
+          description: Destroyed.
+        '202': {$ref: '#/components/responses/Waiting'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/keys/{label}/public:
+    get:
+      operationId: getPublicKey
+      summary: Get a public key
+      parameters:
+        - $ref: '#/components/parameters/Label'
+        - $ref: '#/components/parameters/Version'
+        - $ref: '#/components/parameters/Format'
+      responses:
+        '200':
+          description: The public key.
+          content:
+            application/x-pem-file:
+              schema: {type: string}
+            application/json:
+              schema: {$ref: '#/components/schemas/Jwk'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/keys/{label}/rotate:
+    post:
+      operationId: rotateKey
+      summary: Add a new version
+      description: Needs the right `rotate`.
+      parameters:
+        - $ref: '#/components/parameters/Label'
+      responses:
+        '200':
+          description: The key.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Key'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/keys/{label}/sign:
+    post:
+      operationId: sign
+      summary: Sign data or a digest, or compute an HMAC
+      description: Needs the right `sign`.
+      parameters:
+        - $ref: '#/components/parameters/Label'
+        - $ref: '#/components/parameters/Purpose'
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/SignInput'}
+      responses:
+        '200':
+          description: The result, in `signature`.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Result'}
+        '202': {$ref: '#/components/responses/Waiting'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/keys/{label}/verify:
+    post:
+      operationId: verify
+      summary: Verify a signature or an HMAC
+      description: Needs the right `verify`.
+      parameters:
+        - $ref: '#/components/parameters/Label'
+        - $ref: '#/components/parameters/Purpose'
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/VerifyInput'}
+      responses:
+        '200':
+          description: The result, in `valid`.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Result'}
+        '202': {$ref: '#/components/responses/Waiting'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/keys/{label}/encrypt:
+    post:
+      operationId: encrypt
+      summary: Encrypt with the newest version
+      description: Needs the right `encrypt`.
+      parameters:
+        - $ref: '#/components/parameters/Label'
+        - $ref: '#/components/parameters/Purpose'
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/EncryptInput'}
+      responses:
+        '200':
+          description: The result, in `ciphertext`.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Result'}
+        '202': {$ref: '#/components/responses/Waiting'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/keys/{label}/decrypt:
+    post:
+      operationId: decrypt
+      summary: Decrypt
+      description: Needs the right `decrypt`.
+      parameters:
+        - $ref: '#/components/parameters/Label'
+        - $ref: '#/components/parameters/Purpose'
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/DecryptInput'}
+      responses:
+        '200':
+          description: The result, in `plaintext`.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Result'}
+        '202': {$ref: '#/components/responses/Waiting'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/keys/{label}/rewrap:
+    post:
+      operationId: rewrap
+      summary: Encrypt a ciphertext again with the newest version
+      description: Needs the right `rewrap`.
+      parameters:
+        - $ref: '#/components/parameters/Label'
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/DecryptInput'}
+      responses:
+        '200':
+          description: The result, in `ciphertext`.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Result'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/results/{id}:
+    get:
+      operationId: getResult
+      summary: Get the result of a call that needed approval
+      description: Carries out the call once it is approved, and repeats the result for an hour. Answers 403 if the request was denied or has expired.
+      parameters:
+        - $ref: '#/components/parameters/Id'
+      responses:
+        '200':
+          description: What the call would have answered.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Result'}
+        '204':
+          description: The key was destroyed.
+        '202': {$ref: '#/components/responses/Waiting'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/requests:
+    get:
+      operationId: listRequests
+      summary: List open approval requests
+      description: Shows the client's own, or all with the right `review`.
+      responses:
+        '200':
+          description: The requests, oldest first.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/RequestList'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/requests/{id}:
+    get:
+      operationId: getRequest
+      summary: Show a request, open or closed
+      parameters:
+        - $ref: '#/components/parameters/Id'
+      responses:
+        '200':
+          description: The request.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Request'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/requests/{id}/file:
+    get:
+      operationId: getRequestFile
+      summary: Get a request as a file for `ferrohsm approval sign`
+      parameters:
+        - $ref: '#/components/parameters/Id'
+      responses:
+        '200':
+          description: The file.
+          content:
+            text/plain:
+              schema: {type: string}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/requests/{id}/votes:
+    post:
+      operationId: vote
+      summary: Submit a signed vote
+      description: Needs the right `review`. The signature decides whose vote it is.
+      parameters:
+        - $ref: '#/components/parameters/Id'
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/PasskeyVote'}
+          text/plain:
+            schema: {type: string, description: The file that `ferrohsm approval sign` wrote.}
+      responses:
+        '200':
+          description: The request after the vote.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Request'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/policy:
+    get:
+      operationId: getPolicy
+      summary: Get the policy in force
+      description: Needs the right `review`.
+      responses:
+        '200':
+          description: Its exact text.
+          content:
+            application/json:
+              schema: {type: object}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/issuers/{name}/tokens:
+    post:
+      operationId: issueJwt
+      summary: Get a signed JWT
+      description: The issuer must be among the client's.
+      parameters:
+        - $ref: '#/components/parameters/Name'
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/JwtInput'}
+      responses:
+        '200':
+          description: The JWT.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Jwt'}
+        default: {$ref: '#/components/responses/Problem'}
+  /issuers/{name}/jwks.json:
+    get:
+      operationId: getKeySet
+      summary: Get an issuer's public keys
+      security: []
+      parameters:
+        - $ref: '#/components/parameters/Name'
+      responses:
+        '200':
+          description: The active, next and retired keys.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/KeySet'}
+        '304':
+          description: Unchanged since the ETag in If-None-Match.
+        default: {$ref: '#/components/responses/Problem'}
+  /issuers/{name}/.well-known/openid-configuration:
+    get:
+      operationId: discover
+      summary: Get an issuer's discovery document
+      security: []
+      parameters:
+        - $ref: '#/components/parameters/Name'
+      responses:
+        '200':
+          description: The document.
+          content:
+            application/json:
+              schema: {type: object}
+        '304':
+          description: Unchanged since the ETag in If-None-Match.
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/audit/records:
+    get:
+      operationId: listRecords
+      summary: Search the token's audit records
+      description: Needs the right `audit`.
+      parameters:
+        - $ref: '#/components/parameters/Search'
+        - $ref: '#/components/parameters/Cursor'
+        - $ref: '#/components/parameters/Limit'
+      responses:
+        '200':
+          description: A page of records, newest first.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/RecordList'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/status:
+    get:
+      operationId: getStatus
+      summary: Show the token's figures and issuers
+      description: Needs the right `monitor`.
+      responses:
+        '200':
+          description: The status.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Status'}
+        default: {$ref: '#/components/responses/Problem'}
+  /metrics:
+    get:
+      operationId: getMetrics
+      summary: Get metrics for Prometheus
+      description: Needs the right `monitor`.
+      responses:
+        '200':
+          description: The metrics.
+          content:
+            text/plain:
+              schema: {type: string}
+        default: {$ref: '#/components/responses/Problem'}
+  /health/live:
+    get:
+      operationId: live
+      summary: Check that the process answers
+      security: []
+      responses:
+        '200':
+          description: It does.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Health'}
+        default: {$ref: '#/components/responses/Problem'}
+  /health/ready:
+    get:
+      operationId: ready
+      summary: Check that keys can be used
+      security: []
+      responses:
+        '200':
+          description: They can; otherwise the answer is 503.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Health'}
+        default: {$ref: '#/components/responses/Problem'}
+components:
+  securitySchemes:
+    apiToken: {type: http, scheme: bearer, description: From `ferrohsm client token`.}
+  parameters:
+    Label: {name: label, in: path, required: true, schema: {type: string}, example: demo}
+    Name: {name: name, in: path, required: true, schema: {type: string}, example: login}
+    Id: {name: id, in: path, required: true, schema: {type: string, format: uuid}}
+    Version: {name: version, in: query, schema: {type: integer, minimum: 1}, description: The default is the newest.}
+    DestroyedVersion: {name: version, in: query, required: true, schema: {type: integer, minimum: 1}}
+    Format: {name: format, in: query, schema: {type: string, enum: [pem, jwk], default: pem}}
+    Search: {name: search, in: query, schema: {type: string}, description: Text that an item must contain.}
+    Cursor: {name: cursor, in: query, schema: {type: string}, description: The `next` of the previous page.}
+    Limit: {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 1000, default: 100}}
+    Purpose: {name: FerroHSM-Purpose, in: header, schema: {type: string, maxLength: 200}, description: Tells approvers what the call is for.}
+  responses:
+    Waiting:
+      description: The call is waiting for approval. Poll its Location.
+      headers:
+        Location: {schema: {type: string}}
+      content:
+        application/json:
+          schema: {$ref: '#/components/schemas/Waiting'}
+    Problem:
+      description: An error (RFC 9457). After a 4xx, the call has had no effect.
+      content:
+        application/problem+json:
+          schema: {$ref: '#/components/schemas/Problem'}
+  schemas:
+    Problem:
+      type: object
+      required: [title, status, code, detail, retry, instance]
+      properties:
+        title: {type: string}
+        status: {type: integer, format: int64, minimum: 0}
+        code: {type: string, description: "For programs: see docs/service.md."}
+        detail: {type: string, description: "For people: what was wrong, and what to do."}
+        retry: {type: boolean, description: "Whether the same call may succeed later."}
+        instance: {type: string}
+    Identity:
+      type: object
+      required: [name, token, credential, expires, owners, rights, keys, issuers, subjects]
+      properties:
+        name: {type: string}
+        token: {type: string, description: "The label of the HSM token."}
+        credential: {type: string, description: "Its id."}
+        expires: {type: string, format: date-time}
+        owners: {type: array, items: {type: string}}
+        rights: {type: array, items: {type: string}}
+        keys: {type: array, items: {type: string}}
+        issuers: {type: array, items: {type: string}}
+        subjects: {type: array, items: {type: string}}
+    NewKey:
+      type: object
+      additionalProperties: false
+      required: [label, type]
+      properties:
+        label: {type: string, description: "Up to 128 letters, digits, dots, dashes and underscores."}
+        type: {type: string, enum: ['ec:P-256', 'ec:P-384', 'ec:P-521', ed25519, 'rsa:2048', 'rsa:3072', 'rsa:4096', 'aes:128', 'aes:192', 'aes:256', 'hmac:256', 'hmac:384', 'hmac:512']}
+        usage: {type: string, enum: [sign, encrypt], description: "Only RSA has a choice, and signs by default."}
+        tags: {type: array, items: {type: string}, description: "Policy tags."}
+    Key:
+      type: object
+      required: [label, type, usage, tags, versions]
+      properties:
+        label: {type: string}
+        type: {type: string}
+        usage: {type: array, items: {type: string}}
+        tags: {type: array, items: {type: string}}
+        versions: {type: array, items: {$ref: '#/components/schemas/KeyVersion'}, description: "Oldest first."}
+    KeyVersion:
+      type: object
+      required: [version, id]
+      properties:
+        version: {type: integer, format: int64, minimum: 0}
+        id: {type: string, format: uuid, description: "The object that audit records name."}
+        created: {type: string, format: date-time}
+    KeyList:
+      type: object
+      required: [items]
+      properties:
+        items: {type: array, items: {$ref: '#/components/schemas/Key'}}
+        next: {type: string, description: "The cursor of the next page. A page can be empty and still have one."}
+    SignInput:
+      type: object
+      additionalProperties: false
+      properties:
+        data: {type: string, format: byte, description: "Send either this or digest."}
+        digest: {type: string, format: byte, description: "The hash of the data, for ECDSA and RSA."}
+        algorithm: {type: string, enum: [ES256, ES384, ES512, RS256, RS384, RS512, PS256, PS384, PS512, EdDSA, HS256, HS384, HS512], description: "The default follows from the key."}
+        format: {type: string, enum: [der, raw], description: "Of an ECDSA signature: der (the default) for OpenSSL, raw for JWS."}
+        version: {type: integer, format: int64, minimum: 0, description: "The default, 0, is the newest."}
+    VerifyInput:
+      type: object
+      additionalProperties: false
+      required: [signature]
+      properties:
+        signature: {type: string, format: byte}
+        data: {type: string, format: byte, description: "Send either this or digest."}
+        digest: {type: string, format: byte, description: "The hash of the data, for ECDSA and RSA."}
+        algorithm: {type: string, enum: [ES256, ES384, ES512, RS256, RS384, RS512, PS256, PS384, PS512, EdDSA, HS256, HS384, HS512], description: "The default follows from the key."}
+        format: {type: string, enum: [der, raw], description: "Of an ECDSA signature: der (the default) for OpenSSL, raw for JWS."}
+        version: {type: integer, format: int64, minimum: 0, description: "The default, 0, is the newest."}
+    EncryptInput:
+      type: object
+      additionalProperties: false
+      required: [plaintext]
+      properties:
+        plaintext: {type: string, format: byte}
+        associatedData: {type: string, format: byte, description: "Needed again to decrypt. For RSA, the OAEP label."}
+    DecryptInput:
+      type: object
+      additionalProperties: false
+      required: [ciphertext]
+      properties:
+        ciphertext: {type: string, description: "Exactly as it was returned."}
+        associatedData: {type: string, format: byte}
+    Result:
+      type: object
+      required: [version, algorithm]
+      properties:
+        version: {type: integer, format: int64, minimum: 0}
+        algorithm: {type: string}
+        signature: {type: string, format: byte}
+        valid: {type: boolean}
+        ciphertext: {type: string, description: "fhsm:vVERSION:BASE64. For AES-GCM, the bytes are the nonce (12), the ciphertext and the tag (16)."}
+        plaintext: {type: string, format: byte}
+    Waiting:
+      type: object
+      required: [request, result, page]
+      properties:
+        request: {type: string, format: uuid}
+        result: {type: string, description: "The path to poll."}
+        page: {type: string, description: "The link for approvers."}
+    Request:
+      type: object
+      required: [id, state, operation, key, mechanism, requester, description, purpose, quorum, uses, opened, until, reason, digest, votes, passkeys]
+      properties:
+        id: {type: string, format: uuid}
+        state: {type: string, enum: [pending, approved, consumed, denied, expired, revoked, superseded]}
+        operation: {type: string}
+        key: {type: string}
+        mechanism: {type: string}
+        requester: {type: string}
+        description: {type: string}
+        purpose: {type: string, description: "The requester's own words."}
+        quorum: {type: string}
+        uses: {type: integer, format: int64, minimum: 0}
+        opened: {type: string, format: date-time}
+        until: {type: string, format: date-time}
+        reason: {type: string}
+        digest: {type: string, description: "What votes sign, in hexadecimal."}
+        dataDigest: {type: string, description: "See docs/spec/approval.md. This is not what sha256sum prints."}
+        votes: {type: array, items: {$ref: '#/components/schemas/Vote'}}
+        passkeys: {type: array, items: {$ref: '#/components/schemas/Passkey'}, description: "Those that can vote. Empty in lists."}
+    RequestList:
+      type: object
+      required: [items]
+      properties:
+        items: {type: array, items: {$ref: '#/components/schemas/Request'}}
+    Vote:
+      type: object
+      required: [approver, verdict, time, file]
+      properties:
+        approver: {type: string}
+        verdict: {type: string, enum: [approve, deny, revoke]}
+        time: {type: string, format: date-time, description: "By the approver's clock."}
+        file: {type: string, description: "The signed vote, which anybody can verify."}
+    Passkey:
+      type: object
+      required: [person, origin, id]
+      properties:
+        person: {type: string}
+        origin: {type: string}
+        id: {type: string, format: byte}
+    PasskeyVote:
+      type: object
+      additionalProperties: false
+      required: [verdict, time, passkey, authenticatorData, clientData, signature]
+      properties:
+        verdict: {type: string, enum: [approve, deny, revoke]}
+        time: {type: integer, format: int64, minimum: 0, description: "Milliseconds since 1970."}
+        passkey: {type: string, format: byte}
+        authenticatorData: {type: string, format: byte}
+        clientData: {type: string, format: byte}
+        signature: {type: string, format: byte}
+    JwtInput:
+      type: object
+      additionalProperties: false
+      properties:
+        subject: {type: string, description: "The default is the client's name."}
+        audience: {type: string, description: "The default is the issuer's first."}
+        lifetime: {type: integer, format: int64, minimum: 0, description: "In seconds. The default is 300."}
+        claims: {type: object, description: "Further claims."}
+        key: {type: string, enum: [active, next], description: "Use next to test a verifier before a rotation."}
+    Jwt:
+      type: object
+      required: [token, kid, expiresIn]
+      properties:
+        token: {type: string}
+        kid: {type: string}
+        expiresIn: {type: integer, format: int64, minimum: 0}
+    Jwk:
+      type: object
+      required: [kty, kid]
+      properties:
+        kty: {type: string}
+        kid: {type: string}
+    KeySet:
+      type: object
+      required: [keys]
+      properties:
+        keys: {type: array, items: {$ref: '#/components/schemas/Jwk'}}
+    Record:
+      type: object
+      required: [seq, time, operation, result, actor, details]
+      properties:
+        seq: {type: integer, format: int64, minimum: 0}
+        time: {type: string, format: date-time}
+        operation: {type: string}
+        result: {type: string}
+        actor: {type: string}
+        details: {type: object}
+    RecordList:
+      type: object
+      required: [items]
+      properties:
+        items: {type: array, items: {$ref: '#/components/schemas/Record'}}
+        next: {type: string, description: "The cursor of the next page. A page can be empty and still have one."}
+    Status:
+      type: object
+      required: [auditRecords, pendingRequests, issuers]
+      properties:
+        auditRecords: {type: integer, format: int64, minimum: 0}
+        pendingRequests: {type: integer, format: int64, minimum: 0}
+        issuers: {type: array, items: {$ref: '#/components/schemas/Issuer'}}
+    Issuer:
+      type: object
+      required: [name, url, algorithm, keys]
+      properties:
+        name: {type: string}
+        url: {type: string}
+        algorithm: {type: string}
+        keys: {type: array, items: {$ref: '#/components/schemas/IssuerKey'}}
+    IssuerKey:
+      type: object
+      required: [kid, state, until]
+      properties:
+        kid: {type: string}
+        state: {type: string, enum: [next, active, retired]}
+        until: {type: string, format: date-time}
+    Health:
+      type: object
+      required: [status]
+      properties:
+        status: {type: string}

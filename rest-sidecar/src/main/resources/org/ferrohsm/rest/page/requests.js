@@ -1,0 +1,154 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+// The open requests, and the page on which one is decided.
+
+import { api, fromHex, sha256, toHex } from './api.js';
+import { action, download, facts, fill, grouped, h, live, note, plain, quoted, time } from './dom.js';
+import { signVote } from './passkey.js';
+
+const STATES = {
+  pending: ['pending', 'Waiting for approval'],
+  approved: ['done', 'Approved, not used yet'],
+  consumed: ['done', 'Approved and carried out'],
+  denied: ['failed', 'Denied'],
+  revoked: ['failed', 'Approval revoked'],
+  expired: ['quiet', 'Expired'],
+  superseded: ['quiet', 'Closed'],
+};
+const VERDICTS = { approve: 'approved', deny: 'denied', revoke: 'revoked' };
+
+// What RSA signatures put before a digest (RFC 8017, section 9.2).
+const DIGEST_INFO = {
+  'SHA-256': '3031300d060960864801650304020105000420',
+  'SHA-384': '3041300d060960864801650304020205000430',
+  'SHA-512': '3051300d060960864801650304020305000440',
+};
+
+const capital = text => text[0].toUpperCase() + text.slice(1);
+const isOpen = request => ['pending', 'approved'].includes(request.state);
+
+/** Built from what the token has verified, never from the requester's stated purpose. */
+function headline({ description, operation, key, uses, dataDigest }) {
+  if (description) return capital(plain(description));
+  if (operation === 'destroy') return ['Destroy the key ', quoted(key, 64)];
+  return [capital(operation), dataDigest ? ' once' : ` any data, up to ${uses} times,`, ' with the key ', quoted(key, 64)];
+}
+
+function requester(request) {
+  const [first, ...rest] = request.requester.split(' ').map(word => word.replace(/^(client|owner):/, ''));
+  return request.requester.startsWith('client:') ? `${first} (owned by ${rest.join(', ')})` : request.requester;
+}
+
+function summary(request) {
+  return h('div.quiet', `Requested by ${requester(request)} `, time(request.opened), isOpen(request) && ['. Expires ', time(request.until)], '.');
+}
+
+function list({ items }) {
+  const waiting = items.filter(request => request.state === 'pending').length;
+  return [
+    h('h1', `${waiting || 'No'} ${waiting === 1 ? 'request is' : 'requests are'} waiting for approval`),
+    items.length === 0 && h('p', 'New requests appear here by themselves. The policy decides what needs approval: ', h('code', 'ferrohsm policy show')),
+    h('ul.cards', items.map(request => h('li',
+      h('a', { href: `#/requests/${request.id}` }, headline(request)),
+      request.purpose && h('div', h('span.quiet', 'Requester says '), quoted(request.purpose, 80)),
+      summary(request),
+      h(`div.${STATES[request.state][0]}`, STATES[request.state][1], request.votes.length > 0 && ` · votes so far: ${request.votes.length}`)))),
+  ];
+}
+
+/** Programs sign a file, its digest, or the DigestInfo around that. */
+async function isAbout(request, file) {
+  const purpose = request.operation === 'policy' ? 'ferrohsm-policy-v1\0' : 'ferrohsm-approval-data-v1\0';
+  const matches = async (...parts) => toHex(await sha256(purpose, ...parts)) === request.dataDigest;
+  const bytes = await file.arrayBuffer();
+  for (const [hash, prefix] of Object.entries(DIGEST_INFO)) {
+    const digest = await crypto.subtle.digest(hash, bytes);
+    if (await matches(digest) || await matches(fromHex(prefix), digest)) return true;
+  }
+  return matches(bytes);
+}
+
+function fileCheck(request) {
+  const outcome = h('div');
+  const input = h('input', { type: 'file' });
+  input.onchange = action(outcome, async () => {
+    const [file] = input.files;
+    if (!file) return;
+    fill(outcome, await isAbout(request, file)
+      ? note('done', '✓ The request is about exactly this file.')
+      : note('failed', '✗ This file does not match the request.'));
+  });
+  return [h('label', 'Choose or drop the file you expect, to compare it. It is not uploaded.', input), outcome];
+}
+
+function keyFileSteps(request, outcome) {
+  const onclick = action(outcome, async () => download('request.txt', await api(`requests/${request.id}/file`)));
+  const input = h('input', { type: 'file' });
+  input.onchange = action(outcome, async () => {
+    await api(`requests/${request.id}/votes`, 'POST', input.files[0]);
+    await recorded(outcome);
+  });
+  return h('details', h('summary', 'Vote with a key file'), h('ol',
+    h('li', h('button.small', { onclick }, 'Download the request')),
+    h('li', 'Sign it on your own machine:', h('pre', 'ferrohsm approval sign request.txt --key YOUR.key --out vote.txt')),
+    h('li', h('label', 'Upload vote.txt', input))));
+}
+
+async function recorded(outcome) {
+  await document.querySelector('.live').refresh();
+  fill(outcome, note('done', 'Your vote has been recorded. ', h('a', { href: '#/requests' }, 'Back to all requests')));
+  outcome.querySelector('a').focus();
+}
+
+function decision(me, request, outcome) {
+  const passkeys = request.passkeys.filter(key => key.origin === location.origin && me.owners.includes(key.person));
+  const button = (style, verdict, text) => h(`button.${style}`, {
+    onclick: action(outcome, async () => {
+      await api(`requests/${request.id}/votes`, 'POST', await signVote(request, verdict, passkeys));
+      await recorded(outcome);
+    }),
+  }, text);
+  if (passkeys.length === 0) {
+    const isOwn = me.owners.some(person => request.requester.split(/[ :]/).includes(person));
+    return h('p.quiet', isOwn ? 'You cannot vote on your own request.'
+      : ['You have no ', h('a', { href: '#/passkey' }, 'passkey'), ' that the policy accepts for this request.']);
+  }
+  if (request.state === 'approved') return h('div.actions', button('danger', 'revoke', 'Revoke the approval'));
+  return request.votes.some(vote => me.owners.includes(vote.approver))
+    ? h('div.actions', button('danger', 'deny', 'Deny instead'), h('span.quiet', 'You have approved. More approvals are needed.'))
+    : h('div.actions', button('danger', 'deny', 'Deny'), button('primary', 'approve', 'Approve with passkey'));
+}
+
+function detail(me, id) {
+  const outcome = h('div');
+  let check;
+  return live(() => api(`requests/${encodeURIComponent(id)}`), request => {
+    const [tone, state] = STATES[request.state];
+    const canVote = isOpen(request) && me.rights.includes('review');
+    check ??= request.dataDigest && ['sign', 'policy'].includes(request.operation) && fileCheck(request);
+    return [
+      h('h1', headline(request)),
+      summary(request),
+      note(tone, state, request.reason && ` (${request.reason})`),
+      facts({
+        'Requester says': request.purpose && [quoted(request.purpose), h('div.quiet', 'FerroHSM cannot verify this.')],
+        Data: check,
+        Needs: request.quorum.replace(/(\d+) of /g, (_, count) => `${count} ${count === '1' ? 'person' : 'people'} from the group `),
+        Votes: request.votes.length === 0 ? 'None yet'
+          : request.votes.map(vote => h('div', `${vote.approver} ${VERDICTS[vote.verdict]} `, time(vote.time))),
+      }),
+      outcome,
+      canVote && decision(me, request, outcome),
+      canVote && keyFileSteps(request, outcome),
+      h('details', h('summary', 'Technical details'), facts({
+        Request: h('code', request.id),
+        Key: request.key && quoted(request.key, Infinity),
+        Mechanism: request.mechanism,
+        'Request digest': grouped(request.digest),
+        History: me.rights.includes('audit') && h('a', { href: `#/audit?search=${request.id}` }, 'Audit records'),
+      })),
+    ];
+  });
+}
+
+export const requestsPage = (me, id) => id ? detail(me, id) : live(() => api('requests'), list);

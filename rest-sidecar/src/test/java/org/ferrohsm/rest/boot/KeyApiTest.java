@@ -1,0 +1,151 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.rest.boot;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.nimbusds.jose.JWSObject;
+import com.nimbusds.jose.crypto.factories.DefaultJWSVerifierFactory;
+import com.nimbusds.jose.jwk.AsymmetricJWK;
+import com.nimbusds.jose.jwk.JWK;
+import java.nio.charset.StandardCharsets;
+import java.security.KeyFactory;
+import java.security.MessageDigest;
+import java.security.Signature;
+import java.security.spec.X509EncodedKeySpec;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import org.ferrohsm.core.admin.ClientOperations.Right;
+import org.ferrohsm.core.attribute.Template;
+import org.ferrohsm.core.ck.Cka;
+import org.ferrohsm.core.ck.Ckm;
+import org.ferrohsm.core.mechanism.MechanismCall;
+import org.ferrohsm.core.session.Session;
+import org.ferrohsm.core.text.Jwk;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class KeyApiTest extends SiteTest {
+    @ParameterizedTest
+    @CsvSource({
+        "ec:P-256,EC,SHA256withECDSA",
+        "ec:P-521,EC,SHA512withECDSA",
+        "ed25519,Ed25519,Ed25519",
+        "rsa:2048,RSA,SHA256withRSA"
+    })
+    void the_jdk_verifies_a_default_signature_with_the_pem(String type, String family, String algorithm)
+            throws Exception {
+        all.create(algorithm, type);
+        String key = "keys/" + algorithm;
+        byte[] signature = all.post(key + "/sign", "{'data':'AQ=='}").bytes("signature");
+        Signature verifier = Signature.getInstance(algorithm);
+        verifier.initVerify(KeyFactory.getInstance(family)
+                .generatePublic(new X509EncodedKeySpec(Base64.getMimeDecoder()
+                        .decode(all.get(key + "/public").body().replaceAll("-----.*", "")))));
+        verifier.update((byte) 1);
+        assertTrue(verifier.verify(signature));
+        assertEquals("true", verify(key, "AQ==", signature));
+        assertEquals("false", verify(key, "Ag==", signature));
+        assertEquals("false", verify(key, "AQ==", Arrays.copyOf(signature, signature.length + 1)));
+        assertEquals("false", verify(key, "AQ==", new byte[0]));
+    }
+
+    private String verify(String key, String data, byte[] signature) {
+        return all.post(key + "/verify", "{'data':'%s','signature':'%s'}", data, Web.base64(signature))
+                .text("valid");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"ec:P-384,ES384", "rsa:2048,PS256", "rsa:2048,RS512"})
+    void a_signed_digest_is_a_jws_signature_for_the_jwk(String type, String algorithm) throws Exception {
+        all.create(algorithm, type);
+        String signed = Jwk.base64(("{\"alg\":\"" + algorithm + "\"}").getBytes(StandardCharsets.UTF_8)) + ".e30";
+        byte[] digest = MessageDigest.getInstance("SHA-" + algorithm.substring(2))
+                .digest(signed.getBytes(StandardCharsets.UTF_8));
+        JWSObject jws = JWSObject.parse(signed + "."
+                + Jwk.base64(all.post(
+                                "keys/" + algorithm + "/sign",
+                                "{'digest':'%s','algorithm':'%s','format':'raw'}",
+                                Web.base64(digest),
+                                algorithm)
+                        .bytes("signature")));
+        AsymmetricJWK key = (AsymmetricJWK)
+                JWK.parse(all.get("keys/" + algorithm + "/public?format=jwk").body());
+        assertTrue(jws.verify(new DefaultJWSVerifierFactory().createJWSVerifier(jws.getHeader(), key.toPublicKey())));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"aes,aes:256", "oaep,rsa:2048"})
+    void a_ciphertext_opens_until_its_version_is_destroyed(String label, String type) {
+        String key = "keys/" + label;
+        String input = "{'ciphertext':'%s','associatedData':'YQ=='}";
+        all.post("keys", "{'label':'%s','type':'%s','usage':'encrypt'}", label, type)
+                .expect(201);
+        String first = all.post(key + "/encrypt", "{'plaintext':'aGk=','associatedData':'YQ=='}")
+                .text("ciphertext");
+        assertEquals("2", all.post(key + "/rotate", "").text("versions/1/version"));
+        assertEquals("aGk=", all.post(key + "/decrypt", input, first).text("plaintext"));
+        all.post(key + "/decrypt", "{'ciphertext':'%s'}", first).refused(400, "invalid-ciphertext");
+
+        String second = site.client(label, label, Right.REWRAP)
+                .post(key + "/rewrap", input, first)
+                .text("ciphertext");
+        all.send("DELETE", key + "?version=2", "").expect(409);
+        all.send("DELETE", key + "?version=1", "").expect(204);
+        all.post(key + "/decrypt", input, first).refused(404, "no version 1");
+        assertEquals("aGk=", all.post(key + "/decrypt", input, second).text("plaintext"));
+    }
+
+    @Test
+    void pages_list_each_of_the_clients_keys_once() {
+        Stream.of("page-a", "hidden", "page-b", "page-c").forEach(label -> all.create(label, "hmac:256"));
+        all.post("keys/page-a/rotate", "").expect(200);
+        Web reader = site.client("reader", "page-*");
+        List<String> labels = new ArrayList<>();
+        String cursor = "0";
+        while (!cursor.isEmpty()) {
+            JsonNode page = reader.get("keys?limit=2&cursor=" + cursor).json();
+            labels.addAll(page.findValuesAsText("label"));
+            cursor = page.path("next").asText();
+        }
+        assertEquals(List.of("page-b", "page-c", "page-a"), labels);
+        assertEquals(List.of("page-c"), reader.get("keys?search=E-C").json().findValuesAsText("label"));
+    }
+
+    @Test
+    void a_key_from_pkcs11_is_version_one_unless_its_label_is_ambiguous() {
+        Session program = site.user("paul");
+        Template template = Template.builder()
+                .put(Cka.CKA_TOKEN, true)
+                .put(Cka.CKA_LABEL, "mein Schlüssel")
+                .put(Cka.CKA_VALUE_LEN, 32)
+                .put(Cka.CKA_ENCRYPT, true)
+                .build();
+        String path = "keys/mein%20Schl%C3%BCssel/encrypt";
+        site.runtime.keys().generate(program, MechanismCall.of(Ckm.CKM_AES_KEY_GEN), template);
+        assertEquals("1", all.post(path, "{'plaintext':''}").text("version"));
+        site.runtime.keys().generate(program, MechanismCall.of(Ckm.CKM_AES_KEY_GEN), template);
+        all.post(path, "{'plaintext':''}").refused(409, "several");
+    }
+
+    @Test
+    void of_simultaneous_creations_one_succeeds() {
+        List<CompletableFuture<Web.Answer>> calls = Stream.generate(() -> CompletableFuture.supplyAsync(
+                        () -> all.post("keys", "{'label':'race','type':'ec:P-256'}"), task -> new Thread(task).start()))
+                .limit(4)
+                .toList();
+        assertEquals(
+                List.of(201, 409, 409, 409),
+                calls.stream()
+                        .map(call -> call.join().response().statusCode())
+                        .sorted()
+                        .toList());
+    }
+}

@@ -1,0 +1,103 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.rest.boot;
+
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.security.KeyPair;
+import java.util.Arrays;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.function.UnaryOperator;
+import org.ferrohsm.core.admin.GovernanceOperations.Enrollment;
+import org.ferrohsm.core.engine.Engines;
+import org.ferrohsm.core.engine.WebSignature;
+import org.ferrohsm.core.governance.approval.Digests;
+import org.ferrohsm.core.governance.approval.Verdict;
+import org.ferrohsm.core.governance.approval.Vote;
+import org.ferrohsm.core.governance.people.Passkey;
+import org.ferrohsm.core.text.Jwk;
+import org.ferrohsm.rest.http.Sha256;
+
+/** An approver with a key file and a passkey, who votes over HTTP. */
+final class Person {
+    static final String CLIENT_DATA =
+            "{'type':'webauthn.get','challenge':'@','origin':'https://hsm.example','crossOrigin':false}";
+
+    private final Engines engines = new Engines();
+    private final KeyPair file = WebSignature.EdDSA.generate(engines);
+    private final byte[] fileKey = Arrays.copyOfRange(file.getPublic().getEncoded(), 12, 44);
+    private final WebSignature algorithm;
+    private final KeyPair passkey;
+    private final byte[] id;
+    private final Web web;
+
+    Person(Site site, Web web, String name, String group, WebSignature algorithm) {
+        this.web = web;
+        this.algorithm = algorithm;
+        passkey = algorithm.generate(engines);
+        id = Sha256.of(name);
+        site.admin.governance().enroll(site.so, new Enrollment(name, name, fileKey, List.of(group), List.of()));
+        site.admin
+                .governance()
+                .enroll(
+                        site.so,
+                        new Enrollment(
+                                name + "-passkey",
+                                name,
+                                new Passkey(passkey.getPublic().getEncoded(), "https://hsm.example", id, false)
+                                        .encode(),
+                                List.of(group),
+                                List.of()));
+    }
+
+    Web.Answer vote(String request, Verdict verdict) {
+        byte[] digest = digest(request);
+        Vote vote = new Vote(
+                digest,
+                verdict,
+                fileKey,
+                1,
+                WebSignature.EdDSA.sign(engines, file.getPrivate(), Vote.signed(digest, verdict, fileKey, 1)));
+        return web.send(
+                "POST",
+                "requests/" + request + "/votes",
+                "ferrohsm-approval-vote 1 " + request + "\n" + Web.base64(vote.encode()) + "\n");
+    }
+
+    Web.Answer touch(String request) {
+        return touch(request, CLIENT_DATA, "hsm.example", 5, UnaryOperator.identity());
+    }
+
+    Web.Answer touch(String request, String clientData, String party, int flags, UnaryOperator<String> tamper) {
+        byte[] challenge = Digests.of(
+                "ferrohsm-approval-vote-v2",
+                ByteBuffer.allocate(41)
+                        .put(digest(request))
+                        .put((byte) 1)
+                        .putLong(7)
+                        .array());
+        String client = clientData.replace('\'', '"').replace("@", Jwk.base64(challenge));
+        byte[] authenticator =
+                ByteBuffer.allocate(37).put(Sha256.of(party)).put((byte) flags).array();
+        byte[] signature = algorithm.sign(
+                engines,
+                passkey.getPrivate(),
+                ByteBuffer.allocate(69)
+                        .put(authenticator)
+                        .put(Sha256.of(client))
+                        .array());
+        return web.post(
+                "requests/" + request + "/votes",
+                tamper.apply(
+                        "{'verdict':'approve','time':7,'passkey':'%s','authenticatorData':'%s','clientData':'%s','signature':'%s'}"),
+                Web.base64(id),
+                Web.base64(authenticator),
+                Web.base64(client.getBytes(StandardCharsets.UTF_8)),
+                Web.base64(signature));
+    }
+
+    private byte[] digest(String request) {
+        return HexFormat.of().parseHex(web.get("requests/" + request).text("digest"));
+    }
+}

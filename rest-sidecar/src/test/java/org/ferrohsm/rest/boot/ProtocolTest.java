@@ -1,0 +1,155 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.rest.boot;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.ferrohsm.core.boot.ConfigValues;
+import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.rest.http.Router;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class ProtocolTest extends SiteTest {
+    @BeforeAll
+    void createKeys() {
+        all.create("ec", "ec:P-256");
+        all.create("aes", "aes:256");
+    }
+
+    @Test
+    void openapi_has_exactly_the_routes_of_the_api() {
+        Set<String> documented = new TreeSet<>();
+        String path = "";
+        for (String line : site.with("").get("/openapi.yaml").body().lines().toList()) {
+            if (line.startsWith("  /")) {
+                path = line.substring(2, line.length() - 1);
+            } else if (line.matches(" {4}(get|post|put|delete):")) {
+                documented.add(line.strip().toUpperCase(Locale.ROOT) + path);
+            }
+        }
+        assertEquals(
+                documented,
+                site.service.routes().stream()
+                        .filter(route -> !route.path().matches("/|/openapi.yaml|/(ui|v1)/.*"))
+                        .map(route -> route.method() + ":" + route.path())
+                        .collect(Collectors.toCollection(TreeSet::new)));
+    }
+
+    @Test
+    void only_public_documents_are_served_without_a_credential() {
+        for (Router.Route route : site.service.routes()) {
+            if (!route.path().matches("/|/openapi.yaml|/(ui|health|issuers|v1/sys)/.*")) {
+                site.with("")
+                        .send(route.method(), route.path().replaceAll("\\{\\w+}", "x"), "")
+                        .refused(route.path().startsWith("/v1/") ? 403 : 401, "send an API token");
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            keys/ec/sign | {'data':'','data':''} | not valid JSON
+            keys/ec/sign | [] | JSON object
+            keys/ec/sign | {'data':'','digest':''} | either
+            keys/ec/sign | {'data':'*'} | base64
+            keys/ec/sign | {'digest':'AQ=='} | 32 bytes
+            keys/ec/sign | {'data':'','algorithm':'HS256'} | try ES256
+            keys/ec/sign | {'data':'','version':-1} | whole number
+            keys/aes/sign | {'data':''} | cannot sign
+            keys/aes/encrypt | {'plaintext':'','aad':'AQ=='} | associatedData
+            keys/aes/decrypt | {'ciphertext':'fhsm:v1:AQ=='} | invalid-ciphertext
+            keys | {'label':'a/b','type':'ed25519'} | a label
+            keys | {'label':'weak','type':'rsa:1024'} | rsa:2048
+            """)
+    void a_callers_mistake_is_explained(String path, String body, String words) {
+        all.post(path, body).refused(400, words);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"keys//ec", "keys/ec;x", "keys/x/../ec", "keys/%65c", "keys/a%2Fb", "keys?search=%ff"})
+    void a_path_has_one_spelling(String path) {
+        assertEquals("application/problem+json", all.get(path).expect(400).header("Content-Type"));
+    }
+
+    @Test
+    void http_mistakes_have_their_own_statuses() {
+        assertEquals("GET, POST", all.send("PUT", "keys", "").expect(405).header("Allow"));
+        all.send("POST", "keys", "{}").expect(415);
+        all.send("GET", "whoami", "", "X-Vault-Token", all.token()).refused(400, "more than one");
+        assertEquals("no-store", all.get("whoami").header("Cache-Control"));
+    }
+
+    @Test
+    void nothing_repeats_a_credential_or_a_callers_data() {
+        String mark = "MarkedValue0";
+        StringBuilder seen = new StringBuilder();
+        for (Router.Route route : site.service.routes()) {
+            for (String body : route.method().equals("POST")
+                    ? List.of(mark, "{'@':1}", "{'data':'@'}", "{'plaintext':'@'}", "{'input':'@!','ciphertext':'@'}")
+                    : List.of("")) {
+                String path = route.path()
+                        .replaceAll("\\{(label|name)}", route.path().contains("crypt") ? "aes" : "ec")
+                        .replaceAll("\\{\\w+}", mark);
+                Web.Answer answer = all.send(
+                        route.method(),
+                        path + "?search=" + mark,
+                        body.replace('\'', '"').replace("@", mark),
+                        "Content-Type",
+                        "application/json",
+                        "User-Agent",
+                        mark);
+                assertTrue(answer.response().statusCode() < 500, path + site.log);
+                seen.append(answer.body()).append(answer.response().headers());
+            }
+        }
+        seen.append(site.with("fhsm_" + mark).get("whoami").body())
+                .append(all.send(mark, "/" + mark, "").body());
+        seen.append(all.get("/metrics").expect(200).body())
+                .append(all.get("audit/records?limit=1000").json())
+                .append(site.log);
+        assertFalse(seen.toString().contains(mark));
+        assertFalse(seen.toString().contains(all.token().substring(20)));
+        assertTrue(seen.toString().contains("method=\"POST\",route=\"/api/v1/keys/{label}/sign\",status=\"200\""));
+    }
+
+    @Test
+    void readiness_ends_when_the_check_is_stale_or_the_store_is_gone(@TempDir Path folder) throws IOException {
+        try (Site other = new Site(folder)) {
+            Web probe = other.with("");
+            other.pass(Duration.ofSeconds(30));
+            probe.get("/health/ready").expect(503);
+            other.service.refresh();
+            probe.get("/health/ready").expect(200);
+            other.runtime.close();
+            other.service.refresh();
+            probe.get("/health/ready").refused(503, "\"retry\":true");
+            probe.get("/health/live").expect(200);
+        }
+    }
+
+    @Test
+    void plain_http_is_refused_beyond_loopback() {
+        ConfigValues config =
+                ConfigValues.load(Map.of("HOME", "/nonexistent"), Map.of("serve.listen", "http://0.0.0.0:8080"));
+        assertTrue(assertThrows(HsmException.class, () -> Settings.of(config))
+                .toString()
+                .contains("unencrypted"));
+    }
+}

@@ -1,0 +1,55 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.rest.boot;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.ferrohsm.core.admin.ClientOperations.Right;
+import org.ferrohsm.rest.http.Json;
+import org.ferrohsm.rest.http.Reply;
+import org.ferrohsm.rest.http.WebServer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class TracesTest {
+    @Test
+    void a_sampled_request_has_a_span_and_a_record_that_name_each_other(@TempDir Path folder) throws Exception {
+        CompletableFuture<JsonNode> exported = new CompletableFuture<>();
+        try (WebServer collector = new WebServer(4);
+                Site site = new Site(
+                        folder,
+                        Map.of(
+                                "serve.otlp",
+                                "http://127.0.0.1:"
+                                        + collector.listen(URI.create("http://127.0.0.1:0"), null, false)))) {
+            collector.start(call -> {
+                exported.complete(Json.parse(call.body()));
+                return Reply.empty(200);
+            });
+            Web client = site.client("traced", "*", Right.AUDIT);
+            String trace = "ab".repeat(16);
+            String parent = "00-" + trace + "-00000000000000cd-0";
+            client.send("GET", "keys/marked", "", "traceparent", parent + "0").expect(404);
+            site.with("")
+                    .send("GET", "keys/marked", "", "traceparent", parent + "1")
+                    .expect(401);
+            client.send("GET", "keys/marked", "", "traceparent", parent + "1").expect(404);
+            site.service.refresh();
+
+            JsonNode spans = exported.get(5, TimeUnit.MINUTES).findValue("spans");
+            JsonNode records = client.get("audit/records?search=" + trace).json();
+            assertEquals(List.of(trace), spans.findValuesAsText("traceId"));
+            assertEquals(records.findValuesAsText("span"), spans.findValuesAsText("spanId"));
+            assertEquals(List.of(records.findValue("seq").asText(), "404"), spans.findValuesAsText("intValue"));
+            assertFalse(spans.toString().matches(".*(marked|traced|fhsm_).*"));
+        }
+    }
+}

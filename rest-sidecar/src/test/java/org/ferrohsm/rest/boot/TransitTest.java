@@ -1,0 +1,75 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.rest.boot;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.List;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class TransitTest extends SiteTest {
+    @BeforeAll
+    void createKey() {
+        all.send("PUT", "/v1/transit/keys/data", "").expect(200);
+    }
+
+    @Test
+    void both_apis_open_what_transit_encrypts() {
+        Web.Answer made = all.post(
+                "/v1/sops/datakey/plaintext/data", "{'bits':128,'context':'','key_version':'0','unheard_of':1}");
+        assertEquals(16, made.bytes("data/plaintext").length);
+        assertTrue(made.text("data/ciphertext").startsWith("vault:v1:"));
+        assertEquals(
+                made.text("data/plaintext"),
+                all.post("/v1/sops/decrypt/data", "{'ciphertext':'%s'}", made.text("data/ciphertext"))
+                        .text("data/plaintext"));
+        assertEquals(
+                made.text("data/plaintext"),
+                all.post("keys/data/decrypt", "{'ciphertext':'%s'}", made.text("data/ciphertext"))
+                        .text("plaintext"));
+        assertFalse(
+                all.post("/v1/sops/datakey/wrapped/data", "").expect(200).body().contains("plaintext"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"ecdsa-p256,sign,signature", "ed25519,sign,signature", "rsa-2048,sign,signature", "hmac,hmac,hmac"})
+    void a_signature_verifies_after_a_rotation(String type, String route, String field) {
+        assertEquals(
+                type,
+                all.post("/v1/transit/keys/" + type, "{'type':'%s'}", type).text("data/type"));
+        String signature = all.post("/v1/transit/" + route + "/" + type + "/sha2-512", "{'input':'AQ=='}")
+                .text("data/" + field);
+        assertEquals("2", all.post("/v1/transit/keys/" + type + "/rotate", "").text("data/latest_version"));
+        assertEquals(
+                List.of("true", "false"),
+                all.post(
+                                "/v1/transit/verify/" + type,
+                                "{'hash_algorithm':'sha2-512','batch_input':[{'input':'AQ==','%1$s':'%2$s'},{'input':'Ag==','%1$s':'%2$s'}]}",
+                                field,
+                                signature)
+                        .json()
+                        .findValuesAsText("valid"));
+    }
+
+    @Test
+    void protection_that_is_not_supported_is_refused_by_name() {
+        all.post("/v1/transit/keys/other", "{'derived':true}").refused(400, "derived");
+        all.post("/v1/transit/encrypt/data", "{'plaintext':'','context':'AQ=='}")
+                .refused(400, "context");
+        all.post("/v1/transit/encrypt/data", "{'batch_input':[{'plaintext':''},{'plaintext':'','nonce':'AQ=='}]}")
+                .refused(400, "nonce");
+        all.send("GET", "/v1/transit/keys/data", "", "X-Vault-Wrap-TTL", "5m").refused(400, "X-Vault-Wrap-TTL");
+        all.get("/v1/transit/export/encryption-key/data").refused(403, "never leave");
+    }
+
+    @Test
+    void creating_a_key_again_changes_nothing() {
+        assertEquals("1", all.post("/v1/transit/keys/data", "").text("data/latest_version"));
+        all.post("/v1/transit/keys/data", "{'type':'ed25519'}").expect(409);
+    }
+}

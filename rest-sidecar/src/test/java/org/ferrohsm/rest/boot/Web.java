@@ -1,0 +1,86 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.rest.boot;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Base64;
+import org.ferrohsm.rest.http.Json;
+
+/** An HTTP client with one API token. JSON is written with single quotes. */
+record Web(String url, String token) {
+    private static final HttpClient HTTP =
+            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+
+    record Answer(HttpResponse<String> response) {
+        Answer expect(int status) {
+            assertEquals(status, response.statusCode(), body());
+            return this;
+        }
+
+        void refused(int status, String words) {
+            assertTrue(expect(status).body().contains(words), body());
+        }
+
+        String body() {
+            return response.body();
+        }
+
+        String header(String name) {
+            return response.headers().firstValue(name).orElse("");
+        }
+
+        JsonNode json() {
+            assertEquals(2, response.statusCode() / 100, body());
+            return Json.parse(body().getBytes(StandardCharsets.UTF_8));
+        }
+
+        String text(String pointer) {
+            return json().requiredAt("/" + pointer).asText();
+        }
+
+        byte[] bytes(String pointer) {
+            return Base64.getDecoder().decode(text(pointer));
+        }
+    }
+
+    static String base64(byte[] bytes) {
+        return Base64.getEncoder().encodeToString(bytes);
+    }
+
+    Answer get(String path) {
+        return send("GET", path, "");
+    }
+
+    Answer post(String path, String json, Object... values) {
+        return send("POST", path, json.replace('\'', '"').formatted(values), "Content-Type", "application/json");
+    }
+
+    void create(String label, String type) {
+        post("keys", "{'label':'%s','type':'%s'}", label, type).expect(201);
+    }
+
+    /** A path without a leading slash is below /api/v1. */
+    Answer send(String method, String path, String body, String... headers) {
+        HttpRequest.Builder request = HttpRequest.newBuilder(
+                        URI.create(url + (path.startsWith("/") ? "" : "/api/v1/") + path))
+                .timeout(Duration.ofMinutes(5))
+                .method(method, HttpRequest.BodyPublishers.ofString(body));
+        if (!token.isEmpty()) {
+            request.header("Authorization", "Bearer " + token);
+        }
+        if (headers.length > 0) {
+            request.headers(headers);
+        }
+        return new Answer(HTTP.sendAsync(request.build(), HttpResponse.BodyHandlers.ofString())
+                .join());
+    }
+}
