@@ -1,0 +1,70 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.rest.boot;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Clock;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.zip.GZIPInputStream;
+import org.ferrohsm.core.admin.Administration;
+import org.ferrohsm.core.admin.IssuerOperations.JwtOrder;
+import org.ferrohsm.core.admin.local.LocalAdministration;
+import org.ferrohsm.core.boot.HsmConfig;
+import org.ferrohsm.core.boot.HsmRuntime;
+import org.ferrohsm.core.engine.WebSignature;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * A store with the first version of every service format. Two passkeys in Chromium have approved a call, whose result has not
+ * been fetched. call.txt has the time, the API token and the call's id.
+ */
+class FirstServiceTest {
+    private static final Path FILES = Path.of("src/test/resources/first-service");
+
+    @Test
+    void its_credential_votes_call_and_issuer_still_work(@TempDir Path folder) throws IOException {
+        try (InputStream store = new GZIPInputStream(Files.newInputStream(FILES.resolve("store.db.gz")))) {
+            Files.copy(store, folder.resolve("store.db"));
+        }
+        Path sealKey = Files.setPosixFilePermissions(
+                Files.copy(FILES.resolve("seal.key"), folder.resolve("seal.key")),
+                PosixFilePermissions.fromString("rw-------"));
+        List<String> call = Files.readAllLines(FILES.resolve("call.txt"));
+        HsmConfig config = HsmConfig.load(
+                Map.of("HOME", folder.toString()),
+                Map.of("store", "sqlite:" + folder.resolve("store.db"), "seal.key.file", sealKey.toString()));
+        try (HsmRuntime runtime = HsmRuntime.open(
+                config, Clock.fixed(Instant.parse(call.get(0)).plusSeconds(1), ZoneOffset.UTC), () -> 0)) {
+            Administration hsm = new LocalAdministration(runtime, runtime.newApplication("test")).operations();
+            String token = call.get(1);
+            byte[] signature =
+                    hsm.service().result(token, UUID.fromString(call.get(2))).data();
+            byte[] publicKey =
+                    hsm.service().key(token, "release").versions().get(0).publicKey();
+            assertTrue(WebSignature.ES256.verifies(
+                    runtime.engines(), publicKey, "release".getBytes(StandardCharsets.UTF_8), signature));
+            assertEquals(
+                    hsm.issuers().find("login").orElseThrow().keys().get(0).kid(),
+                    hsm.issuers()
+                            .issue(
+                                    token,
+                                    "login",
+                                    new JwtOrder(Optional.empty(), Optional.empty(), Optional.empty(), "{}", false))
+                            .kid());
+        }
+    }
+}
