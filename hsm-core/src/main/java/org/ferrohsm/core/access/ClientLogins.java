@@ -10,7 +10,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import org.ferrohsm.core.access.ClientLogin.Grant;
@@ -86,9 +85,9 @@ public final class ClientLogins {
         }
     }
 
-    /** Ends the logins that came through some services. */
-    public void endAll(Predicate<Application> services) {
-        logins.keySet().stream().filter(key -> services.test(key.service)).forEach(this::end);
+    /** Ends the logins that came through a service that has disconnected. */
+    public void endOrphaned() {
+        logins.keySet().stream().filter(key -> key.service.isClosed()).forEach(this::end);
     }
 
     private void endLapsed() {

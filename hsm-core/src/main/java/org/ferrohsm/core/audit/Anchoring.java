@@ -57,6 +57,7 @@ public final class Anchoring implements Checkpoints.Listener, AutoCloseable {
     private final AnchoredTree tree;
     private final List<AnchorSender> senders;
     private final List<AnchorSpool> spools;
+    private final WhenAway whenAway;
 
     /** For {@code log} in {@code store}; all stay the caller's. */
     public Anchoring(
@@ -72,6 +73,7 @@ public final class Anchoring implements Checkpoints.Listener, AutoCloseable {
                 .map(anchor -> new AnchorSender(anchor, capacity, tree))
                 .toList();
         this.spools = senders.stream().map(AnchorSender::spool).toList();
+        this.whenAway = whenAway;
         if (whenAway == WhenAway.STOP) {
             log.admitBy(this::admit);
         }
@@ -80,6 +82,13 @@ public final class Anchoring implements Checkpoints.Listener, AutoCloseable {
     @Override
     public void made(StoreWriter tx, SignedNote checkpoint) {
         spools.forEach(spool -> spool.add(tx, checkpoint));
+    }
+
+    /** Fails if an anchor that cannot be reached has stopped the store. */
+    public void requireRunning(StoreReader tx) {
+        if (whenAway == WhenAway.STOP) {
+            admit(tx);
+        }
     }
 
     private void admit(StoreReader tx) {

@@ -396,9 +396,4 @@ public final class AuditLog implements AutoCloseable {
             forget();
         }
     }
-
-    /** Fails if the log would refuse to record a new operation. */
-    public void requireAdmission(StoreReader tx) {
-        admission.check(tx);
-    }
 }

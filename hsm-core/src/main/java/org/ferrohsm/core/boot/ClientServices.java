@@ -21,7 +21,7 @@ import org.ferrohsm.core.keyring.KeyUses;
 import org.ferrohsm.core.service.Gate;
 import org.ferrohsm.core.token.Slots;
 
-/** The parts behind the HTTP service. A runtime wires them on first use, so other programs do not load them. */
+/** The parts behind the HTTP service. */
 public record ClientServices(
         Clients clients,
         ClientLogins logins,

@@ -36,7 +36,7 @@ public final class HsmAudit implements AutoCloseable {
      * @throws HsmException with a sentence that says what was wrong and what to do
      */
     public static HsmAudit open(HsmConfig config) {
-        TokenStore store = HsmRuntime.openStore(config);
+        TokenStore store = config.openStore();
         boolean opened = false;
         try {
             HsmAudit audit = open(config, store);

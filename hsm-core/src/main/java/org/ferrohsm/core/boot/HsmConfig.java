@@ -12,10 +12,15 @@ import org.ferrohsm.core.anchor.AnchorSettings;
 import org.ferrohsm.core.audit.Anchoring;
 import org.ferrohsm.core.audit.LeaseTerms;
 import org.ferrohsm.core.engine.Engines;
+import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.policy.GcmIv;
 import org.ferrohsm.core.policy.Profile;
 import org.ferrohsm.core.seal.PinCost;
+import org.ferrohsm.core.token.Transactions;
+import org.ferrohsm.store.Stores;
+import org.ferrohsm.store.api.StoreException;
+import org.ferrohsm.store.api.TokenStore;
 import org.jspecify.annotations.Nullable;
 
 /** The {@linkplain ConfigValues configuration} as the token model needs it: typed and checked. */
@@ -241,5 +246,15 @@ public final class HsmConfig {
 
     private HsmException wrong(ConfigKey key, String what) {
         return values.wrong(key, what);
+    }
+
+    TokenStore openStore() {
+        try {
+            return Stores.open(store());
+        } catch (IllegalArgumentException e) {
+            throw Fault.ARGUMENTS_BAD.because(String.valueOf(e.getMessage()), e);
+        } catch (StoreException e) {
+            throw Transactions.fault(e);
+        }
     }
 }

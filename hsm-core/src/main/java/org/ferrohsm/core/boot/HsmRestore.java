@@ -80,7 +80,7 @@ public final class HsmRestore {
         List<Path> written = new ArrayList<>();
         boolean done = false;
         try (BackupFile backup = BackupFile.open(file, new SealKeyFile(config.sealKeyFile()));
-                TokenStore store = HsmRuntime.openStore(config)) {
+                TokenStore store = config.openStore()) {
             Restored restored = new Transactions(store).write(tx -> restore(tx, store, backup, manifest, written));
             done = true;
             return restored;

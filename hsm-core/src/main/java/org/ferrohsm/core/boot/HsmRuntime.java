@@ -17,7 +17,6 @@ import org.ferrohsm.core.audit.Checkpoints;
 import org.ferrohsm.core.audit.Pruning;
 import org.ferrohsm.core.audit.UsageLeases;
 import org.ferrohsm.core.engine.Engines;
-import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.governance.BackupConsent;
 import org.ferrohsm.core.governance.Governance;
 import org.ferrohsm.core.governance.approval.Ballot;
@@ -66,10 +65,8 @@ import org.ferrohsm.core.token.StateRoot;
 import org.ferrohsm.core.token.TokenAccess;
 import org.ferrohsm.core.token.TokenAdmin;
 import org.ferrohsm.core.token.Transactions;
-import org.ferrohsm.store.Stores;
 import org.ferrohsm.store.api.StoreException;
 import org.ferrohsm.store.api.TokenStore;
-import org.jspecify.annotations.Nullable;
 
 /** Everything of one store, wired by hand: what a door opens, and closes when it is done. */
 public final class HsmRuntime implements AutoCloseable {
@@ -100,10 +97,7 @@ public final class HsmRuntime implements AutoCloseable {
     private final Anchoring anchoring;
     private final Checkpoints checkpoints;
     private final AuditWorker worker;
-    private final Slots directory;
-    private final GovernanceTime time;
-    private final Governance governed;
-    private volatile @Nullable ClientServices clientServices;
+    private final LazyClientServices clientServices;
     private final Set<Application> applications = ConcurrentHashMap.newKeySet();
 
     private HsmRuntime(
@@ -133,7 +127,7 @@ public final class HsmRuntime implements AutoCloseable {
         stateRoot = new StateRoot(root, random);
         Transactions transactions = new Transactions(store);
         ObjectSealer sealer = new ObjectSealer(random);
-        directory = new Slots(transactions, root, random);
+        Slots directory = new Slots(transactions, root, random);
         ObjectWriter writer = new ObjectWriter(
                 transactions, directory, sealer, stateRoot, new KeyBindings(root, random), audit, Quota.NONE);
         LastRows rows = new LastRows(transactions, directory, stateRoot, audit);
@@ -142,9 +136,9 @@ public final class HsmRuntime implements AutoCloseable {
         MechanismTable mechanisms = Families.table(engines);
         ObjectResolver resolver = new ObjectResolver();
         Ballot ballot = new Ballot(engines);
-        time = new GovernanceTime(clock, nanos, Machine.boot());
+        GovernanceTime time = new GovernanceTime(clock, nanos, Machine.boot());
         Ledger ledger = new Ledger(root, audit, time, random);
-        governed = new Governance(transactions, directory, ledger, audit, ballot, random, clock);
+        Governance governed = new Governance(transactions, directory, ledger, audit, ballot, random, clock);
         governance = new GovernanceService(governed, mechanisms);
         awaited = new AwaitedCalls(governed, System::nanoTime, config.approvalWait());
         saved = new SavedCalls(governed, mechanisms, random);
@@ -185,6 +179,7 @@ public final class HsmRuntime implements AutoCloseable {
                         .orElseGet(config::sealKeyFile)
                         .toAbsolutePath()
                         .resolveSibling(""));
+        clientServices = new LazyClientServices(() -> ClientServices.of(this, governed, directory, gate, leases, time));
         worker = new AuditWorker(checkpoints, anchoring, audit);
     }
 
@@ -213,7 +208,7 @@ public final class HsmRuntime implements AutoCloseable {
 
     /** The same, with other rules for each profile. */
     static HsmRuntime open(HsmConfig config, Clock clock, LongSupplier nanos, Function<Profile, Policy> policies) {
-        TokenStore store = openStore(config);
+        TokenStore store = config.openStore();
         boolean opened = false;
         try {
             RootKey root = RootKey.open(store, new SealKeyFile(config.sealKeyFile()), new Engines().random());
@@ -236,16 +231,6 @@ public final class HsmRuntime implements AutoCloseable {
                 Identities.next(random),
                 "pid " + ProcessHandle.current().pid());
         return new AuditSettings(root.key(RootLabel.AUDIT), origin, clock, nanos, random, config.auditKeyFolder());
-    }
-
-    static TokenStore openStore(HsmConfig config) {
-        try {
-            return Stores.open(config.store());
-        } catch (IllegalArgumentException e) {
-            throw Fault.ARGUMENTS_BAD.because(String.valueOf(e.getMessage()), e);
-        } catch (StoreException e) {
-            throw Transactions.fault(e);
-        }
     }
 
     /** A new application under this process's account; {@code name} is what audit records call it. */
@@ -281,10 +266,7 @@ public final class HsmRuntime implements AutoCloseable {
         if (applications.remove(application)) {
             stagedBackups.discard(application);
             gate.sessionsClosed(application.close());
-            ClientServices services = clientServices;
-            if (services != null) {
-                services.logins().endAll(application::equals);
-            }
+            clientServices.endLogins();
         }
     }
 
@@ -374,17 +356,8 @@ public final class HsmRuntime implements AutoCloseable {
         return governance;
     }
 
-    /** The parts behind the HTTP service. */
     public ClientServices clientServices() {
-        ClientServices services = clientServices;
-        return services != null ? services : wireClientServices();
-    }
-
-    private synchronized ClientServices wireClientServices() {
-        if (clientServices == null) {
-            clientServices = ClientServices.of(this, governed, directory, gate, leases, time);
-        }
-        return clientServices;
+        return clientServices.get();
     }
 
     public HealthService health() {
@@ -407,10 +380,7 @@ public final class HsmRuntime implements AutoCloseable {
             application.close();
         }
         try {
-            ClientServices services = clientServices;
-            if (services != null) {
-                services.logins().endAll(application -> true);
-            }
+            clientServices.endLogins();
             leases.closeAll();
             audit.refusals().closeAll();
         } finally {

@@ -18,9 +18,11 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.ferrohsm.core.admin.ClientOperations.Client;
 import org.ferrohsm.core.admin.ClientOperations.Right;
+import org.ferrohsm.core.admin.ServiceOperations.KeyCall;
 import org.ferrohsm.core.ck.Cku;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.core.session.Application;
 import org.ferrohsm.core.session.Session;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -138,5 +140,16 @@ class ClientsTest extends SiteTest {
             other.pass(Duration.ofSeconds(1));
             busy.get("whoami").expect(200);
         }
+    }
+
+    @Test
+    void a_login_ends_with_the_service_that_it_came_through() {
+        all.create("last", "ed25519");
+        Application service = site.runtime.newApplication("second", "uid:992", "");
+        site.as(service)
+                .service()
+                .perform(all.token(), KeyCall.of(Right.SIGN, "last", 0, new byte[1], new byte[0]), true, "");
+        site.runtime.closeApplication(service);
+        assertEquals("KEY_USE_CLOSE", all.get("audit/records?search=uid:992").text("items/0/operation"));
     }
 }

@@ -23,7 +23,7 @@ record LocalService(LocalAdministration hsm) implements ServiceOperations {
     @Override
     public void checkReady() {
         new Transactions(hsm.runtime().store()).read(tx -> {
-            hsm.runtime().auditLog().requireAdmission(tx);
+            hsm.runtime().anchoring().requireRunning(tx);
             return tx.lastAudit();
         });
         Engines engines = hsm.runtime().engines();
