@@ -4,62 +4,37 @@ package org.ferrohsm.jca;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
-import java.security.InvalidAlgorithmParameterException;
-import java.security.InvalidKeyException;
 import java.security.KeyPair;
-import java.security.KeyPairGenerator;
 import java.security.Provider;
-import java.security.Security;
-import java.security.spec.AlgorithmParameterSpec;
 import java.security.spec.MGF1ParameterSpec;
-import java.util.Arrays;
-import java.util.Random;
-import javax.crypto.AEADBadTagException;
 import javax.crypto.BadPaddingException;
 import javax.crypto.Cipher;
 import javax.crypto.IllegalBlockSizeException;
-import javax.crypto.KeyGenerator;
-import javax.crypto.SecretKey;
-import javax.crypto.SecretKeyFactory;
-import javax.crypto.ShortBufferException;
-import javax.crypto.spec.GCMParameterSpec;
-import javax.crypto.spec.IvParameterSpec;
 import javax.crypto.spec.OAEPParameterSpec;
 import javax.crypto.spec.PSource;
-import javax.crypto.spec.SecretKeySpec;
-import org.ferrohsm.jca.spec.FerroKeySpec;
-import org.ferrohsm.jca.spec.KeyUsage;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** RSA encryption, exchanged with the platform's. */
 class RsaCipherTest {
-private static final byte[] MESSAGE = "for the holder of the private key".getBytes(StandardCharsets.UTF_8);
+    private static final byte[] MESSAGE = "for the holder of the private key".getBytes(StandardCharsets.UTF_8);
 
-private static Provider provider;
-private static KeyPair rsa;
+    private static Provider provider;
+    private static KeyPair rsa;
 
-@BeforeAll
-static void generate(@TempDir Path folder) throws Exception {
-provider = TestToken.in(folder).provider();
-TestToken.keyStore(provider);
-rsa = new ExercisePairs(provider).opaque("RSA");
-}
+    @BeforeAll
+    static void generate(@TempDir Path folder) throws Exception {
+        provider = TestToken.in(folder).provider();
+        TestToken.keyStore(provider);
+        rsa = new ExercisePairs(provider).opaque("RSA");
+    }
 
     @ParameterizedTest
     @ValueSource(
@@ -106,6 +81,4 @@ rsa = new ExercisePairs(provider).opaque("RSA");
         token.init(Cipher.DECRYPT_MODE, rsa.getPrivate());
         assertThrows(IllegalBlockSizeException.class, () -> token.doFinal(MESSAGE));
     }
-
 }
-//IMPORTS

@@ -83,12 +83,10 @@ final class NewFile {
         } catch (NoSuchFileException e) {
             throw new CliException(ExitCode.USAGE, "there is no folder for " + file + ": create it first");
         } catch (AccessDeniedException e) {
-            throw new CliException(
-                    ExitCode.USAGE, "no permission to write " + file + ": choose another folder");
+            throw new CliException(ExitCode.USAGE, "no permission to write " + file + ": choose another folder");
         } catch (IOException | UncheckedIOException e) {
             throw new CliException(
-                    ExitCode.USAGE,
-                    "cannot write " + file + " (" + e.getMessage() + "): choose another folder");
+                    ExitCode.USAGE, "cannot write " + file + " (" + e.getMessage() + "): choose another folder");
         }
     }
 

@@ -42,9 +42,7 @@ public final class ProgramsHome {
             return lines.stream().map(ProgramsHome::finding).toList();
         } catch (IOException e) {
             return List.of(Finding.error(
-                    CHECK,
-                    "cannot run " + launcher + ": " + e.getMessage(),
-                    "reinstall FerroHSM: make install"));
+                    CHECK, "cannot run " + launcher + ": " + e.getMessage(), "reinstall FerroHSM: make install"));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return List.of();

@@ -185,7 +185,8 @@ public final class AwaitedCalls {
             try {
                 if (!isApproved(session.access().token(), call.request())) {
                     waits = true;
-                    throw Fault.PENDING.awaiting(call.request(), "request " + call.request() + " is waiting for approval");
+                    throw Fault.PENDING.awaiting(
+                            call.request(), "request " + call.request() + " is waiting for approval");
                 }
                 return call.again().get();
             } catch (HsmException e) {

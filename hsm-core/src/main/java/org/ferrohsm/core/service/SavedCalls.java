@@ -96,7 +96,8 @@ public final class SavedCalls {
                         () -> Fault.SAVED_STATE_INVALID.because("this account has no saved call with that identifier"));
         SavedUse use = kept.use();
         HsmObject key = key(session, use)
-                .orElseThrow(() -> Fault.SAVED_STATE_INVALID.because("the call's key has changed or is no longer accessible"));
+                .orElseThrow(() ->
+                        Fault.SAVED_STATE_INVALID.because("the call's key has changed or is no longer accessible"));
         byte[] result = open(session, kept);
         synchronized (session) {
             session.refuseSecondAwaited(function);

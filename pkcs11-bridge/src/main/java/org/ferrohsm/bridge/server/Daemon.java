@@ -23,6 +23,7 @@ import org.ferrohsm.bridge.platform.UnixStream;
 import org.ferrohsm.core.boot.DaemonSettings;
 import org.ferrohsm.core.boot.HsmConfig;
 import org.ferrohsm.core.boot.HsmRuntime;
+import org.ferrohsm.core.engine.Preload;
 import org.ferrohsm.core.fault.HsmException;
 import org.jspecify.annotations.Nullable;
 

@@ -85,8 +85,9 @@ final class PrivateDaemon {
         if (current) {
             for (Map.Entry<Path, Object> file : files.entrySet()) {
                 if (!file.getValue().equals(identity(file.getKey()))) {
-                    log.say(file.getKey()
-                            + " is no longer the file that this daemon has open: the daemon will exit after its last session");
+                    log.say(
+                            file.getKey()
+                                    + " is no longer the file that this daemon has open: the daemon will exit after its last session");
                     current = false;
                     removeSocket();
                     break;

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: The FerroHSM authors
 // SPDX-License-Identifier: Apache-2.0
-package org.ferrohsm.bridge.server;
+package org.ferrohsm.core.engine;
 
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
@@ -8,10 +8,11 @@ import javax.crypto.Cipher;
 import javax.crypto.Mac;
 
 /** Loads the JDK's cryptography on another core while the daemon opens its store, because a program is waiting for both. */
-final class Preload implements Runnable {
+public final class Preload implements Runnable {
     private Preload() {}
 
-    static void start() {
+    /** Returns at once. */
+    public static void start() {
         Thread thread = new Thread(new Preload(), "preload");
         thread.setDaemon(true);
         thread.start();
