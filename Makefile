@@ -73,9 +73,10 @@ release: deb  ## makes target/release: archive, packages, SBOM, checksums; SIGNI
 reproducible: release  ## builds the release a second time, in another folder, and compares the two
 	@scripts/reproducible.sh target/release
 
-packages: release  ## installs, upgrades and removes the release on a fresh Debian 12 with tokens in use (as root)
+packages: release image  ## installs, upgrades and removes the release on a fresh Debian 12, and tries the image (as root)
 	@.ci/provision.sh packages
 	@interop-tests/packages/run.sh target/release
+	@interop-tests/packages/image.sh
 
 pages: dist | deps  ## follows every page of the documentation, or PAGES, in bash and zsh
 	@.ci/provision.sh pages

@@ -53,6 +53,7 @@ image buildah          buildah
 release python3        python3
 large /usr/bin/time    time
 packages debootstrap   debootstrap
+packages podman        podman
 image dpkg-deb         dpkg
 pages curl             curl
 pages jq               jq

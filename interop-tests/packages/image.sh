@@ -1,0 +1,24 @@
+#!/bin/bash
+# SPDX-FileCopyrightText: The FerroHSM authors
+# SPDX-License-Identifier: Apache-2.0
+#
+# Runs the README's commands for the container image, which `make image` must have built. Needs root.
+set -euo pipefail
+project=$(realpath "$(dirname "$0")/../..")
+work=$(mktemp -d)
+trap 'rm -rf "$work"' EXIT
+chmod 755 "$work"
+cd "$work"
+ln -s "$project/target" target
+
+# With storage of its own, podman leaves the machine's images and volumes alone.
+podman() {
+    command podman --storage-driver vfs --root "$work/storage" --runroot "$work/run" --tmpdir "$work/tmp" \
+        --cgroup-manager cgroupfs --events-backend none "$@"
+}
+
+echo "The README's first signature, in the image"
+sed -n '/^```sh needs=podman/,/^```$/p' "$project/README.md" | sed '1d; $d' >commands.sh
+# shellcheck disable=SC1091 # written above
+time . ./commands.sh | tee output
+grep -qx 'Verified OK' output
