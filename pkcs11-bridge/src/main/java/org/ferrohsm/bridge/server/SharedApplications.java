@@ -22,10 +22,9 @@ import org.ferrohsm.core.session.SlotWatch;
  * its threads need not wait for each other; nobody else can hold it.
  */
 final class SharedApplications {
-    private record Key(long pid, long uid, String instance) {}
 
     private final HsmRuntime runtime;
-    private final Map<Key, Shared> known = new HashMap<>();
+    private final Map<String, Shared> known = new HashMap<>();
 
     SharedApplications(HsmRuntime runtime) {
         this.runtime = runtime;
@@ -38,7 +37,8 @@ final class SharedApplications {
 
     private synchronized Attachment attach(
             Peer peer, Caller.Privilege privilege, Quota quota, BooleanSupplier gone, Introduction who) {
-        Key key = new Key(peer.pid(), peer.uid(), who.instance());
+        // Not a record: linking its hashCode would delay a new daemon's first answer by tens of milliseconds.
+        String key = peer.pid() + " " + peer.uid() + " " + who.instance();
         Shared shared = who.instance().isEmpty() ? null : known.get(key);
         if (shared == null) {
 
@@ -71,7 +71,7 @@ final class SharedApplications {
     }
 
     private static final class Shared {
-        private final Key key;
+        private final String key;
         private final Application application;
         private final SlotWatch watch;
         /** Guarded by the table of all. */
@@ -79,7 +79,7 @@ final class SharedApplications {
 
         private volatile boolean ended;
 
-        Shared(Key key, Application application, SlotWatch watch) {
+        Shared(String key, Application application, SlotWatch watch) {
             this.key = key;
             this.application = application;
             this.watch = watch;

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.bridge.server;
 
+import java.util.Arrays;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.ferrohsm.core.attribute.Template;
@@ -14,14 +15,14 @@ import org.ferrohsm.core.session.Application;
 import org.ferrohsm.core.session.Session;
 
 /**
- * Reads a public key as ssh does, until Java has compiled that code. A private daemon serves too few programs to get there by
- * itself, and the interpreter takes several times as long.
+ * Prepares a private daemon for the next programs. It loads the signature engine, and reads a public key as ssh does until Java
+ * has compiled that code: the daemon serves too few programs to get there by itself, and the interpreter is several times slower.
  */
 final class WarmUp {
     /** HotSpot compiles a method after 256 calls. */
     private static final int ROUNDS = 300;
     /** The program that started the daemon goes first. */
-    private static final long DELAY_MILLIS = 500;
+    private static final long DELAY_MILLIS = 150;
 
     private static final long LIMIT_SECONDS = 3;
     private static final long STOP_SECONDS = 20;
@@ -56,6 +57,7 @@ final class WarmUp {
             if (stopped.await(DELAY_MILLIS, TimeUnit.MILLISECONDS)) {
                 return;
             }
+            loadEngine();
             long end = around.nanoTime().getAsLong() + TimeUnit.SECONDS.toNanos(LIMIT_SECONDS);
             for (int i = 0;
                     i < ROUNDS && stopped.getCount() > 0 && around.nanoTime().getAsLong() - end < 0;
@@ -67,6 +69,12 @@ final class WarmUp {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    /** This takes longer than hashing a PIN, so it is best done meanwhile. */
+    private void loadEngine() {
+        runtime.engines().keyFactory("EC");
+        Arrays.stream(runtime.slots().slotIds(true)).findFirst().ifPresent(runtime.slots()::mechanisms);
     }
 
     private void readPublicKey() {
