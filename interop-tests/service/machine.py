@@ -37,7 +37,7 @@ def free_port():
         return probe.getsockname()[1]
 
 
-def until(condition, seconds=120):
+def until(condition, seconds=600):
     deadline = time.monotonic() + seconds
     while time.monotonic() < deadline:
         with contextlib.suppress(requests.RequestException):
@@ -56,6 +56,7 @@ class Machine(contextlib.ExitStack):
     def __init__(self):
         super().__init__()
         self.home = Path(self.enter_context(tempfile.TemporaryDirectory()))
+        self.socket = self.home / "daemon.sock"
         self.certificate = str(self.home / ".config/ferrohsm/service/tls.crt")
         self.env = {name: value for name, value in os.environ.items() if name.startswith("FERROHSM_JAVA_")} | {
             "HOME": str(self.home), "PATH": f"{PROJECT}/dist/bin:{Path(sys.executable).parent}:{os.environ['PATH']}",
@@ -70,15 +71,26 @@ class Machine(contextlib.ExitStack):
         assert done.returncode == code, f"{command} ended with {done.returncode}:\n{done.stdout}{done.stderr}"
         return (done.stderr if code else done.stdout).strip()
 
-    def start(self, *command, **options):
-        process = subprocess.Popen(command, cwd=self.home, env=self.env, stdout=subprocess.DEVNULL, **options)
+    def start(self, *command, stdout=subprocess.DEVNULL, **options):
+        process = subprocess.Popen(command, cwd=self.home, env=self.env, stdout=stdout, **options)
         self.callback(process.wait, 120)
         self.callback(process.terminate)
         return process
 
-    def serve(self, scheme, *options, port=None):
+    def daemon(self, **streams):
+        """Starts a daemon at self.socket."""
+        daemon = self.start("ferrohsm", "daemon", "--socket", self.socket, **streams)
+        until(self.socket.exists)
+        return daemon
+
+    def clients(self, count, *issuers):
+        """The API tokens of many new clients with all rights. Needs daemon()."""
+        return self.sh(f"java -XX:TieredStopAtLevel=1 -cp '{PROJECT}/dist/lib/java/ferrohsm-service.jar' '{PROJECT}/interop-tests/service/AddClients.java'"
+                       f" '{self.socket}' {count} {' '.join(issuers)}").split()
+
+    def serve(self, scheme, *options, port=None, **streams):
         port = port or free_port()
-        service = self.start("ferrohsm", "serve", "--listen", f"{scheme}://127.0.0.1:{port}", *options)
+        service = self.start("ferrohsm", "serve", "--listen", f"{scheme}://127.0.0.1:{port}", *options, **streams)
         service.port, service.url = port, f"{scheme}://localhost:{port}"
         until(lambda: scheme == "http" or os.path.exists(self.certificate))
         until(lambda: self.http().get(service.url + "/health/ready", timeout=60).ok)

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.access;
 
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.time.Clock;
 import java.util.Deque;
 import java.util.Map;
@@ -32,14 +34,20 @@ final class ClientLogin {
         }
     }
 
-    private final Supplier<Optional<Grant>> grant;
+private static final long LIFE_MILLIS = TimeUnit.MINUTES.toMillis(10);
+
+/** The running calls, plus one until the login is ended. */
+private final AtomicInteger holders = new AtomicInteger(1);
+
+private final long opened;
+private final Supplier<Optional<Grant>> grant;
     private final Supplier<Session> newSession;
     private final Application application;
     private final AuditLog audit;
     private final Deque<Session> idle = new ConcurrentLinkedDeque<>();
     private final Map<Class<?>, Object> caches = new ConcurrentHashMap<>();
 
-    ClientLogin(Supplier<Optional<Grant>> grant, Session first, Supplier<Session> newSession, AuditLog audit) {
+    ClientLogin(Supplier<Optional<Grant>> grant, Session first, Supplier<Session> newSession, AuditLog audit, long opened) { this.opened = opened;
         this.grant = grant;
         this.newSession = newSession;
         this.application = first.application();
@@ -52,7 +60,15 @@ final class ClientLogin {
         return grant.get().filter(present -> !present.hasExpired(clock));
     }
 
-    Application application() {
+boolean isOld(Clock clock) { return Math.abs(clock.millis() - opened) >= LIFE_MILLIS; }
+
+/** Keeps the login open until {@link #leave}; false if it is already closed. */
+boolean enter() { return holders.getAndUpdate(count -> count == 0 ? 0 : count + 1) > 0; }
+
+/** True for the last to leave, who must close it. */
+boolean leave() { return holders.decrementAndGet() == 0; }
+
+Application application() {
         return application;
     }
 
@@ -85,3 +101,4 @@ final class ClientLogin {
         return Fault.ACTION_PROHIBITED.because(why);
     }
 }
+//IMPORTS

@@ -32,7 +32,7 @@ import org.ferrohsm.core.token.Role;
 import org.ferrohsm.core.token.Slots;
 import org.ferrohsm.core.token.TokenDescription;
 
-/** Checks the credential of every call, and keeps a login for each credential while the service that presented it is connected. */
+/** Checks the credential of every call, and keeps a login for each credential that is in use. */
 public final class ClientLogins {
     private record Key(Application service, ByteBuffer digest) {}
 
@@ -69,46 +69,47 @@ public final class ClientLogins {
      */
     public <T> T as(Application service, String secret, Function<ClientCall, T> work) {
         Key key = new Key(service, ByteBuffer.wrap(Credential.digestOf(secret)));
-        ClientLogin login = logins.get(key);
-        if (login == null) {
-            login = logins.computeIfAbsent(key, absent -> login(service, secret));
-            endLapsed();
-        }
-        Optional<Grant> grant = login.grant(clock);
-        try {
-            return login.run(grant.orElseThrow(ClientLogins::invalid), work);
-        } finally {
-            // The service cannot free this memory itself, and would be refused for ever.
-            if (grant.isEmpty() || service.quota().exceedsMemory() || service.isClosed()) {
-                end(key);
-            }
-        }
-    }
+ClientLogin login = enter(key, secret);
+Optional<Grant> grant = Optional.empty();
+try {
+grant = login.grant(clock);
+return login.run(grant.orElseThrow(ClientLogins::invalid), work);
+} finally {
+// The service cannot free this memory itself, and would be refused for ever.
+if (grant.isEmpty() || service.quota().exceedsMemory() || service.isClosed()) { end(key); }
+leave(login);
+}
+}
 
     /** Ends the logins that came through a service that has disconnected. */
     public void endOrphaned() {
         logins.keySet().stream().filter(key -> key.service.isClosed()).forEach(this::end);
     }
 
-    private void endLapsed() {
-        logins.forEach((key, login) -> {
-            try {
-                if (login.grant(clock).isEmpty()) {
-                    end(key);
-                }
-            } catch (HsmException e) {
-                // A damaged token fails its own clients' calls, not those of others.
-                end(key);
-            }
-        });
-    }
+/**
+ * Ends the logins that are ten minutes old; a client's next call opens a new one. Otherwise a login would keep the token key while
+ * it is idle, and collect handles and copies of keys that others have destroyed.
+ */
+public void endOld() {
+logins.forEach((key, login) -> { if (login.isOld(clock)) { end(key); } });
+}
 
-    private void end(Key key) {
-        ClientLogin login = logins.remove(key);
-        if (login != null) {
-            gate.sessionsClosed(login.application().close());
-        }
-    }
+private ClientLogin enter(Key key, String secret) {
+ClientLogin login = logins.get(key);
+while (login == null || !login.enter()) {
+login = logins.computeIfAbsent(key, absent -> login(key.service, secret));
+}
+return login;
+}
+
+private void end(Key key) {
+ClientLogin login = logins.remove(key);
+if (login != null) { leave(login); }
+}
+
+private void leave(ClientLogin login) {
+if (login.leave()) { gate.sessionsClosed(login.application().close()); }
+}
 
     private ClientLogin login(Application service, String secret) {
         Matcher parts = Credential.SECRET.matcher(secret);
@@ -154,7 +155,7 @@ public final class ClientLogins {
                         token.initialisation(),
                         CredentialWrap.unwrap(
                                 secret, token.id(), grant.credential().wrappedKey()));
-        return new ClientLogin(watched, first, open, audit);
+        return new ClientLogin(watched, first, open, audit, clock.millis());
     }
 
     private static Optional<Grant> find(Registry.Rows rows, String name, byte[] digest) {
@@ -174,3 +175,4 @@ public final class ClientLogins {
                 "the credential is unknown, revoked or expired: create one with `ferrohsm client token`");
     }
 }
+//IMPORTS

@@ -26,7 +26,8 @@ record LocalService(LocalAdministration hsm) implements ServiceOperations {
             hsm.runtime().anchoring().requireRunning(tx);
             return tx.lastAudit();
         });
-        Engines engines = hsm.runtime().engines();
+hsm.services().logins().endOld();
+Engines engines = hsm.runtime().engines();
         KeyPair pair = WebSignature.ES256.generate(engines);
         byte[] message = {1};
         if (!WebSignature.ES256.verifies(
@@ -146,3 +147,4 @@ record LocalService(LocalAdministration hsm) implements ServiceOperations {
                                 .build())));
     }
 }
+//IMPORTS
