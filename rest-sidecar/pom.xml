@@ -68,6 +68,7 @@
     <dependency>
       <groupId>com.nimbusds</groupId>
       <artifactId>nimbus-jose-jwt</artifactId>
+      <scope>compile</scope>
     </dependency>
   </dependencies>
 

@@ -79,3 +79,30 @@ tests:
         eval_time: 60m
         exp_samples:
           - {labels: 'ALERTS{alertname="FerroHsmCertificateExpiring",alertstate="firing",severity="warning"}', value: 1}
+  - interval: 1m
+    input_series:
+      - {series: 'ferrohsm_self_check_ok', values: 1x40 0x20}
+    promql_expr_test:
+      - {expr: ALERTS, eval_time: 30m, exp_samples: []}
+      - expr: ALERTS
+        eval_time: 60m
+        exp_samples:
+          - {labels: 'ALERTS{alertname="FerroHsmSelfCheckFailed",alertstate="firing",severity="critical"}', value: 1}
+  - interval: 1m
+    input_series:
+      - {series: 'ferrohsm_audit_anchor_up', values: 1x40 0x20}
+    promql_expr_test:
+      - {expr: ALERTS, eval_time: 30m, exp_samples: []}
+      - expr: ALERTS
+        eval_time: 60m
+        exp_samples:
+          - {labels: 'ALERTS{alertname="FerroHsmAnchorDown",alertstate="firing",severity="warning"}', value: 1}
+  - interval: 1m
+    input_series:
+      - {series: 'ferrohsm_audit_checkpoint_lag_seconds', values: 30x35 60+60x25}
+    promql_expr_test:
+      - {expr: ALERTS, eval_time: 30m, exp_samples: []}
+      - expr: ALERTS
+        eval_time: 60m
+        exp_samples:
+          - {labels: 'ALERTS{alertname="FerroHsmCheckpointLate",alertstate="firing",severity="warning"}', value: 1}

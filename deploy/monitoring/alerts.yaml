@@ -51,3 +51,21 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: The TLS certificate expires within two weeks. Replace tls.crt and tls.key.
+      - alert: FerroHsmSelfCheckFailed
+        expr: ferrohsm_self_check_ok == 0
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: The self-check has found damage. GET /api/v1/self-check says what it is.
+      - alert: FerroHsmAnchorDown
+        expr: ferrohsm_audit_anchor_up == 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: An anchor of the audit log cannot be reached. See `ferrohsm audit anchor`.
+      - alert: FerroHsmCheckpointLate
+        expr: ferrohsm_audit_checkpoint_lag_seconds > 600
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: Audit records have had no checkpoint for ten minutes. Run `ferrohsm audit verify`.

@@ -9,12 +9,16 @@ import time
 
 from playwright.sync_api import sync_playwright
 
-from machine import PROJECT, SO, Machine, b64
+from machine import EVERYTHING, PROJECT, SO, Machine, b64
 
 OFFLINE = ["--disable-background-networking", "--disable-component-update", "--disable-sync", "--no-proxy-server",
            "--host-resolver-rules=MAP * ~NOTFOUND , EXCLUDE localhost , EXCLUDE 127.0.0.1"]
 KEYS = int(os.environ.get("KEYS", 10_000))
-errors = []
+REQUESTS = int(os.environ.get("REQUESTS", 1000))
+PAGES = PROJECT / "target/service/pages"
+MARK = b"MarkedValue0"
+errors, shown, photographed = [], [], []
+secrets = [MARK.decode(), b64(MARK), MARK.hex()]
 
 
 def press(page, text):
@@ -23,6 +27,7 @@ def press(page, text):
 
 def see(page, text):
     page.get_by_text(text).first.wait_for()
+    shown.append(page.url + page.content())
 
 
 def save(page, text, name):
@@ -32,21 +37,38 @@ def save(page, text, name):
 
 
 def photograph(page, name):
+    photographed.append(name)
+    shown.append(page.url + page.content())
+    assert page.evaluate("[...document.querySelectorAll('main a, button, input, select, summary')].every(each => each.tabIndex === 0)")
     for width, scheme in itertools.product((360, 1280), ("light", "dark")):
         page.set_viewport_size({"width": width, "height": 900})
         page.emulate_media(color_scheme=scheme)
-        page.screenshot(path=PROJECT / f"target/service/pages/{name}-{width}-{scheme}.png")
+        page.screenshot(path=PAGES / f"{name}-{width}-{scheme}.png")
         assert page.evaluate("document.documentElement.scrollWidth") <= width, f"{name} scrolls sideways"
 
 
-def sign_in(token):
+def contact_sheets():
+    page = browser.new_page(viewport={"width": 2000, "height": 500})
+    for first in range(0, len(photographed), 3):
+        images = (PAGES / f"{name}-{width}-{scheme}.png" for name in photographed[first:first + 3] for width in (360, 1280) for scheme in ("light", "dark"))
+        page.set_content('<body style="background: gray">' + " ".join(f'<img height=535 src="data:image/png;base64,{b64(image.read_bytes())}">' for image in images))
+        page.screenshot(path=PAGES / f"sheet-{first // 3 + 1}.png", full_page=True)
+
+
+def sign_in(token, link=None):
+    secrets.append(token[-64:])
     page = browser.new_context().new_page()
+    page.set_default_timeout(120_000)
     page.on("console", lambda message: message.type == "error" and errors.append(message.text))
     page.on("pageerror", errors.append)
     tools = page.context.new_cdp_session(page)
     tools.send("WebAuthn.enable")
     tools.send("WebAuthn.addVirtualAuthenticator", {"options": {"protocol": "ctap2", "transport": "internal", "hasUserVerification": True, "isUserVerified": True}})
-    page.goto(url)
+    page.goto(link or url)
+    if link:
+        see(page, "Sign in to review this request")
+        press(page, "I have no API token")
+        photograph(page, "sign-in")
     page.get_by_label("API token").fill(token)
     page.keyboard.press("Enter")
     see(page, "waiting for approval")
@@ -63,8 +85,8 @@ def approver(name):
     return page
 
 
-def ask(data, purpose):
-    answer = ci.post(url + "/api/v1/keys/release/sign", json={"digest": b64(hashlib.sha256(data).digest())}, headers={"FerroHSM-Purpose": purpose.encode()})
+def ask(data, purpose, client=None):
+    answer = (client or ci).post(url + "/api/v1/keys/release/sign", json={"digest": b64(hashlib.sha256(data).digest())}, headers={"FerroHSM-Purpose": purpose.encode()})
     assert answer.status_code == 202, answer.text
     return answer.json()
 
@@ -74,9 +96,13 @@ def approve_release():
     waiting = ask(b"release", "publish release 1.4.2")
     olga.goto(waiting["page"])
     see(olga, "You cannot vote on your own request")
+    newcomer = sign_in(newcomers_token, waiting["page"])
+    see(newcomer, "set up a passkey")
+    photograph(newcomer, "no-passkey")
+    newcomer.close()
     ann.goto(waiting["page"])
     for file, verdict in ("policy.json", "does not match"), ("release.tar", "exactly this file"):
-        ann.get_by_label("Choose or drop").set_input_files(machine.home / file)
+        ann.get_by_label("choose the file").set_input_files(machine.home / file)
         see(ann, verdict)
     photograph(ann, "request")
     press(ann, "Approve with passkey")
@@ -86,8 +112,10 @@ def approve_release():
     bob.goto(waiting["page"])
     press(bob, "Approve with passkey")
     see(bob, "Approved, not used yet")
+    photograph(bob, "approved")
     assert ci.get(url + waiting["result"]).json()["signature"]
     see(ann, "Approved and carried out")
+    assert ask(b"release", "once more")["request"] != waiting["request"]
 
     request = f"{url}/api/v1/requests/{waiting['request']}"
     (machine.home / "request").write_text(ci.get(request + "/file").text)
@@ -121,10 +149,24 @@ def manage_keys():
     see(olga, "Destroy this key")
 
 
+def send_marked_values():
+    api = url + "/api/v1/"
+    ciphertext = ci.post(api + "keys/tenant-0/encrypt", json={"plaintext": b64(MARK), "associatedData": b64(MARK)}).json()["ciphertext"]
+    ci.post(api + "keys/tenant-0/decrypt", json={"ciphertext": ciphertext, "associatedData": b64(MARK)}).raise_for_status()
+    signed = ci.post(api + "issuers/login/tokens", json={"claims": {"note": MARK.decode()}}).json()["token"]
+    ci.post(api + "issuers/login/verify", json={"token": signed}).raise_for_status()
+    secrets.extend((ciphertext, *signed.split(".")[1:]))
+    olga.goto(ci.post(api + "keys/release/sign", json={"data": b64(MARK)}).json()["page"])
+    see(olga, "Technical details")
+
+
 with Machine() as machine, sync_playwright() as playwright:
     browser = playwright.chromium.launch(executable_path=shutil.which("chromium"), args=OFFLINE)
-    url = machine.serve("http").url
-    token = machine.client("ci")
+    machine.daemon()
+    url = machine.serve("http", "--socket", machine.socket).url
+    builders = [machine.http(each) for each in machine.clients(20)]
+    newcomers_token = machine.client("nina", "--allow review", owner="nina")
+    token = machine.client("ci", EVERYTHING + " --issuers login")
     ci = machine.http(token)
     machine.sh(f"ferrohsm issuer create login --url {url}/issuers/login --audience api {SO}")
     ann, bob, olga = approver("ann"), approver("bob"), sign_in(token)
@@ -134,17 +176,33 @@ with Machine() as machine, sync_playwright() as playwright:
     approve_release()
     deny_after_a_key_file_vote()
     manage_keys()
+    ann.close()
+    bob.close()
 
     for number in range(KEYS):
         ci.post(url + "/api/v1/keys", json={"label": f"tenant-{number}", "type": "aes:256"}).raise_for_status()
-    for number in range(64):
-        ask(bytes([number]), "nightly build")
-    for path, text in ("keys", "tenant-0"), ("requests", "64 requests"), (f"keys?search=-{KEYS - 1}", f"tenant-{KEYS - 1}"), ("audit", "APPROVAL_REQUEST"), ("status", "Issuer login"):
+    for number in range(REQUESTS):
+        ask(b"%d" % number, f"nightly build {number}", builders[number % len(builders)])
+    send_marked_values()
+    for path, text in ("keys", "tenant-0"), ("requests", "Showing 1 to 25"), (f"keys?search=-{KEYS - 1}", f"tenant-{KEYS - 1}"), ("audit", "APPROVAL_REQUEST"), ("status", "Issuer login"):
         began = time.monotonic()
         olga.goto(f"{url}/#/{path}")
         see(olga, text)
         print(f"{path} with {KEYS} keys: {time.monotonic() - began:.2f} s")
         photograph(olga, "search" if "?" in path else path)
+    press(olga, "Check again")
+    press(olga, "Approvals")
+    press(olga, "More requests")
+    see(olga, "Showing 26 to")
+    olga.get_by_label("Key, requester").fill(f"build {REQUESTS - 1}")
+    olga.keyboard.press("Enter")
+    see(olga, "Showing 1 to 1 of 1")
+    press(olga, "Audit")
+    save(olga, "Download", "proof")
+    print(machine.sh("ferrohsm audit checkpoint --keys >log.keys; ferrohsm audit prove --check proof --checkpoint-keys log.keys"))
     press(olga, "Sign out")
-    photograph(olga, "sign-in")
+    see(olga, "Enter your personal API token")
+    contact_sheets()
+    assert not any(secret in page for secret in secrets for page in shown)
+    print(f"none of {len(secrets)} marked values and credentials is in {len(shown)} views of the pages")
     assert not errors, errors

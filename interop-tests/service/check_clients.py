@@ -1,20 +1,21 @@
 # SPDX-FileCopyrightText: The FerroHSM authors
 # SPDX-License-Identifier: Apache-2.0
-"""Unmodified clients over HTTPS: curl, OpenSSL, SOPS, cosign, hvac and PyJWT."""
+"""Unmodified clients over HTTPS: curl, OpenSSL, SOPS, cosign, hvac, node-vault and PyJWT."""
 import os
 import signal
 import ssl
+import subprocess
 
 import hvac
 import jwt
 
-from machine import SO, Machine, b64, daemon_of, free_port, need, until
+from machine import PROJECT, SO, Machine, b64, daemon_of, free_port, need, until
 
-need("curl", "openssl", "sops", "cosign")
+need("curl", "openssl", "sops", "cosign", "node", "npm")
 with Machine() as machine:
     mtls = f"https://127.0.0.1:{free_port()}"
     service = machine.serve("https", "--listen-mtls", mtls)
-    token = machine.client("app", "--allow create,rotate,sign,verify,encrypt,decrypt,rewrap --keys '*' --issuers login")
+    token = machine.client("app", "--allow create,rotate,destroy,introspect,audit,sign,verify,encrypt,decrypt,rewrap --keys '*' --issuers login")
     machine.env |= {"VAULT_ADDR": service.url, "VAULT_TOKEN": token, "VAULT_CACERT": machine.certificate, "CURL_CA_BUNDLE": machine.certificate}
 
     print("curl with a client certificate, and OpenSSL:", machine.sh(f"""
@@ -41,6 +42,14 @@ with Machine() as machine:
         transit.create_key(kind, key_type=kind)
         signature = transit.sign_data(kind, b64(b"hi"))["data"]["signature"]
         assert transit.verify_signed_data(kind, b64(b"hi"), signature=signature)["data"]["valid"]
+    transit.update_key_configuration("ed25519", deletion_allowed=True)
+    transit.delete_key("ed25519")
+    assert len(transit.generate_random_bytes(16, "hex")["data"]["random_bytes"]) == 32
+    session = machine.http()
+    session.cert = str(machine.home / "app.crt"), str(machine.home / "app.key")
+    by_certificate = hvac.Client(mtls, "", session=session)
+    by_certificate.login("/v1/auth/cert/login", json={"name": "app"})
+    assert by_certificate.secrets.transit.read_key("data")["data"]["latest_version"] == 2
     print("hvac:", transit.list_keys()["data"]["keys"])
 
     machine.sh("echo 'password: hunter2' >plain.yaml; sops encrypt --hc-vault-transit $VAULT_ADDR/v1/sops/keys/data plain.yaml >secret.yaml")
@@ -61,6 +70,22 @@ with Machine() as machine:
     signed = http.post(service.url + "/api/v1/issuers/login/tokens", json={}).json()["token"]
     keys = jwt.PyJWKClient(http.get(issuer + "/.well-known/openid-configuration").json()["jwks_uri"], ssl_context=ssl.create_default_context(cafile=machine.certificate))
     print("PyJWT:", jwt.decode(signed, keys.get_signing_key_from_jwt(signed), ["EdDSA"], audience="api", issuer=issuer))
+
+    print(machine.sh("ferrohsm issuer check login --ca $VAULT_CACERT"))
+    machine.sh(f"ferrohsm client jwt app --issuer {issuer} --subject app --audience api --ca $VAULT_CACERT {SO}")
+    until(lambda: machine.http(signed).get(service.url + "/api/v1/whoami").ok, 60)
+    by_jwt = hvac.Client(service.url, "", session=machine.http())
+    by_jwt.auth.jwt.jwt_login("app", signed)
+    assert by_jwt.is_authenticated()
+
+    subprocess.run(["npm", "install", "--silent", "--ignore-scripts", "--no-audit", "--prefix", PROJECT / "target/service/node", "node-vault@0.10.5"], check=True)
+    print("node-vault:", machine.sh(f"JWT={signed} NODE_EXTRA_CA_CERTS=$VAULT_CACERT NODE_PATH='{PROJECT}/target/service/node/node_modules'"
+                                    f" env -u VAULT_TOKEN node '{PROJECT}/interop-tests/service/node-client.js'"))
+
+    secret = os.urandom(16).hex()
+    machine.sh(f"printf {secret} >old.secret; ferrohsm issuer import-secret login --secret old.secret --keep-for 1d {SO}")
+    assert http.post(service.url + "/api/v1/issuers/login/verify", json={"token": jwt.encode({"exp": 2**32}, secret)}).json()["kid"] == "legacy"
+    print(machine.sh("ferrohsm issuer report"))
 
     assert http.post(service.url + "/api/v1/keys/data/encrypt", json={"plaintext": b64(bytes(700_000))}).ok
     assert machine.sh("head -c 2000000 /dev/zero | curl -s -o /dev/null -w '%{http_code}' --oauth2-bearer $VAULT_TOKEN --json @- $VAULT_ADDR/api/v1/keys") == "413"

@@ -5,19 +5,35 @@ import json
 import re
 import subprocess
 
-from machine import PROJECT, SO, Machine, free_port, need, until
+from machine import EVERYTHING, PROJECT, SO, Machine, free_port, need, until
 
 FILES = PROJECT / "deploy/monitoring"
 
+
+def traffic():
+    http.post(service.url + "/api/v1/keys/demo/sign", json={"data": ""}).raise_for_status()
+    signed = http.post(service.url + "/api/v1/issuers/login/tokens", json={}).json()["token"]
+    http.post(service.url + "/api/v1/issuers/login/verify", json={"token": signed}).raise_for_status()
+
+
+def numbers(query):
+    traffic()
+    series = machine.http().get(f"http://{address}/api/v1/query", params={"query": query}).json()["data"]["result"]
+    return [round(float(each["value"][1]), 3) for each in series if each["value"][1] != "NaN"]
+
+
 need("prometheus", "promtool")
-with Machine() as machine:
+with Machine("audit.anchors = file:{home}/anchor") as machine:
     print(machine.sh(f"cd '{FILES}'; promtool check rules alerts.yaml; promtool test rules alerts-test.yaml"))
     rules = (FILES / "alerts.yaml").read_text()
     assert set(re.findall(r"alert: (\w+)", rules)) == set(re.findall(r"alertname=\"(\w+)", (FILES / "alerts-test.yaml").read_text()))
 
     service = machine.serve("https")
-    token = machine.client("prometheus", "--allow monitor")
+    token = machine.client("prometheus", EVERYTHING + " --issuers login")
     machine.sh(f"ferrohsm issuer create login --url https://id.example --audience api {SO}")
+    http = machine.http(token)
+    http.post(service.url + "/api/v1/keys", json={"label": "demo", "type": "ed25519"}).raise_for_status()
+    traffic()
     metrics = machine.http(token).get(service.url + "/metrics").text
     subprocess.run(["promtool", "check", "metrics"], input=metrics, text=True, check=True)
     assert set(re.findall(r"ferrohsm_\w+", rules)) <= set(re.findall(r"ferrohsm_\w+", metrics))
@@ -30,5 +46,5 @@ with Machine() as machine:
     until(lambda: machine.http().get(f"http://{address}/api/v1/query?query=ferrohsm_ready==1").json()["data"]["result"])
     for panel in json.loads((FILES / "dashboard.json").read_text())["panels"]:
         query = panel["targets"][0]["expr"].replace("$__rate_interval", "1m")
-        series = until(lambda: machine.http().get(f"http://{address}/api/v1/query", params={"query": query}).json()["data"]["result"])
-        print(f"{panel['title']}: {series[0]['value'][1]}")
+        series = until(lambda: numbers(query), 120)
+        print(f"{panel['title']}: {series}")

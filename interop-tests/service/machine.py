@@ -18,7 +18,7 @@ import requests
 
 PROJECT = Path(__file__).resolve().parents[2]
 SO = "--so-pin env:SO_PIN"
-EVERYTHING = "--allow sign,verify,encrypt,decrypt,rewrap,create,rotate,destroy,review,audit,monitor --keys '*'"
+EVERYTHING = "--allow sign,verify,encrypt,decrypt,rewrap,wrap,unwrap,create,rotate,destroy,introspect,review,audit,monitor --keys '*'"
 NEEDS_APPROVAL = 17
 
 
@@ -53,7 +53,7 @@ def daemon_of(service):
 
 
 class Machine(contextlib.ExitStack):
-    def __init__(self):
+    def __init__(self, *settings):
         super().__init__()
         self.home = Path(self.enter_context(tempfile.TemporaryDirectory()))
         self.socket = self.home / "daemon.sock"
@@ -62,7 +62,7 @@ class Machine(contextlib.ExitStack):
             "HOME": str(self.home), "PATH": f"{PROJECT}/dist/bin:{Path(sys.executable).parent}:{os.environ['PATH']}",
             "FERROHSM_STORE": f"sqlite:{self.home}/store.db", "FERROHSM_CONF": str(self.home / "ferrohsm.conf"),
             "SO_PIN": "97531864", "PIN": "24681357", "PASSPHRASE": "correct horse battery", "AWS_EC2_METADATA_DISABLED": "true"}
-        (self.home / "ferrohsm.conf").write_text("serve.rate = 999999\npin.argon2.memory-kib = 19456\npin.argon2.passes = 2\n")
+        (self.home / "ferrohsm.conf").write_text("serve.rate = 999999\npin.argon2.memory-kib = 19456\npin.argon2.passes = 2\n" + "\n".join(settings).format(home=self.home))
         self.sh(f"ferrohsm token init --label demo {SO} --pin env:PIN")
 
     def sh(self, command, code=0):

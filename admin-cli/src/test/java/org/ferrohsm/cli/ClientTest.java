@@ -5,6 +5,10 @@ package org.ferrohsm.cli;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.sun.net.httpserver.HttpServer;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyPairGenerator;
@@ -58,5 +62,36 @@ class ClientTest extends CliTest {
         assertTrue(asOfficer("issuer revoke login --all").out().contains("120 seconds"));
         asOfficer("issuer remove login");
         assertFalse(shows("issuer list").contains("login"));
+    }
+
+    @Test
+    void a_check_names_a_stale_key_set_and_a_cache_that_lasts_too_long() throws Exception {
+        HttpServer proxy = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        String url = "http://localhost:" + proxy.getAddress().getPort();
+        proxy.createContext("/", call -> {
+            call.getResponseHeaders().add("Cache-Control", "max-age=301");
+            call.sendResponseHeaders(200, 0);
+            call.getResponseBody()
+                    .write("{'issuer':'%1$s','jwks_uri':'%1$s','keys':[{'kid':'stale'}]}"
+                            .formatted(url)
+                            .replace('\'', '"')
+                            .getBytes(StandardCharsets.UTF_8));
+            call.close();
+        });
+        proxy.start();
+        try {
+            asOfficer("issuer create login --audience shop --url " + url);
+            String out = operator.runs("issuer", "check", url).out();
+            assertTrue(out.matches("(?s).*discovery +ok.*caching +problem.*next key +problem.*problem +stale.*"), out);
+        } finally {
+            proxy.stop(0);
+        }
+    }
+
+    @Test
+    void removing_a_user_names_the_clients_that_they_still_own() {
+        asOfficer("user add ann --new-pin env:PIN");
+        asOfficer("client add ci --owner ann");
+        assertTrue(asOfficer("user remove ann").err().contains("still owns the client ci"));
     }
 }

@@ -188,6 +188,7 @@ class ArchitectureTest {
                 "org.ferrohsm.core.governance.approval..",
                 "org.ferrohsm.core.governance.policy..");
         confine("org.eclipse.jetty..", "org.ferrohsm.rest.http..");
+        confine("com.nimbusds..", "org.ferrohsm.rest.identity..");
         confine("io.prometheus..", "org.ferrohsm.rest.watch..");
         // Time stamps, witnesses and S3 are reached by HTTP: that is what these anchors of the audit log are.
         confine("java.net.http..", "org.ferrohsm.rest..", "org.ferrohsm.core.anchor..");

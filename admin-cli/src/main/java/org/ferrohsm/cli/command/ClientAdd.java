@@ -44,7 +44,8 @@ public final class ClientAdd extends Verb {
             names = "--allow",
             split = ",",
             paramLabel = "RIGHT",
-            description = "sign, verify, encrypt, decrypt, rewrap, create, rotate, destroy, review, audit, monitor")
+            description =
+                    "sign, verify, encrypt, decrypt, rewrap, wrap, unwrap, create, rotate, destroy, introspect, review, audit, monitor")
     List<Right> rights = new ArrayList<>();
 
     @Option(
@@ -79,7 +80,9 @@ public final class ClientAdd extends Verb {
 
     @Override
     ExitCode run() {
-        if (keys.isEmpty() && !Set.of(Right.REVIEW, Right.AUDIT, Right.MONITOR).containsAll(rights)) {
+        if (keys.isEmpty()
+                && !Set.of(Right.INTROSPECT, Right.REVIEW, Right.AUDIT, Right.MONITOR)
+                        .containsAll(rights)) {
             throw new CliException(
                     ExitCode.USAGE, "say which keys these rights are for: --keys LABEL, or --keys '*' for all");
         }

@@ -37,7 +37,7 @@ public final class ClientList extends Verb {
                             .forEach(each -> table.add(
                                     client.name(),
                                     each.id(),
-                                    each.certificate() ? "certificate" : "token",
+                                    each.certificate() ? "certificate or JWT" : "token",
                                     Table.time(each.expires()),
                                     each.account().orElse("any")));
                 } else {

@@ -151,6 +151,7 @@ public final class FerroHsm {
                         new ClientList(run),
                         new ClientToken(run),
                         new ClientCertificate(run),
+                        new ClientJwt(run),
                         new ClientRevoke(run),
                         new ClientRemove(run)));
         nouns.put(
@@ -160,6 +161,9 @@ public final class FerroHsm {
                         new IssuerList(run),
                         new IssuerChange.Audiences(run),
                         new IssuerChange.Import(run),
+                        new IssuerChange.ImportSecret(run),
+                        new IssuerCheck(run),
+                        new IssuerReport(run),
                         new IssuerChange.Rotate(run),
                         new IssuerChange.Revoke(run),
                         new IssuerChange.Remove(run)));

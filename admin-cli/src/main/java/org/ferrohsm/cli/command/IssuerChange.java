@@ -5,6 +5,7 @@ package org.ferrohsm.cli.command;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import org.ferrohsm.cli.output.CliException;
@@ -161,6 +162,45 @@ abstract class IssuerChange extends Verb {
                     PemText.content(TextFile.bytes(file), file.toString(), "PUBLIC KEY"),
                     seconds(keepFor));
             return name + " publishes the key " + kid + " for " + keepFor + ".";
+        }
+    }
+
+    @Command(name = "import-secret", description = "lets the verify route accept old HS256 tokens for a while")
+    static final class ImportSecret extends IssuerChange {
+        @Option(
+                names = "--secret",
+                required = true,
+                paramLabel = "FILE",
+                description = "the exact bytes of the secret; a final newline counts")
+        Path file = Path.of("");
+
+        @Option(names = "--kid", paramLabel = "KID", description = "its name in answers and reports (default: legacy)")
+        String kid = "legacy";
+
+        @Option(
+                names = "--keep-for",
+                required = true,
+                paramLabel = "DURATION",
+                description = "how long its tokens are accepted, e.g. 30d")
+        String keepFor = "";
+
+        ImportSecret(Invocation invocation) {
+            super(invocation);
+        }
+
+        @Override
+        String change(IssuerOperations issuers, long session) {
+            byte[] secret = TextFile.bytes(file);
+            if (secret.length > 0 && secret[secret.length - 1] == '\n') {
+                invocation.remark(file + " ends with a newline, which is treated as part of the secret.");
+            }
+            try {
+                issuers.importSecret(session, name, kid, secret, seconds(keepFor));
+            } finally {
+                Arrays.fill(secret, (byte) 0);
+            }
+            return name + " accepts HS256 tokens with this secret for " + keepFor
+                    + ". `ferrohsm issuer report` shows who still sends them.";
         }
     }
 

@@ -6,6 +6,7 @@ import java.util.Map;
 import org.ferrohsm.cli.input.Token;
 import org.ferrohsm.cli.output.ExitCode;
 import org.ferrohsm.client.Session;
+import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.token.Holder;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -33,6 +34,7 @@ public final class UserRemove extends Verb {
             Token token = choice.in(hsm);
             Session session = pin.login(invocation, hsm, token);
             hsm.admin().tokens().removeUser(session.handle(), holder.name(), user.officer);
+            mentionClients(hsm, session, holder.name());
         }
         invocation
                 .output()
@@ -40,5 +42,20 @@ public final class UserRemove extends Verb {
                         holder.name() + " no longer has a PIN.",
                         Map.of("user", holder.name(), "role", holder.role().name()));
         return ExitCode.OK;
+    }
+
+    /** Revoking their credentials here could stop programs that others rely on. */
+    private void mentionClients(Hsm hsm, Session session, String person) {
+        try {
+            hsm.admin().clients().list(session.handle()).stream()
+                    .filter(info -> info.client().owners().contains(person))
+                    .forEach(
+                            info -> invocation.remark(
+                                    person + " still owns the client "
+                                            + info.client().name()
+                                            + ", whose credentials keep working: remove it, or change its owners with `ferrohsm client add --replace`."));
+        } catch (HsmException e) {
+            invocation.remark("API tokens that " + person + " knows keep working: see `ferrohsm client list`.");
+        }
     }
 }

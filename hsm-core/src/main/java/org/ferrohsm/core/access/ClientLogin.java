@@ -2,15 +2,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.access;
 
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.time.Clock;
 import java.util.Deque;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.ferrohsm.core.admin.ClientOperations.Client;
@@ -34,20 +35,26 @@ final class ClientLogin {
         }
     }
 
-private static final long LIFE_MILLIS = TimeUnit.MINUTES.toMillis(10);
+    private static final long LIFE_MILLIS = TimeUnit.MINUTES.toMillis(10);
 
-/** The running calls, plus one until the login is ended. */
-private final AtomicInteger holders = new AtomicInteger(1);
+    /** The running calls, plus one until the login is ended. */
+    private final AtomicInteger holders = new AtomicInteger(1);
 
-private final long opened;
-private final Supplier<Optional<Grant>> grant;
+    private final long opened;
+    private final UUID token;
+    private final String name;
+    private final Supplier<Optional<Grant>> grant;
     private final Supplier<Session> newSession;
     private final Application application;
     private final AuditLog audit;
     private final Deque<Session> idle = new ConcurrentLinkedDeque<>();
     private final Map<Class<?>, Object> caches = new ConcurrentHashMap<>();
 
-    ClientLogin(Supplier<Optional<Grant>> grant, Session first, Supplier<Session> newSession, AuditLog audit, long opened) { this.opened = opened;
+    ClientLogin(
+            Supplier<Optional<Grant>> grant, Session first, Supplier<Session> newSession, AuditLog audit, long opened) {
+        this.opened = opened;
+        this.token = first.access().token();
+        this.name = first.access().actor().login();
         this.grant = grant;
         this.newSession = newSession;
         this.application = first.application();
@@ -60,15 +67,30 @@ private final Supplier<Optional<Grant>> grant;
         return grant.get().filter(present -> !present.hasExpired(clock));
     }
 
-boolean isOld(Clock clock) { return Math.abs(clock.millis() - opened) >= LIFE_MILLIS; }
+    boolean isOld(Clock clock) {
+        return Math.abs(clock.millis() - opened) >= LIFE_MILLIS;
+    }
 
-/** Keeps the login open until {@link #leave}; false if it is already closed. */
-boolean enter() { return holders.getAndUpdate(count -> count == 0 ? 0 : count + 1) > 0; }
+    /** Keeps the login open until {@link #leave}; false if it is already closed. */
+    boolean enter() {
+        return holders.getAndUpdate(count -> count == 0 ? 0 : count + 1) > 0;
+    }
 
-/** True for the last to leave, who must close it. */
-boolean leave() { return holders.decrementAndGet() == 0; }
+    /** True for the last to leave, who must close it. */
+    boolean leave() {
+        return holders.decrementAndGet() == 0;
+    }
 
-Application application() {
+    UUID token() {
+        return token;
+    }
+
+    /** What audit records call the client. */
+    String name() {
+        return name;
+    }
+
+    Application application() {
         return application;
     }
 
@@ -101,4 +123,3 @@ Application application() {
         return Fault.ACTION_PROHIBITED.because(why);
     }
 }
-//IMPORTS

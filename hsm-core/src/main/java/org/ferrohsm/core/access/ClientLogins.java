@@ -13,14 +13,17 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import org.ferrohsm.core.access.ClientLogin.Grant;
+import org.ferrohsm.core.admin.Trace;
 import org.ferrohsm.core.audit.AuditAction;
 import org.ferrohsm.core.audit.AuditEvent;
 import org.ferrohsm.core.audit.AuditLog;
+import org.ferrohsm.core.audit.TracedCall;
 import org.ferrohsm.core.ck.Ckf;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.governance.Registry;
 import org.ferrohsm.core.governance.people.Requesters;
+import org.ferrohsm.core.quota.RunningCall;
 import org.ferrohsm.core.seal.CredentialWrap;
 import org.ferrohsm.core.service.Gate;
 import org.ferrohsm.core.service.SessionService;
@@ -63,53 +66,73 @@ public final class ClientLogins {
     }
 
     /**
-     * Runs {@code work} as the client that {@code secret} belongs to.
+     * Runs {@code work} as the client that {@code credential} belongs to, which may have a {@link Trace} attached.
      *
      * @throws HsmException PIN_INCORRECT unless the credential is valid now
      */
-    public <T> T as(Application service, String secret, Function<ClientCall, T> work) {
+    public <T> T as(Application service, String credential, Function<ClientCall, T> work) {
+        String secret = Trace.detach(credential);
         Key key = new Key(service, ByteBuffer.wrap(Credential.digestOf(secret)));
-ClientLogin login = enter(key, secret);
-Optional<Grant> grant = Optional.empty();
-try {
-grant = login.grant(clock);
-return login.run(grant.orElseThrow(ClientLogins::invalid), work);
-} finally {
-// The service cannot free this memory itself, and would be refused for ever.
-if (grant.isEmpty() || service.quota().exceedsMemory() || service.isClosed()) { end(key); }
-leave(login);
-}
-}
+        ClientLogin login = enter(key, secret);
+        Optional<Grant> grant = Optional.empty();
+        try {
+            grant = login.grant(clock);
+            Grant present = grant.orElseThrow(ClientLogins::invalid);
+            RunningCall.actFor(login.token(), login.name());
+            return TracedCall.run(Trace.attachedTo(credential), () -> login.run(present, work));
+        } finally {
+            // The service cannot free this memory itself, and would be refused for ever.
+            if (grant.isEmpty() || service.quota().exceedsMemory() || service.isClosed()) {
+                end(key);
+            }
+            leave(login);
+        }
+    }
 
     /** Ends the logins that came through a service that has disconnected. */
     public void endOrphaned() {
         logins.keySet().stream().filter(key -> key.service.isClosed()).forEach(this::end);
     }
 
-/**
- * Ends the logins that are ten minutes old; a client's next call opens a new one. Otherwise a login would keep the token key while
- * it is idle, and collect handles and copies of keys that others have destroyed.
- */
-public void endOld() {
-logins.forEach((key, login) -> { if (login.isOld(clock)) { end(key); } });
-}
+    /**
+     * Ends the logins that are ten minutes old; a client's next call opens a new one. Otherwise a login would keep the token key while
+     * it is idle, and collect handles and copies of keys that others have destroyed.
+     */
+    public void endOld() {
+        logins.forEach((key, login) -> {
+            if (login.isOld(clock)) {
+                end(key);
+            }
+        });
+    }
 
-private ClientLogin enter(Key key, String secret) {
-ClientLogin login = logins.get(key);
-while (login == null || !login.enter()) {
-login = logins.computeIfAbsent(key, absent -> login(key.service, secret));
-}
-return login;
-}
+    private ClientLogin enter(Key key, String secret) {
+        ClientLogin login = logins.get(key);
+        while (login == null || !login.enter()) {
+            // Not computeIfAbsent: a login writes to the store, and would hold up other credentials.
+            ClientLogin fresh = login(key.service, secret);
+            login = logins.putIfAbsent(key, fresh);
+            if (login == null) {
+                login = fresh;
+            } else {
+                leave(fresh);
+            }
+        }
+        return login;
+    }
 
-private void end(Key key) {
-ClientLogin login = logins.remove(key);
-if (login != null) { leave(login); }
-}
+    private void end(Key key) {
+        ClientLogin login = logins.remove(key);
+        if (login != null) {
+            leave(login);
+        }
+    }
 
-private void leave(ClientLogin login) {
-if (login.leave()) { gate.sessionsClosed(login.application().close()); }
-}
+    private void leave(ClientLogin login) {
+        if (login.leave()) {
+            gate.sessionsClosed(login.application().close());
+        }
+    }
 
     private ClientLogin login(Application service, String secret) {
         Matcher parts = Credential.SECRET.matcher(secret);
@@ -144,7 +167,7 @@ if (login.leave()) { gate.sessionsClosed(login.application().close()); }
         }
         audit.append(event.detail("role", Role.USER.name()).build());
 
-        Application application = new Application(caller, service.quota(), "", random);
+        Application application = new Application(caller, service.quota().forClient(holder.name()), "", random);
         Supplier<Session> open =
                 () -> sessions.open(application, token.slot(), Ckf.CKF_SERIAL_SESSION | Ckf.CKF_RW_SESSION);
         Session first = open.get();
@@ -175,4 +198,3 @@ if (login.leave()) { gate.sessionsClosed(login.application().close()); }
                 "the credential is unknown, revoked or expired: create one with `ferrohsm client token`");
     }
 }
-//IMPORTS

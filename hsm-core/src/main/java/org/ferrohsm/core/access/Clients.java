@@ -118,8 +118,9 @@ public final class Clients {
                 throw Fault.ARGUMENTS_BAD.because(
                         "a client can have at most " + MAX_CREDENTIALS + " credentials: revoke one");
             }
-            String what = "create " + (certificate ? "a certificate credential" : "an API token") + " valid for " + days
-                    + " days" + account.map(only -> " through " + only).orElse("") + " for " + describe(row.client());
+            String what = "create " + (certificate ? "a credential for certificates or JWTs," : "an API token")
+                    + " valid for " + days + " days"
+                    + account.map(only -> " through " + only).orElse("") + " for " + describe(row.client());
             return new ClientRow(row.client(), all).stored(what, holder.role() == Role.SO);
         });
         return new NewCredential(credential.info(), secret);

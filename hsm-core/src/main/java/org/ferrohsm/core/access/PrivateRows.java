@@ -5,10 +5,12 @@ package org.ferrohsm.core.access;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.util.Arrays;
+import java.util.HexFormat;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.seal.Binding;
 import org.ferrohsm.core.seal.Envelope;
 import org.ferrohsm.core.seal.Hkdf;
+import org.ferrohsm.core.seal.HmacSha256;
 import org.ferrohsm.core.secret.SecretBytes;
 import org.ferrohsm.core.token.TokenKeys;
 
@@ -26,6 +28,13 @@ public record PrivateRows(TokenKeys keys, SecureRandom random) {
     public byte[] open(String name, byte[] sealed) {
         try (SecretBytes key = key(name)) {
             return Envelope.open(key, new byte[0], sealed, name);
+        }
+    }
+
+    /** Identifies a secret in an approval request. It is keyed, so readers of the log cannot test guesses. */
+    public String fingerprint(byte[] secret) {
+        try (SecretBytes key = key("fingerprint")) {
+            return HexFormat.of().formatHex(HmacSha256.of(key, secret));
         }
     }
 

@@ -12,11 +12,13 @@ import org.ferrohsm.core.admin.ClientOperations.Right;
 import org.ferrohsm.core.admin.ServiceOperations.RecordDetail;
 import org.ferrohsm.core.admin.ServiceOperations.RecordInfo;
 import org.ferrohsm.core.admin.ServiceOperations.RecordPage;
+import org.ferrohsm.core.admin.Trace;
 import org.ferrohsm.core.audit.AuditEvent;
 import org.ferrohsm.core.audit.AuditRecord;
 import org.ferrohsm.core.audit.cbor.CborException;
 import org.ferrohsm.core.ck.Ckm;
 import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.core.token.TokenAccess;
 import org.ferrohsm.core.token.Transactions;
 import org.ferrohsm.store.api.AuditRow;
 import org.ferrohsm.store.api.StoreReader;
@@ -53,7 +55,19 @@ public final class RecordViews {
         return new RecordPage(found, next > 0 ? Optional.of(next) : Optional.empty());
     }
 
-    private static AuditRecord decode(AuditRow row) {
+    /** The last record about a key that the client's own traced request has caused. */
+    public static Optional<RecordInfo> tracedUse(ClientCall caller, Trace trace, long from) {
+        TokenAccess access = caller.session().access();
+        return access.store().read(tx -> tx.audit(Math.max(0, from), MAX_READ)).stream()
+                .map(RecordViews::decode)
+                .filter(record -> record.event().object() != null
+                        && access.actor().equals(record.event().caller())
+                        && record.event().text("span").equals(Optional.of(trace.span())))
+                .reduce((earlier, later) -> later)
+                .map(RecordViews::view);
+    }
+
+    static AuditRecord decode(AuditRow row) {
         try {
             return AuditRecord.parse(row.record());
         } catch (CborException e) {

@@ -50,6 +50,16 @@ public final class RequestViews {
                 .toList();
     }
 
+    /** A hash of what {@link #list} would return. */
+    public long version(ClientCall caller) {
+        return Integer.toUnsignedLong(open(caller.token())
+                .filter(each -> isVisible(caller, each))
+                .map(each -> List.of(
+                        each.request().id(), each.state().name(), each.votes().keySet()))
+                .toList()
+                .hashCode());
+    }
+
     /** When each undecided request was opened, oldest first. */
     public List<Long> pendingSince(UUID token) {
         return open(token)
@@ -145,6 +155,7 @@ public final class RequestViews {
                 request.digest(),
                 request.encode(),
                 votes,
+                request.passkeys(),
                 passkeys(request, people));
     }
 

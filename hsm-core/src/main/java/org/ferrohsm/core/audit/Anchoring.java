@@ -146,6 +146,17 @@ public final class Anchoring implements Checkpoints.Listener, AutoCloseable {
         }
     }
 
+    /** The stored status of each anchor. None is contacted. */
+    public List<Status> statuses() {
+        return spools.stream().map(spool -> status(spool, null)).toList();
+    }
+
+    private Status status(AnchorSpool spool, @Nullable String problem) {
+        AnchorSpool.State state = read(spool::state);
+        return new Status(
+                spool.name(), state.pending(), state.dropped(), state.kept().size(), state.awaySince(), problem);
+    }
+
     /** Whether an anchor does not have every checkpoint. */
     public boolean isPending() {
         return !spools.isEmpty()
@@ -167,14 +178,7 @@ public final class Anchoring implements Checkpoints.Listener, AutoCloseable {
                     .exceptionally(failure -> Optional.of(String.valueOf(failure.getMessage())))
                     .join()
                     .orElse(null);
-            AnchorSpool.State state = read(spools.get(i)::state);
-            all.add(new Status(
-                    spools.get(i).name(),
-                    state.pending(),
-                    state.dropped(),
-                    state.kept().size(),
-                    state.awaySince(),
-                    problem));
+            all.add(status(spools.get(i), problem));
         }
         return all;
     }

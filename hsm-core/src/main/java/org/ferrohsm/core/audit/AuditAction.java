@@ -86,6 +86,8 @@ public enum AuditAction {
     CLIENT_CALL,
     /** A client began a request that is part of a distributed trace. */
     CLIENT_TRACE,
+    /** A JWT was accepted or refused. Identical records are counted, as refusals are. */
+    JWT_CHECK,
     /** A client fetched the result of an approved call again. */
     RESULT_READ,
     /** A JWT issuer or its keys changed. */

@@ -188,6 +188,10 @@ public record AuditEvent(
 
         /** The event. */
         public AuditEvent build() {
+            if (detail.size() + 2 <= MAX_DETAILS) {
+                TracedCall.current()
+                        .ifPresent(trace -> detail("trace", trace.id()).detail("span", trace.span()));
+            }
             return new AuditEvent(
                     operation,
                     actor,

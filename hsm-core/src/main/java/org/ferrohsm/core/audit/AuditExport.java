@@ -138,21 +138,28 @@ public final class AuditExport implements AuditSource {
 
     private static void writeRecords(AuditSource source, @Nullable String checkpoint, long before, Writer out)
             throws IOException {
-        Base64.Encoder base64 = Base64.getEncoder();
-        UUID log = source.claimedLog();
-        out.write(TITLE + (log == null ? "unknown" : log.toString()) + "\n");
-        if (checkpoint != null) {
-            out.write("checkpoint " + base64.encodeToString(checkpoint.getBytes(UTF_8)) + "\n");
-        }
-        AuditRow row = source.next();
-        while (row != null && row.seq() < before) {
-            out.write("record " + row.seq() + " " + base64.encodeToString(row.record()) + " "
-                    + base64.encodeToString(row.mac()) + "\n");
-            row = source.next();
+        writeStart(source.claimedLog(), checkpoint, out);
+        for (AuditRow row = source.next(); row != null && row.seq() < before; row = source.next()) {
+            writeRecord(row, out);
         }
     }
 
-    private static void writeHead(byte @Nullable [] head, Writer out) throws IOException {
+    /** Writes the lines before the first record. */
+    public static void writeStart(@Nullable UUID log, @Nullable String checkpoint, Writer out) throws IOException {
+        out.write(TITLE + (log == null ? "unknown" : log.toString()) + "\n");
+        if (checkpoint != null) {
+            out.write("checkpoint " + Base64.getEncoder().encodeToString(checkpoint.getBytes(UTF_8)) + "\n");
+        }
+    }
+
+    public static void writeRecord(AuditRow row, Writer out) throws IOException {
+        Base64.Encoder base64 = Base64.getEncoder();
+        out.write("record " + row.seq() + " " + base64.encodeToString(row.record()) + " "
+                + base64.encodeToString(row.mac()) + "\n");
+    }
+
+    /** Writes the line after the last record. */
+    public static void writeHead(byte @Nullable [] head, Writer out) throws IOException {
         if (head != null) {
             out.write("head " + Base64.getEncoder().encodeToString(head) + "\n");
         }

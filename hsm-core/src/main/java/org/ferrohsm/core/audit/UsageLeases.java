@@ -58,7 +58,7 @@ public final class UsageLeases {
      *     lease cannot be recorded
      */
     public Lease acquire(LeaseKey key) {
-        if (terms.recordsEachUse()) {
+        if (terms.recordsEachUse() || TracedCall.current().isPresent()) {
             return new RecordedUse(log, key);
         }
         CountedLease lease = open.get(key);

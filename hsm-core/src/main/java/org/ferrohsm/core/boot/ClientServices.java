@@ -6,7 +6,9 @@ import java.security.SecureRandom;
 import java.time.Clock;
 import org.ferrohsm.core.access.ClientLogins;
 import org.ferrohsm.core.access.Clients;
+import org.ferrohsm.core.access.LogViews;
 import org.ferrohsm.core.access.RequestViews;
+import org.ferrohsm.core.access.SelfCheck;
 import org.ferrohsm.core.audit.UsageLeases;
 import org.ferrohsm.core.engine.Engines;
 import org.ferrohsm.core.governance.Governance;
@@ -15,10 +17,12 @@ import org.ferrohsm.core.governance.ledger.GovernanceTime;
 import org.ferrohsm.core.issuer.IssuerDirectory;
 import org.ferrohsm.core.issuer.Issuers;
 import org.ferrohsm.core.issuer.JwtSigner;
-import org.ferrohsm.core.keyring.KeyCalls;
+import org.ferrohsm.core.issuer.JwtVerifier;
 import org.ferrohsm.core.keyring.KeyRings;
 import org.ferrohsm.core.keyring.KeyUses;
+import org.ferrohsm.core.keyring.RingCalls;
 import org.ferrohsm.core.service.Gate;
+import org.ferrohsm.core.service.StoredLog;
 import org.ferrohsm.core.token.Slots;
 
 /** The parts behind the HTTP service. */
@@ -26,11 +30,14 @@ public record ClientServices(
         Clients clients,
         ClientLogins logins,
         KeyRings rings,
-        KeyCalls calls,
+        RingCalls calls,
         RequestViews requests,
         IssuerDirectory directory,
         Issuers issuers,
-        JwtSigner signer) {
+        JwtSigner signer,
+        JwtVerifier verifier,
+        LogViews log,
+        SelfCheck selfCheck) {
     static ClientServices of(
             HsmRuntime runtime,
             Governance governance,
@@ -44,15 +51,23 @@ public record ClientServices(
         Registry registry = new Registry(governance, slots);
         IssuerDirectory directory = new IssuerDirectory(registry, slots, time);
         Issuers issuers = new Issuers(registry, directory, engines);
-        KeyUses uses = new KeyUses(runtime.crypto(), runtime.messages(), runtime.objects(), runtime.governance());
+        KeyUses uses = new KeyUses(
+                runtime.crypto(), runtime.messages(), runtime.objects(), runtime.keys(), runtime.governance());
         return new ClientServices(
                 new Clients(registry, clock, random),
                 new ClientLogins(registry, slots, runtime.sessions(), gate, runtime.auditLog(), clock, random),
                 new KeyRings(runtime.keys(), runtime.objects(), clock, random),
-                new KeyCalls(uses, runtime.governance(), runtime.auditLog(), clock, random),
+                new RingCalls(uses, runtime.governance(), runtime.auditLog(), clock, random),
                 new RequestViews(runtime.governance(), clock),
                 directory,
                 issuers,
-                new JwtSigner(issuers, directory, leases, engines, clock));
+                new JwtSigner(issuers, directory, leases, engines, clock),
+                new JwtVerifier(directory, runtime.auditLog(), engines, clock),
+                new LogViews(
+                        new StoredLog(runtime.store(), null, runtime.config().auditKeyFolder()),
+                        runtime.auditLog().id(),
+                        runtime.checkpoints(),
+                        runtime.anchoring()),
+                new SelfCheck(engines, runtime.stateRoot(), registry, runtime.checkpoints(), clock));
     }
 }

@@ -16,7 +16,7 @@ import org.ferrohsm.core.fault.HsmException;
 
 /** Writes the payload of a JWT. The client's claims are parsed and written again, so they cannot override the issuer's. */
 record Claims(String issuer, String subject, String audience, String client, UUID id, long now, long lifetime) {
-    private static final JsonFactory JSON = JsonFactory.builder()
+    static final JsonFactory JSON = JsonFactory.builder()
             .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
             .build();
     private static final List<String> RESERVED = List.of("iss", "sub", "aud", "exp", "nbf", "iat", "jti", "client_id");

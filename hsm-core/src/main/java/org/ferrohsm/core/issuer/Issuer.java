@@ -50,11 +50,12 @@ record Issuer(IssuerSettings settings, IssuerKey active, IssuerKey next, List<Is
     }
 
     IssuerInfo info(Mark now) {
-        return new IssuerInfo(
-                settings,
-                keys().filter(key -> key.state() != KeyState.RETIRED || !key.isDue(now))
-                        .map(IssuerKey::published)
-                        .toList());
+        return new IssuerInfo(settings, valid(now).map(IssuerKey::published).toList());
+    }
+
+    /** The keys whose tokens are valid. */
+    Stream<IssuerKey> valid(Mark now) {
+        return Stream.concat(Stream.of(active, next), retired.stream().filter(key -> !key.isDue(now)));
     }
 
     private Stream<IssuerKey> keys() {

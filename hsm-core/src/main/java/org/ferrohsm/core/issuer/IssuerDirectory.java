@@ -35,7 +35,7 @@ public final class IssuerDirectory {
         return all(token).stream().map(issuer -> issuer.info(now(issuer))).toList();
     }
 
-    /** The issuer of this name, in any token. A damaged token only matters if no other has it. */
+    /** The issuer with this name or URL, in any token. A damaged token only matters if no other has it. */
     public Optional<IssuerInfo> find(String name) {
         HsmException damage = null;
         Iterator<UUID> tokens = Stream.concat(
@@ -62,7 +62,8 @@ public final class IssuerDirectory {
 
     Optional<Issuer> find(UUID token, String name) {
         return all(token).stream()
-                .filter(issuer -> issuer.settings().name().equals(name))
+                .filter(issuer -> issuer.settings().name().equals(name)
+                        || issuer.settings().url().equals(name))
                 .findFirst();
     }
 

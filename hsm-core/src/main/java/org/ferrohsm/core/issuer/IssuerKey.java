@@ -23,10 +23,12 @@ import org.ferrohsm.core.text.Jwk;
 /**
  * A key of an issuer.
  *
- * @param sealed the private key under the token key; empty once it is retired
+ * @param sealed the private key or the HS256 secret, under the token key; empty once it is retired
  * @param seconds how long its state lasts from {@code since}
  */
 record IssuerKey(String kid, KeyState state, byte[] publicKey, byte[] sealed, Mark since, long seconds) {
+    static final String SEALED_AS = "issuer-key/";
+
     /** A key whose state and time are set when it joins an issuer. Its kid is the thumbprint of RFC 7638. */
     static IssuerKey generate(WebSignature algorithm, Engines engines, PrivateRows sealer) {
         KeyPair pair = algorithm.generate(engines);
@@ -39,13 +41,13 @@ record IssuerKey(String kid, KeyState state, byte[] publicKey, byte[] sealed, Ma
                 kid,
                 KeyState.NEXT,
                 publicKey,
-                sealer.seal("issuer-key/" + kid, pair.getPrivate().getEncoded()),
+                sealer.seal(SEALED_AS + kid, pair.getPrivate().getEncoded()),
                 new Mark(0, 0, ""),
                 0);
     }
 
     PrivateKey open(WebSignature algorithm, Engines engines, PrivateRows sealer) {
-        return algorithm.open(engines, sealer.open("issuer-key/" + kid, sealed));
+        return algorithm.open(engines, sealer.open(SEALED_AS + kid, sealed));
     }
 
     /** What audit records name as the object: the first half of the thumbprint. */

@@ -29,6 +29,7 @@ import org.ferrohsm.core.session.Session;
 /** Creates and changes issuers. Keys are generated before the transaction, which would otherwise hold up the store. */
 public final class Issuers {
     private static final int MAX_ISSUERS = 32;
+    private static final int LONGEST_SECRET = 1024;
     private static final Pattern URL =
             Pattern.compile("(https://[^/?#@]+|http://(localhost|127\\.0\\.0\\.1)(:[0-9]+)?)(/[^?#]*)?");
 
@@ -74,16 +75,9 @@ public final class Issuers {
 
     public void importKey(Session session, String name, String kid, byte[] publicKey, long keepFor) {
         update(session, forOfficer(session, name), (issuer, now) -> {
-            Names.requireWord(kid);
-            Timetable.requireDuration(keepFor);
+            checkImport(issuer, kid, keepFor, now);
             if (!WebSignature.of(publicKey).equals(Optional.of(issuer.algorithm()))) {
                 throw Fault.ARGUMENTS_BAD.because("the key does not fit the issuer's algorithm, " + issuer.algorithm());
-            }
-            if (issuer.info(now).keys().stream().anyMatch(key -> key.kid().equals(kid))) {
-                throw Fault.ARGUMENTS_BAD.because("the key set already has the kid " + kid);
-            }
-            if (issuer.retired().size() >= Timetable.MAX_RETIRED) {
-                throw Fault.ARGUMENTS_BAD.because("the key set already has " + Timetable.MAX_RETIRED + " retired keys");
             }
             return issuer.with(new IssuerKey(kid, KeyState.RETIRED, publicKey, new byte[0], now, keepFor))
                     .stored(
@@ -92,6 +86,33 @@ public final class Issuers {
                                     + HexFormat.of().formatHex(HostJce.sha256().digest(publicKey)),
                             true);
         });
+    }
+
+    public void importSecret(Session session, String name, String kid, byte[] secret, long keepFor) {
+        Issuer seen = forOfficer(session, name);
+        if (secret.length == 0 || secret.length > LONGEST_SECRET) {
+            throw Fault.ARGUMENTS_BAD.because("the secret must have 1 to " + LONGEST_SECRET + " bytes");
+        }
+        PrivateRows sealer = new PrivateRows(session.access().keys(), engines.random());
+        String description = "accept HS256 tokens for the issuer " + name + " for " + Duration.ofSeconds(keepFor)
+                + "; kid: " + kid + "; fingerprint: " + sealer.fingerprint(secret);
+        byte[] sealed = sealer.seal(IssuerKey.SEALED_AS + kid, secret);
+        update(session, seen, (issuer, now) -> {
+            checkImport(issuer, kid, keepFor, now);
+            return issuer.with(new IssuerKey(kid, KeyState.LEGACY, new byte[0], sealed, now, keepFor))
+                    .stored(description, true);
+        });
+    }
+
+    private static void checkImport(Issuer issuer, String kid, long keepFor, Mark now) {
+        Names.requireWord(kid);
+        Timetable.requireDuration(keepFor);
+        if (issuer.info(now).keys().stream().anyMatch(key -> key.kid().equals(kid))) {
+            throw Fault.ARGUMENTS_BAD.because("the key set already has the kid " + kid);
+        }
+        if (issuer.retired().size() >= Timetable.MAX_RETIRED) {
+            throw Fault.ARGUMENTS_BAD.because("the key set already has " + Timetable.MAX_RETIRED + " retired keys");
+        }
     }
 
     public void rotate(Session session, String name) {
@@ -151,6 +172,7 @@ public final class Issuers {
 
     private Issuer forOfficer(Session session, String name) {
         Clients.requireOfficer(session);
+        Names.requireName(name);
         return directory.find(session.access().token(), name).orElseThrow(IssuerDirectory::unknown);
     }
 

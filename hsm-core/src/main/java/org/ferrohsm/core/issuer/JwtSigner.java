@@ -18,7 +18,6 @@ import org.ferrohsm.core.audit.LeaseKey;
 import org.ferrohsm.core.audit.UsageLeases;
 import org.ferrohsm.core.engine.Engines;
 import org.ferrohsm.core.engine.WebSignature;
-import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.governance.policy.Glob;
 import org.ferrohsm.core.mechanism.family.EcdsaSignature;
 import org.ferrohsm.core.text.Jwk;
@@ -76,11 +75,11 @@ public final class JwtSigner {
         }
         String audience = order.audience().orElse(settings.audiences().get(0));
         if (!settings.audiences().contains(audience)) {
-            throw Fault.ARGUMENTS_BAD.because("the audience must be one of " + String.join(", ", settings.audiences()));
+            throw caller.refuse("can only get tokens for the audiences " + String.join(", ", settings.audiences()));
         }
         long lifetime = order.lifetime().orElse(Math.min(DEFAULT_LIFETIME, settings.maxLifetime()));
         if (lifetime < 1 || lifetime > settings.maxLifetime()) {
-            throw Fault.ARGUMENTS_BAD.because("the lifetime must be 1 to " + settings.maxLifetime() + " seconds");
+            throw caller.refuse("can only get tokens with a lifetime of 1 to " + settings.maxLifetime() + " seconds");
         }
         return new Claims(
                 settings.url(),

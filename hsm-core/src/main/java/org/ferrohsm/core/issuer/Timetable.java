@@ -12,7 +12,7 @@ final class Timetable {
     static final int MAX_RETIRED = 100;
 
     private static final long DAY = TimeUnit.DAYS.toSeconds(1);
-    private static final long CLOCK_SKEW = 60;
+    static final long CLOCK_SKEW = 60;
 
     private Timetable() {}
 

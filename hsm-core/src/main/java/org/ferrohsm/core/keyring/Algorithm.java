@@ -56,6 +56,10 @@ record Algorithm(String name, MechanismCall call, byte[] input) {
         return switch (call.operation()) {
             case SIGN, VERIFY -> signature(type, call);
             case ENCRYPT, DECRYPT -> cipher(type, call);
+            case WRAP, UNWRAP ->
+                type == RingType.AES
+                        ? new Algorithm("AES-KWP", MechanismCall.of(Ckm.CKM_AES_KEY_WRAP_KWP), call.data())
+                        : cipher(type, KeyCall.of(call.operation(), call.key(), 0, call.data(), new byte[0]));
             default -> throw Fault.ARGUMENTS_BAD.because(call.operation() + " is not an operation with a key");
         };
     }

@@ -34,7 +34,12 @@ record KeptCall(UUID key, KeyCall call, Optional<CallResult> result) {
     KeptCall finished(CallResult outcome) {
         return new KeptCall(
                 key,
-                KeyCall.of(call.operation(), call.key(), call.version(), new byte[0], new byte[0]),
+                KeyCall.of(
+                        call.operation(),
+                        call.key(),
+                        call.version(),
+                        new byte[0],
+                        call.operation() == Right.WRAP ? call.extra() : new byte[0]),
                 Optional.of(outcome));
     }
 

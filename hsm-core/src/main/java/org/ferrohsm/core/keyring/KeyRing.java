@@ -20,13 +20,14 @@ import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.object.PolicyTags;
+import org.ferrohsm.core.token.StateRoot;
 import org.ferrohsm.core.token.TokenAccess;
 
 /** The versions of a key by number. There is at least one. */
 record KeyRing(NavigableMap<Long, RingKey> versions, boolean ambiguous) {
     private static final int MAX_CACHED = 1024;
 
-    private record Seen(long revision, Optional<KeyRing> ring) {}
+    private record Seen(long revision, byte[] state, Optional<KeyRing> ring) {}
 
     private static final class Cache {
         final Map<String, Seen> rings = new ConcurrentHashMap<>();
@@ -53,12 +54,19 @@ record KeyRing(NavigableMap<Long, RingKey> versions, boolean ambiguous) {
         long revision = access.store().revision();
         Seen seen = cache.get(label);
         if (seen == null || seen.revision != revision) {
-            seen = new Seen(revision, read(access, label));
+            // Most commits only add audit records, and reading a key's versions costs a query for each.
+            byte[] state = access.store().read(tx -> StateRoot.stamp(tx, access.token()));
+            seen = new Seen(
+                    revision,
+                    state,
+                    seen != null && Arrays.equals(seen.state, state) ? seen.ring : read(access, label));
             if (cache.size() >= MAX_CACHED) {
                 cache.clear();
             }
             if (seen.ring.isPresent()) {
                 cache.put(label, seen);
+            } else {
+                cache.remove(label);
             }
         }
         return seen.ring;
@@ -101,6 +109,18 @@ record KeyRing(NavigableMap<Long, RingKey> versions, boolean ambiguous) {
             }
         }
         return versions.isEmpty() ? Optional.empty() : Optional.of(new KeyRing(versions, ambiguous));
+    }
+
+    /** The other keys with the same label and number. A process leaves one if it dies after losing the race for a version. */
+    static long[] duplicates(TokenAccess access, RingKey key) {
+        return Arrays.stream(search(
+                        access,
+                        Template.builder().put(Cka.CKA_LABEL, key.label()).build()))
+                .filter(handle -> handle != key.handle()
+                        && open(access, handle)
+                                .filter(other -> other.number() == key.number())
+                                .isPresent())
+                .toArray();
     }
 
     RingKey newest() {

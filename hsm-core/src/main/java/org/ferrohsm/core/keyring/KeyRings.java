@@ -20,6 +20,7 @@ import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.mechanism.MechanismCall;
 import org.ferrohsm.core.object.PolicyTags;
+import org.ferrohsm.core.quota.RunningCall;
 import org.ferrohsm.core.service.KeyPairHandles;
 import org.ferrohsm.core.service.KeyService;
 import org.ferrohsm.core.service.ObjectService;
@@ -99,17 +100,12 @@ public final class KeyRings {
     public KeyInfo create(
             ClientCall caller, String label, String typeName, boolean signs, boolean decrypts, List<String> tags) {
         caller.require(Right.CREATE);
-        if (!LABEL.matcher(label).matches()) {
-            throw Fault.ARGUMENTS_BAD.because(
-                    "a label can have up to 128 letters, digits, dots, dashes and underscores, and begins with a letter or digit");
-        }
-        if (!caller.sees(label)) {
-            throw caller.refuse("cannot have a key with that label");
-        }
+        requireLabel(caller, label);
         RingType type = RingType.named(typeName);
         boolean cipher = type == RingType.AES;
         if (cipher ? signs : (decrypts && type != RingType.RSA)) {
-            throw Fault.ARGUMENTS_BAD.because("a key of type " + typeName + " cannot " + (cipher ? "sign" : "encrypt"));
+            throw Fault.KEY_TYPE_INCONSISTENT.because(
+                    "a key of type " + typeName + " cannot " + (cipher ? "sign" : "encrypt"));
         }
         Template.Builder restrictions = Template.builder();
         if (!tags.isEmpty()) {
@@ -117,6 +113,7 @@ public final class KeyRings {
         }
         KeyInfo wanted =
                 new KeyInfo(label, typeName, signs || !(decrypts || cipher), decrypts || cipher, tags, List.of());
+        RunningCall.slow();
         return locks.with(caller.token() + label, () -> {
             if (KeyRing.find(caller, label).isPresent() || !generate(caller, wanted, 1, restrictions)) {
                 throw Fault.OPERATION_ACTIVE.because("a key with that label already exists");
@@ -127,6 +124,7 @@ public final class KeyRings {
 
     public KeyInfo rotate(ClientCall caller, String label) {
         caller.require(Right.ROTATE);
+        RunningCall.slow();
         return locks.with(caller.token() + label, () -> {
             KeyRing ring = KeyRing.require(caller, label);
             KeyInfo before = ring.info();
@@ -179,5 +177,16 @@ public final class KeyRings {
             made.forEach(handle -> objects.destroy(caller.session(), handle));
         }
         return first;
+    }
+
+    /** Requires a label that the client can give to a new key. */
+    static void requireLabel(ClientCall caller, String label) {
+        if (!LABEL.matcher(label).matches()) {
+            throw Fault.ARGUMENTS_BAD.because(
+                    "a label can have up to 128 letters, digits, dots, dashes and underscores, and begins with a letter or digit");
+        }
+        if (!caller.sees(label)) {
+            throw caller.refuse("cannot have a key with that label");
+        }
     }
 }

@@ -4,6 +4,8 @@ package org.ferrohsm.core.keyring;
 
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.LongStream;
+import org.ferrohsm.core.access.ClientCall;
 import org.ferrohsm.core.admin.ClientOperations.Right;
 import org.ferrohsm.core.admin.ServiceOperations.CallResult;
 import org.ferrohsm.core.admin.ServiceOperations.KeyCall;
@@ -20,6 +22,7 @@ import org.ferrohsm.core.operation.OperationKind;
 import org.ferrohsm.core.operation.Output;
 import org.ferrohsm.core.service.CryptoService;
 import org.ferrohsm.core.service.GovernanceService;
+import org.ferrohsm.core.service.KeyService;
 import org.ferrohsm.core.service.MessageOutcome;
 import org.ferrohsm.core.service.MessageService;
 import org.ferrohsm.core.service.ObjectService;
@@ -32,9 +35,16 @@ public final class KeyUses {
     private final CryptoService crypto;
     private final MessageService messages;
     private final ObjectService objects;
+    private final KeyTransfers transfers;
     private final GovernanceService governance;
 
-    public KeyUses(CryptoService crypto, MessageService messages, ObjectService objects, GovernanceService governance) {
+    public KeyUses(
+            CryptoService crypto,
+            MessageService messages,
+            ObjectService objects,
+            KeyService keys,
+            GovernanceService governance) {
+        this.transfers = new KeyTransfers(keys);
         this.crypto = crypto;
         this.messages = messages;
         this.objects = objects;
@@ -42,24 +52,29 @@ public final class KeyUses {
     }
 
     boolean needsApproval(Session session, RingKey key, KeyCall call) {
-        if (governance.inForce(session.access().token()).isEmpty()) {
-            return false;
-        }
+        return isGoverned(session) && explain(session, key, call) instanceof Decision.NeedsApproval;
+    }
+
+    boolean isGoverned(Session session) {
+        return governance.inForce(session.access().token()).isPresent();
+    }
+
+    Decision explain(Session session, RingKey key, KeyCall call) {
         Right operation = call.operation();
         Long mechanism = operation == Right.DESTROY
                 ? null
                 : Long.valueOf(Algorithm.of(key.type(), call).call().type());
         boolean choosesNonce = operation != Right.ENCRYPT || key.type() != RingType.AES;
         return governance.explain(
-                        session,
-                        key.handleFor(operation, session.access()),
-                        GovernedOperation.valueOf(operation.name()),
-                        mechanism,
-                        choosesNonce)
-                instanceof Decision.NeedsApproval;
+                session,
+                key.handleFor(operation, session.access()),
+                GovernedOperation.valueOf(operation.name()),
+                mechanism,
+                choosesNonce);
     }
 
-    CallResult run(Session session, RingKey key, KeyCall call) {
+    CallResult run(ClientCall caller, RingKey key, KeyCall call) {
+        Session session = caller.session();
         if (call.operation() == Right.DESTROY) {
             destroy(session, key);
             return new CallResult(Right.DESTROY, key.number(), "", NOTHING, Optional.empty());
@@ -83,6 +98,11 @@ public final class KeyUses {
                         ? EcdsaSignature.parse(call.extra(), derWidth).orElse(NOTHING)
                         : call.extra();
                 yield new byte[] {(byte) (verifies(session, handle, algorithm, signature) ? 1 : 0)};
+            }
+            case WRAP -> transfers.wrap(caller, handle, algorithm, call);
+            case UNWRAP -> {
+                transfers.unwrap(caller, handle, algorithm, call);
+                yield NOTHING;
             }
             case ENCRYPT -> encrypt(session, handle, algorithm, call.extra());
             default -> {
@@ -125,12 +145,13 @@ public final class KeyUses {
                 Objects.requireNonNull(sealed.tag()));
     }
 
-    /** The public key goes too, unless the policy protects it separately. */
+    /** The public key goes too, and so does a duplicate that would take over the number, unless the policy protects them separately. */
     private void destroy(Session session, RingKey key) {
+        long[] duplicates = KeyRing.duplicates(session.access(), key);
         objects.destroy(session, key.handle());
-        key.publicHalf(session.access()).stream()
-                .filter(half ->
-                        governance.explain(session, half, GovernedOperation.DESTROY, null) instanceof Decision.Allow)
-                .forEach(half -> objects.destroy(session, half));
+        LongStream.concat(LongStream.of(duplicates), key.publicHalf(session.access()).stream())
+                .filter(other ->
+                        governance.explain(session, other, GovernedOperation.DESTROY, null) instanceof Decision.Allow)
+                .forEach(other -> objects.destroy(session, other));
     }
 }

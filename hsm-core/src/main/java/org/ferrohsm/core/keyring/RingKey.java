@@ -71,7 +71,7 @@ record RingKey(long handle, UUID id, RingType type, AttributeSet attributes, lon
 
     /** The handle of the object that carries out an operation. */
     long handleFor(Right operation, TokenAccess access) {
-        if (type.isSecret() || (operation != Right.VERIFY && operation != Right.ENCRYPT)) {
+        if (type.isSecret() || (operation != Right.VERIFY && operation != Right.ENCRYPT && operation != Right.WRAP)) {
             return handle;
         }
         return publicHalf(access)

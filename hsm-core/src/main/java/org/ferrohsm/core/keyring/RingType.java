@@ -42,9 +42,9 @@ enum RingType {
             "hmac:512");
 
     private final String text;
-    private final long keyType;
     private final String curve;
 
+    final long keyType;
     final long generator;
 
     /** The bytes of r and of s in an ECDSA signature; 0 for other keys. */

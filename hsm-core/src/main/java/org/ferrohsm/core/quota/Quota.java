@@ -2,9 +2,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.quota;
 
+import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
+import org.jspecify.annotations.Nullable;
 
 /** The limits of one user of a daemon, shared by all of that user's applications. */
 public final class Quota {
@@ -14,11 +16,15 @@ public final class Quota {
     /** For tokens in the caller's own process or private daemon. */
     public static final Quota NONE = unlimited(false);
 
+    /** One client of an HTTP service can use this fraction of the storage and the audit records of the service's user. */
+    public static final int CLIENT_SHARES = 4;
+
     private final String account;
     private final long memoryLimit;
     private final long storageLimit;
     private final boolean requiresLogin;
-    private final AtomicLong memory = new AtomicLong();
+    private final AtomicLong memory;
+    private final @Nullable Quota user;
 
     /**
      * Limits in bytes.
@@ -27,6 +33,12 @@ public final class Quota {
      * @param storageLimit for each token
      */
     public Quota(String account, long memoryLimit, long storageLimit, boolean requiresLogin) {
+        this(account, memoryLimit, storageLimit, requiresLogin, null);
+    }
+
+    private Quota(String account, long memoryLimit, long storageLimit, boolean requiresLogin, @Nullable Quota user) {
+        this.user = user;
+        this.memory = user == null ? new AtomicLong() : user.memory;
         this.account = account;
         this.memoryLimit = memoryLimit;
         this.storageLimit = storageLimit;
@@ -36,6 +48,16 @@ public final class Quota {
     /** For the store's owner. */
     public static Quota unlimited(boolean requiresLogin) {
         return new Quota("", Long.MAX_VALUE, Long.MAX_VALUE, requiresLogin);
+    }
+
+    /** The part of this user's quota that a client of its HTTP service can use. */
+    public Quota forClient(String client) {
+        return isLimited() ? new Quota(client, memoryLimit, storageLimit / CLIENT_SHARES, requiresLogin, this) : this;
+    }
+
+    /** The quotas that a stored object counts towards. */
+    public List<Quota> payers() {
+        return user == null ? List.of(this) : List.of(user, this);
     }
 
     public boolean isLimited() {

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.quota;
 
+import java.util.UUID;
+
 /**
  * Lets long computations and waits cooperate with the daemon's scheduler. It is bound to the thread, like an interrupt, which cannot be
  * used here because it would close the store's files. Outside a daemon it does nothing.
@@ -14,6 +16,12 @@ public final class RunningCall {
 
         /** See {@link RunningCall#suspend}. */
         void suspend();
+
+        /** See {@link RunningCall#slow}. */
+        default void slow() {}
+
+        /** See {@link RunningCall#actFor}. */
+        default void actFor(UUID token, String client) {}
     }
 
     private static final ThreadLocal<Scheduler> CURRENT = new ThreadLocal<>();
@@ -46,6 +54,22 @@ public final class RunningCall {
         Scheduler scheduler = CURRENT.get();
         if (scheduler != null) {
             scheduler.suspend();
+        }
+    }
+
+    /** Moves the call to the queue for key generation, where it does not hold up signatures, and waits for its turn. */
+    public static void slow() {
+        Scheduler scheduler = CURRENT.get();
+        if (scheduler != null) {
+            scheduler.slow();
+        }
+    }
+
+    /** Throws DEVICE_MEMORY if this client of an HTTP service has used up its share of the user's audit records. */
+    public static void actFor(UUID token, String client) {
+        Scheduler scheduler = CURRENT.get();
+        if (scheduler != null) {
+            scheduler.actFor(token, client);
         }
     }
 }

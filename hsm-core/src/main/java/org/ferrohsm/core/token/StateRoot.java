@@ -43,6 +43,11 @@ public final class StateRoot {
         this.index = new RowIndex(root);
     }
 
+    /** Bytes that change whenever one of the token's objects does. They are not verified. */
+    public static byte[] stamp(StoreReader reader, UUID token) {
+        return reader.entry(token, StateRow.ENTRY).orElse(new byte[0]);
+    }
+
     /** Starts a new token's root, with no objects. */
     public void start(StoreWriter tx, UUID token) {
         StateRow.EMPTY.write(tx, token, key(), random);

@@ -26,7 +26,7 @@ record StateRow(long changes, long objects, byte[] sum) {
     /** No objects, no changes. */
     static final StateRow EMPTY = new StateRow(0, 0, new byte[32]);
 
-    private static final String ENTRY = "state";
+    static final String ENTRY = "state";
 
     static StateRow read(StoreReader reader, UUID token, SecretBytes stateKey) {
         byte[] entry = reader.entry(token, ENTRY)

@@ -4,6 +4,7 @@ package org.ferrohsm.core.token;
 
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
+import java.util.StringJoiner;
 import java.util.UUID;
 import org.ferrohsm.core.quota.Quota;
 import org.ferrohsm.store.api.ObjectRow;
@@ -24,18 +25,23 @@ final class StoredBytes {
     /** Charges the user for a row; DEVICE_MEMORY if it does not fit the quota. */
     static void charge(StoreWriter tx, ObjectRow row, Quota quota) {
         if (quota.isLimited()) {
-            long total = total(tx, row.token(), quota.account()) + size(row);
-            quota.requireStorage(total);
-            put(tx, row.token(), quota.account(), total);
-            tx.putEntry(row.token(), OF_OBJECT + row.id(), quota.account().getBytes(StandardCharsets.UTF_8));
+            StringJoiner accounts = new StringJoiner(" ");
+            for (Quota payer : quota.payers()) {
+                long total = total(tx, row.token(), payer.account()) + size(row);
+                payer.requireStorage(total);
+                put(tx, row.token(), payer.account(), total);
+                accounts.add(payer.account());
+            }
+            tx.putEntry(row.token(), OF_OBJECT + row.id(), accounts.toString().getBytes(StandardCharsets.UTF_8));
         }
     }
 
     /** Refunds whoever was charged for a row. */
     static void refund(StoreWriter tx, ObjectRow row) {
         tx.entry(row.token(), OF_OBJECT + row.id()).ifPresent(entry -> {
-            String account = new String(entry, StandardCharsets.UTF_8);
-            put(tx, row.token(), account, Math.max(0, total(tx, row.token(), account) - size(row)));
+            for (String account : new String(entry, StandardCharsets.UTF_8).split(" ", -1)) {
+                put(tx, row.token(), account, Math.max(0, total(tx, row.token(), account) - size(row)));
+            }
             tx.removeEntry(row.token(), OF_OBJECT + row.id());
         });
     }

@@ -15,9 +15,13 @@ public interface ClientOperations {
         ENCRYPT,
         DECRYPT,
         REWRAP,
+        WRAP,
+        UNWRAP,
         CREATE,
         ROTATE,
         DESTROY,
+        /** Have JWTs of the token's issuers verified. */
+        INTROSPECT,
         /** Read the policy and all approval requests, and submit signed votes. */
         REVIEW,
         /** Read the token's audit records. */
@@ -50,7 +54,7 @@ public interface ClientOperations {
     /**
      * What is public about a credential.
      *
-     * @param certificate whether the service keeps it for the holder of a certificate; otherwise it is an API token
+     * @param certificate whether the service keeps it for the holder of a certificate or a JWT; otherwise it is an API token
      * @param expires in milliseconds since 1970
      * @param account the only account that can present it to the daemon
      */

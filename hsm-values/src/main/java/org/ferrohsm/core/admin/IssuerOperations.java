@@ -3,6 +3,7 @@
 package org.ferrohsm.core.admin;
 
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 
 /** JWT issuers (docs/spec/service.md). Durations are in seconds, and times in milliseconds since 1970. */
@@ -26,7 +27,9 @@ public interface IssuerOperations {
     enum KeyState {
         NEXT,
         ACTIVE,
-        RETIRED
+        RETIRED,
+        /** An imported HS256 secret, which only verifies. It has no public key and is not in the key set. */
+        LEGACY
     }
 
     /** A key of the key set, as a SubjectPublicKeyInfo. Its state is due to end at {@code until}. */
@@ -51,9 +54,31 @@ public interface IssuerOperations {
     /** A signed JWT. */
     record IssuedJwt(String token, String kid, long lifetime) {}
 
+    /** The result of checking a JWT. */
+    enum JwtVerdict {
+        VALID,
+        MALFORMED,
+        WRONG_ALGORITHM,
+        UNKNOWN_KEY,
+        BAD_SIGNATURE,
+        WRONG_ISSUER,
+        WRONG_AUDIENCE,
+        WRONG_SUBJECT,
+        EXPIRED,
+        NOT_YET_VALID;
+
+        @Override
+        public String toString() {
+            return name().toLowerCase(Locale.ROOT).replace('_', '-');
+        }
+    }
+
+    /** A checked JWT. {@code kid} is empty unless it names a known key. */
+    record CheckedJwt(JwtVerdict verdict, String kid) {}
+
     List<IssuerInfo> list(long session);
 
-    /** The issuer of this name, in whichever token it is. */
+    /** The issuer with this name or URL, in whichever token it is. */
     Optional<IssuerInfo> find(String name);
 
     /** For the SO. Approving an issuer also approves its rotations. */
@@ -76,4 +101,13 @@ public interface IssuerOperations {
 
     /** Signs a JWT for the client that {@code credential} belongs to. */
     IssuedJwt issue(String credential, String name, JwtOrder order);
+
+    /** For the SO: lets {@link #verify} accept tokens with the HS256 secret that this issuer replaces. */
+    void importSecret(long session, String name, String kid, byte[] secret, long keepFor);
+
+    /** Checks a JWT for {@code audience}, or for the issuer's first, and counts it in the audit log. */
+    CheckedJwt verify(String credential, String name, String jwt, Optional<String> audience);
+
+    /** Counts a JWT that a caller presented to the service. {@code credential} is one that the service keeps for that issuer. */
+    void recordCheck(String credential, String issuer, CheckedJwt jwt);
 }

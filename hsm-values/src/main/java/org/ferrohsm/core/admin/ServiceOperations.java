@@ -32,10 +32,10 @@ public interface ServiceOperations {
     /**
      * One use of a key.
      *
-     * @param operation SIGN, VERIFY, ENCRYPT, DECRYPT, REWRAP or DESTROY
+     * @param operation SIGN, VERIFY, ENCRYPT, DECRYPT, REWRAP, WRAP, UNWRAP or DESTROY
      * @param version 0 for the newest
-     * @param algorithm empty for the key's default
-     * @param extra the signature to verify, or the associated data of a cipher
+     * @param algorithm empty for the key's default; for UNWRAP, the type of the new key
+     * @param extra the signature to verify, the associated data of a cipher, or the label of the key to wrap or to create
      * @param prehashed whether {@code data} is a digest
      * @param der whether an ECDSA signature is DER; otherwise it is r and s
      */
@@ -85,6 +85,7 @@ public interface ServiceOperations {
             byte[] digest,
             byte[] encoded,
             List<CastVote> votes,
+            boolean allowsPasskeys,
             List<VotingPasskey> passkeys) {}
 
     /** A WebAuthn assertion that casts a vote; {@code verdict} is approve, deny or revoke. */
@@ -100,13 +101,28 @@ public interface ServiceOperations {
     /** Some records, newest first, and where to continue. */
     record RecordPage(List<RecordInfo> records, Optional<Long> next) {}
 
-    /** Figures for monitoring. All but {@code auditRecords} are about the client's token. */
+    /** Figures for monitoring. All but {@code log} are about the client's token. */
     record TokenStatus(
-            long auditRecords,
+            LogStatus log,
             long pendingRequests,
             Optional<Long> oldestPending,
             Optional<Long> nextExpiry,
             List<IssuerInfo> issuers) {}
+
+    /** The store's audit log. {@code uncoveredSince} is the time of the oldest record that no checkpoint covers. */
+    record LogStatus(long records, long covered, Optional<Long> uncoveredSince, List<AnchorState> anchors) {}
+
+    /** Whether an anchor could be reached at the last attempt, and how many checkpoints it lacks. */
+    record AnchorState(String name, boolean up, long pending) {}
+
+    /** A part of an export of the log, and where to continue. */
+    record ExportPart(String text, Optional<Long> next) {}
+
+    /** One part of the self-check. */
+    record CheckResult(String name, Optional<String> problem) {}
+
+    /** The results of a self-check, and when it ran. */
+    record CheckReport(long time, List<CheckResult> checks) {}
 
     /** Where a traced request is in the audit log. */
     record TraceRecord(UUID log, long seq) {}
@@ -157,5 +173,26 @@ public interface ServiceOperations {
     TokenStatus status(String credential);
 
     /** Records that the client is beginning a request with these W3C trace and span ids. */
-    TraceRecord trace(String credential, String trace, String span, String route);
+    TraceRecord trace(String credential, Trace trace, String route);
+
+    /** The last record about a key that a traced request has caused since record {@code from}. */
+    Optional<RecordInfo> tracedUse(String credential, Trace trace, long from);
+
+    /** What the policy would say to a call. Nothing is done. */
+    GovernanceOperations.Explanation explain(String credential, String label, Right operation, String algorithm);
+
+    /** A number that changes when the result of {@link #requests} does. */
+    long requestsVersion(String credential);
+
+    /** The newest checkpoint of the log. */
+    AuditOperations.SignedCheckpoint checkpoint(String credential);
+
+    /** A proof that one of the token's records is in the log. */
+    String prove(String credential, long seq);
+
+    /** A part of the log, which must have no records of other tokens. The first part is that from 0. */
+    ExportPart export(String credential, long from);
+
+    /** Runs the self-check, unless the last one is less than an hour old, or with {@code fresh}, a minute. */
+    CheckReport selfCheck(String credential, boolean fresh);
 }

@@ -135,12 +135,14 @@ public enum ConfigKey {
     SERVE_FOLDER(
             "serve.folder",
             "${config}/service",
-            "The service's files: tls.crt, tls.key, and certificate credentials in clients/."),
+            "The service's files: tls.crt, tls.key, and the credentials for certificates and JWTs in clients/."),
     SERVE_RATE(
             "serve.rate",
             "200",
             "How many calls a second one client can make to a service, with bursts of twice as many."),
     SERVE_CONNECTIONS("serve.connections", "512", "How many connections the service accepts at once."),
+    SERVE_CONCURRENCY("serve.concurrency", "64", "How many requests of one client a service works on at once."),
+    SERVE_TIMEOUT("serve.timeout", "30", "How many seconds the service waits for the daemon before it answers 503."),
     SERVE_OTLP(
             "serve.otlp", "", "An OpenTelemetry collector that takes traces over HTTP, such as http://localhost:4318."),
     SERVE_KMS_SOCKET(

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.bridge.limit;
 
+import java.util.UUID;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -75,6 +76,20 @@ public final class Throttle implements RunningCall.Scheduler, AutoCloseable {
         if (running) {
             running = false;
             user.queue(call).release();
+        }
+    }
+
+    @Override
+    public void slow() {
+        suspend();
+        call = Call.C_GenerateKeyPair;
+        awaitTurn();
+    }
+
+    @Override
+    public void actFor(UUID token, String client) {
+        if (user.quota().isLimited()) {
+            user.requireRoom(token, client);
         }
     }
 

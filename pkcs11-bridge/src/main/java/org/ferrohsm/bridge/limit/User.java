@@ -2,7 +2,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.bridge.limit;
 
+import java.util.Map;
 import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
@@ -12,6 +15,7 @@ import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.quota.Quota;
 import org.ferrohsm.core.quota.RunningCall;
 import org.ferrohsm.wire.Call;
+import org.jspecify.annotations.Nullable;
 
 /** What all connections of one user share. */
 public final class User {
@@ -38,11 +42,14 @@ public final class User {
             Call.C_VerifyFinal,
             Call.C_DigestFinal);
 
+    private record Client(@Nullable UUID token, String name) {}
+
     private final Quota quota;
     private final DaemonSettings.UserLimits limits;
     private final ProcessorShares.Share share;
     private final LongSupplier nanoTime;
     private final RecordBudget records;
+    private final Map<Client, RecordBudget> clientRecords = new ConcurrentHashMap<>();
     private final AtomicInteger connections = new AtomicInteger();
     private final Semaphore generating;
     private final Semaphore hashingPins;
@@ -88,8 +95,23 @@ public final class User {
         return throttle;
     }
 
-    void recorded() {
+    void recorded(@Nullable UUID token, String login) {
         records.spend();
+        RecordBudget ofClient = clientRecords.get(new Client(token, login));
+        if (ofClient != null) {
+            ofClient.spend();
+        }
+    }
+
+    /** Throws DEVICE_MEMORY if a client of the user's HTTP service has used up its share of the records. */
+    void requireRoom(UUID token, String client) {
+        int perDay = Math.max(1, limits.recordsPerDay() / Quota.CLIENT_SHARES);
+        if (clientRecords
+                .computeIfAbsent(new Client(token, client), absent -> new RecordBudget(perDay, nanoTime))
+                .isSpent()) {
+            throw Fault.DEVICE_MEMORY.because(client + " has reached its limit of " + perDay
+                    + " audit records a day: slow it down, or raise daemon.user.records-per-day");
+        }
     }
 
     /** Most calls cannot be paused once they run, so only a few run at once. Slow kinds queue apart, so that they do not hold up signatures. */

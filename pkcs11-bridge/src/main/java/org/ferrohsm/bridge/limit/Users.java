@@ -44,8 +44,8 @@ public final class Users {
     public void recorded(AuditEvent event) {
         Actor actor = event.caller();
         User user = actor == null ? null : byAccount.get(actor.account());
-        if (user != null) {
-            user.recorded();
+        if (actor != null && user != null) {
+            user.recorded(event.token(), actor.login());
         }
     }
 

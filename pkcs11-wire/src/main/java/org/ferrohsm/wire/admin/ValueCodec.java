@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.wire.admin;
 
+import java.lang.reflect.Constructor;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
@@ -28,6 +29,19 @@ final class ValueCodec {
         @Override
         protected RecordComponent[] computeValue(Class<?> type) {
             return type.getRecordComponents();
+        }
+    };
+
+    private static final ClassValue<Constructor<?>> CONSTRUCTORS = new ClassValue<>() {
+        @Override
+        protected Constructor<?> computeValue(Class<?> type) {
+            try {
+                return type.getConstructor(Arrays.stream(FIELDS.get(type))
+                        .map(RecordComponent::getType)
+                        .toArray(Class<?>[]::new));
+            } catch (NoSuchMethodException e) {
+                throw new IllegalStateException(type + " is not public", e);
+            }
         }
     };
 
@@ -121,14 +135,12 @@ final class ValueCodec {
 
     private static Object readRecord(Class<?> type, WireReader in, int maxItems) {
         RecordComponent[] fields = FIELDS.get(type);
-        Class<?>[] types = new Class<?>[fields.length];
         Object[] values = new Object[fields.length];
         for (int i = 0; i < fields.length; i++) {
-            types[i] = fields[i].getType();
             values[i] = read(fields[i].getGenericType(), in, maxItems);
         }
         try {
-            return type.getConstructor(types).newInstance(values);
+            return CONSTRUCTORS.get(type).newInstance(values);
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException("cannot create a " + type, e);
         }

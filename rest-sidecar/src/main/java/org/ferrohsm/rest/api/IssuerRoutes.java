@@ -6,9 +6,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.function.Function;
 import org.ferrohsm.core.admin.IssuerOperations;
+import org.ferrohsm.core.admin.IssuerOperations.CheckedJwt;
 import org.ferrohsm.core.admin.IssuerOperations.IssuedJwt;
 import org.ferrohsm.core.admin.IssuerOperations.IssuerInfo;
 import org.ferrohsm.core.admin.IssuerOperations.JwtOrder;
+import org.ferrohsm.core.admin.IssuerOperations.JwtVerdict;
+import org.ferrohsm.core.admin.IssuerOperations.KeyState;
 import org.ferrohsm.core.text.Jwk;
 import org.ferrohsm.rest.http.Exchange;
 import org.ferrohsm.rest.http.Fields;
@@ -22,6 +25,7 @@ import org.ferrohsm.rest.http.Sha256;
 public record IssuerRoutes(IssuerOperations issuers) {
     public void addTo(Router router) {
         router.add("POST", "/api/v1/issuers/{name}/tokens", this::issue);
+        router.add("POST", "/api/v1/issuers/{name}/verify", this::verify);
         router.publish("/issuers/{name}/jwks.json", call -> document(call, IssuerRoutes::keySet));
         router.publish(
                 "/issuers/{name}/.well-known/openid-configuration", call -> document(call, IssuerRoutes::discovery));
@@ -42,6 +46,20 @@ public record IssuerRoutes(IssuerOperations issuers) {
                 Json.object().put("token", jwt.token()).put("kid", jwt.kid()).put("expiresIn", jwt.lifetime()));
     }
 
+    private Reply verify(Exchange call) {
+        Fields body = call.fields("token", "audience");
+        String token = body.text("token");
+        CheckedJwt jwt = issuers.verify(call.credential(), call.variable("name"), token, body.optionalText("audience"));
+        ObjectNode view = Json.object()
+                .put("valid", jwt.verdict() == JwtVerdict.VALID)
+                .put("verdict", jwt.verdict().toString());
+        return Reply.json(
+                jwt.verdict() == JwtVerdict.VALID
+                        ? view.put("kid", jwt.kid())
+                                .set("claims", Json.parse(Fields.base64("token", token.split("\\.", 3)[1])))
+                        : view);
+    }
+
     private Reply document(Exchange call, Function<IssuerInfo, JsonNode> content) {
         IssuerInfo issuer = issuers.find(call.variable("name"))
                 .orElseThrow(() -> Problem.notFound("there is no issuer with that name"));
@@ -60,7 +78,9 @@ public record IssuerRoutes(IssuerOperations issuers) {
                 .set(
                         "keys",
                         Json.array(
-                                issuer.keys(),
+                                issuer.keys().stream()
+                                        .filter(key -> key.state() != KeyState.LEGACY)
+                                        .toList(),
                                 key -> KeyRoutes.jwk(key.publicKey(), key.kid())
                                         .put("use", "sig")
                                         .put("alg", issuer.settings().algorithm())));

@@ -95,6 +95,7 @@ public record RequestRoutes(ServiceOperations service) {
                 .put("description", request.description())
                 .put("purpose", request.purpose())
                 .put("quorum", request.quorum())
+                .put("allowsPasskeys", request.allowsPasskeys())
                 .put("uses", request.uses())
                 .put("opened", Json.time(request.opened()))
                 .put("until", Json.time(request.until()))

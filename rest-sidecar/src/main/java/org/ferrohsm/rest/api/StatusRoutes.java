@@ -9,21 +9,21 @@ import org.ferrohsm.core.admin.ClientOperations.Client;
 import org.ferrohsm.core.admin.IssuerOperations.IssuerInfo;
 import org.ferrohsm.core.admin.IssuerOperations.IssuerSettings;
 import org.ferrohsm.core.admin.ServiceOperations;
+import org.ferrohsm.core.admin.ServiceOperations.CheckReport;
 import org.ferrohsm.core.admin.ServiceOperations.Identity;
-import org.ferrohsm.core.admin.ServiceOperations.RecordInfo;
-import org.ferrohsm.core.admin.ServiceOperations.RecordPage;
 import org.ferrohsm.core.admin.ServiceOperations.TokenStatus;
 import org.ferrohsm.rest.http.Exchange;
 import org.ferrohsm.rest.http.Json;
 import org.ferrohsm.rest.http.Reply;
 import org.ferrohsm.rest.http.Router;
 
-/** Who the caller is, how its token is doing, and what has happened to it. */
+/** Who the caller is, and how its token is doing. */
 public record StatusRoutes(ServiceOperations service) {
     public void addTo(Router router) {
         router.add("GET", "/api/v1/whoami", this::whoami);
         router.add("GET", "/api/v1/status", this::status);
-        router.add("GET", "/api/v1/audit/records", this::records);
+        router.add("GET", "/api/v1/self-check", call -> selfCheck(call, false));
+        router.add("POST", "/api/v1/self-check", call -> selfCheck(call, true));
     }
 
     private Reply whoami(Exchange call) {
@@ -45,8 +45,17 @@ public record StatusRoutes(ServiceOperations service) {
     private Reply status(Exchange call) {
         TokenStatus status = service.status(call.credential());
         ObjectNode view = Json.object()
-                .put("auditRecords", status.auditRecords())
+                .put("auditRecords", status.log().records())
+                .put("checkpointRecords", status.log().covered())
                 .put("pendingRequests", status.pendingRequests());
+        view.set(
+                "anchors",
+                Json.array(
+                        status.log().anchors(),
+                        anchor -> Json.object()
+                                .put("name", anchor.name())
+                                .put("up", anchor.up())
+                                .put("pending", anchor.pending())));
         return Reply.json(view.set("issuers", Json.array(status.issuers(), StatusRoutes::issuer)));
     }
 
@@ -66,24 +75,20 @@ public record StatusRoutes(ServiceOperations service) {
                                         .put("until", Json.time(key.until()))));
     }
 
-    private Reply records(Exchange call) {
-        RecordPage page = service.records(
-                call.credential(),
-                call.query("search").orElse(""),
-                call.number("cursor", 0, Long.MAX_VALUE).orElse(Long.MAX_VALUE),
-                call.number("limit", 1, 1000).orElse(100L));
-        return Reply.json(Json.page(page.records(), StatusRoutes::record, page.next()));
-    }
-
-    private static JsonNode record(RecordInfo record) {
-        ObjectNode view = Json.object()
-                .put("seq", record.seq())
-                .put("time", Json.time(record.time()))
-                .put("operation", record.operation())
-                .put("result", record.result())
-                .put("actor", record.actor());
-        ObjectNode details = view.putObject("details");
-        record.details().forEach(detail -> details.put(detail.name(), detail.value()));
-        return view;
+    private Reply selfCheck(Exchange call, boolean fresh) {
+        CheckReport report = service.selfCheck(call.credential(), fresh);
+        return Reply.json(Json.object()
+                .put(
+                        "ok",
+                        report.checks().stream()
+                                .allMatch(check -> check.problem().isEmpty()))
+                .put("time", Json.time(report.time()))
+                .set("checks", Json.array(report.checks(), check -> {
+                    ObjectNode item = Json.object()
+                            .put("name", check.name())
+                            .put("ok", check.problem().isEmpty());
+                    check.problem().ifPresent(problem -> item.put("problem", problem));
+                    return item;
+                })));
     }
 }

@@ -49,9 +49,8 @@ record Dispatcher(
         UUID id = UUID.randomUUID();
         if (problem.status() >= 500) {
             log.failed(id, failure);
-        } else if (problem.status() == 401) {
-            metrics.authenticationFailed();
         }
+        metrics.failed(problem);
         Reply reply = Vault.serves(exchange) ? Vault.error(problem) : problem.reply(id);
         return problem.status() == 405 ? reply.header("Allow", router.allowed(exchange)) : reply;
     }

@@ -103,6 +103,8 @@ public final class Main {
             }
             try (Service service =
                     new Service(settings, daemon.administration(), log, Clock.systemUTC(), System::nanoTime)) {
+                service.warmUp();
+                service.start();
                 welcome(settings, service);
                 while (!stopping.await(REFRESH_SECONDS, TimeUnit.SECONDS)) {
                     if (own != null) {

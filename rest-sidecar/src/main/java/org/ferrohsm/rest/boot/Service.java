@@ -8,48 +8,70 @@ import java.security.SecureRandom;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
+import java.util.Timer;
+import java.util.TimerTask;
 import java.util.function.LongSupplier;
 import javax.net.ssl.SSLContext;
 import org.ferrohsm.core.admin.Administration;
+import org.ferrohsm.core.admin.IssuerOperations;
 import org.ferrohsm.core.admin.ServiceOperations;
+import org.ferrohsm.rest.api.AuditRoutes;
 import org.ferrohsm.rest.api.IssuerRoutes;
 import org.ferrohsm.rest.api.KeyRoutes;
 import org.ferrohsm.rest.api.OperationRoutes;
+import org.ferrohsm.rest.api.RequestEvents;
 import org.ferrohsm.rest.api.RequestRoutes;
 import org.ferrohsm.rest.api.StatusRoutes;
 import org.ferrohsm.rest.http.Router;
+import org.ferrohsm.rest.http.Waits;
 import org.ferrohsm.rest.http.WebServer;
 import org.ferrohsm.rest.identity.Authenticator;
 import org.ferrohsm.rest.identity.CertificateClients;
+import org.ferrohsm.rest.identity.JwtClients;
 import org.ferrohsm.rest.kms.KmsPlugin;
 import org.ferrohsm.rest.page.StaticFiles;
 import org.ferrohsm.rest.tls.ServerCertificate;
+import org.ferrohsm.rest.transit.LoginRoutes;
 import org.ferrohsm.rest.transit.SystemRoutes;
+import org.ferrohsm.rest.transit.TransitDeletion;
 import org.ferrohsm.rest.transit.TransitKeys;
 import org.ferrohsm.rest.transit.TransitOperations;
+import org.ferrohsm.rest.watch.DaemonCalls;
 import org.ferrohsm.rest.watch.Health;
 import org.ferrohsm.rest.watch.Log;
 import org.ferrohsm.rest.watch.Metrics;
+import org.ferrohsm.rest.watch.OperationMetrics;
 import org.ferrohsm.rest.watch.Traces;
 import org.jspecify.annotations.Nullable;
 
 /** The running service, wired by hand. */
 final class Service implements AutoCloseable {
+    private static final long TICK_MILLIS = 500;
+
     private final Settings settings;
     private final Log log;
     private final WebServer server;
     private final ServerCertificate certificate;
     private final CertificateClients clients;
+    private final JwtClients jwts;
+    private final Waits waits;
+    private final DaemonCalls calls;
+    private final Clock clock;
+    private final Timer timer = new Timer("ferrohsm-deadlines", true);
+    private final Dispatcher dispatcher;
+    private final ServiceOperations service;
     private final Health health;
     private final Optional<Traces> traces;
-    private final @Nullable WebServer kms;
+
     private final Router router = new Router();
     private final String url;
     private final int mtlsPort;
+    private @Nullable WebServer kms;
 
     Service(Settings settings, Administration hsm, Log log, Clock clock, LongSupplier nanos) throws IOException {
         this.settings = settings;
         this.log = log;
+        this.clock = clock;
         certificate = new ServerCertificate(settings.folder());
         clients = new CertificateClients(settings.folder().resolve("clients"));
         SSLContext tls = null;
@@ -64,31 +86,60 @@ final class Service implements AutoCloseable {
                 ? server.listen(settings.listenMtls().get(), tls, true)
                 : 0;
 
-        ServiceOperations service = hsm.service();
+        OperationMetrics operations = new OperationMetrics();
+        calls = new DaemonCalls(settings.timeout(), operations, nanos);
+        service = calls.watch(ServiceOperations.class, hsm.service());
+        IssuerOperations issuers = calls.watch(IssuerOperations.class, hsm.issuers());
+        jwts = new JwtClients(settings.folder().resolve("clients"), issuers, log, clock, nanos);
+        waits = new Waits(settings.connections() / 2);
         health = new Health(service, log, nanos);
         traces = settings.collector().map(collector -> new Traces(collector, service, log, clock));
-        Metrics metrics = new Metrics(service, health, certificate::expiry, clock);
-        new OperationRoutes(service, url).addTo(router);
-        new IssuerRoutes(hsm.issuers()).addTo(router);
+        Metrics metrics = new Metrics(service, operations, health, certificate::expiry, clock);
+        addRoutes(issuers, metrics);
+        dispatcher = new Dispatcher(
+                router,
+                new Authenticator(service, clients, jwts, settings.rate(), settings.concurrency(), nanos),
+                metrics,
+                traces,
+                log,
+                nanos);
+        timer.schedule(
+                new TimerTask() {
+                    @Override
+                    public void run() {
+                        calls.interruptOverdue();
+                        server.closeOverdue();
+                    }
+                },
+                TICK_MILLIS,
+                TICK_MILLIS);
+    }
+
+    private void addRoutes(IssuerOperations issuers, Metrics metrics) {
+        new OperationRoutes(service, url, waits).addTo(router);
+        new IssuerRoutes(issuers).addTo(router);
         new TransitOperations(service, url, new SecureRandom()).addTo(router);
         new KeyRoutes(service).addTo(router);
         new RequestRoutes(service).addTo(router);
         new StatusRoutes(service).addTo(router);
+        new AuditRoutes(service).addTo(router);
+        new RequestEvents(service, waits).addTo(router);
         new TransitKeys(service).addTo(router);
+        new TransitDeletion(service, url).addTo(router);
+        new LoginRoutes(service, jwts, clients, clock).addTo(router);
         new SystemRoutes(service, health::requireReady, clock).addTo(router);
         health.addTo(router);
         metrics.addTo(router);
         StaticFiles.addTo(router);
+    }
 
+    void warmUp() throws IOException {
+        WarmUp.run(health);
+    }
+
+    void start() throws IOException {
         refresh();
-        server.start(
-                new Dispatcher(
-                        router,
-                        new Authenticator(service, clients, settings.rate(), nanos),
-                        metrics,
-                        traces,
-                        log,
-                        nanos)::answer);
+        server.start(dispatcher::answer);
         kms = settings.kmsSocket().isPresent() ? startKms(settings, service, log) : null;
     }
 
@@ -133,15 +184,22 @@ final class Service implements AutoCloseable {
         } catch (IOException e) {
             log.say("kept the old certificate: " + e.getMessage());
         }
+        clients.outdatedLists(clock.instant())
+                .forEach(issuer -> log.say("the revocation list of " + issuer + " is out of date: replace it"));
+        jwts.reload();
         traces.ifPresent(Traces::exportInBackground);
         health.check();
     }
 
     @Override
     public void close() throws IOException {
+        WebServer plugin = kms;
         try (server;
-                kms) {
+                plugin) {
             log.say("stopping");
+            waits.stop();
+        } finally {
+            timer.cancel();
         }
         traces.ifPresent(last -> last.export().join());
     }

@@ -5,6 +5,7 @@ package org.ferrohsm.rest.boot;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 import org.ferrohsm.core.boot.ConfigKey;
@@ -19,6 +20,8 @@ record Settings(
         Path folder,
         int rate,
         int connections,
+        int concurrency,
+        Duration timeout,
         Optional<URI> collector,
         Optional<Path> kmsSocket,
         String kmsKey) {
@@ -34,6 +37,8 @@ record Settings(
                 config.path(ConfigKey.SERVE_FOLDER),
                 number(config, ConfigKey.SERVE_RATE),
                 number(config, ConfigKey.SERVE_CONNECTIONS),
+                number(config, ConfigKey.SERVE_CONCURRENCY),
+                Duration.ofSeconds(number(config, ConfigKey.SERVE_TIMEOUT)),
                 address(config, ConfigKey.SERVE_OTLP),
                 Optional.of(config.path(ConfigKey.SERVE_KMS_SOCKET))
                         .filter(path -> !path.toString().isEmpty()),

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.security.cert.X509Certificate;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -17,20 +18,25 @@ import java.util.function.IntConsumer;
 import org.eclipse.jetty.http.HttpException;
 import org.eclipse.jetty.io.EndPoint;
 import org.eclipse.jetty.server.Request;
+import org.ferrohsm.core.admin.Trace;
 import org.jspecify.annotations.Nullable;
 
-/** A request. Its body is read only when a route asks for it, after the caller has been authenticated. */
+/** A request. Its body is read only when a route asks for it. */
 public final class Exchange {
     private static final int MAX_BODY = 1 << 20;
+    private static final int MAX_LOGIN_BODY = 32 * 1024;
     private static final int CHUNK = 2048;
     private static final long BODY_DEADLINE = TimeUnit.SECONDS.toNanos(30);
 
     private final Request request;
     private Map<String, String> variables = Map.of();
-    private @Nullable String credential;
+    private final Runnable onAuthenticated;
+    private final List<Runnable> cleanUps = new ArrayList<>(2);
+    private @Nullable Principal caller;
     private IntConsumer meter = calls -> {};
 
-    Exchange(Request request) {
+    Exchange(Request request, Runnable onAuthenticated) {
+        this.onAuthenticated = onAuthenticated;
         this.request = request;
     }
 
@@ -65,13 +71,33 @@ public final class Exchange {
     }
 
     /** Sets the caller's credential, and what counts its calls. */
-    public void authenticated(String secret, IntConsumer rateLimit) {
-        credential = secret;
+    public void authenticated(Principal who, IntConsumer rateLimit) {
+        caller = who;
+        onAuthenticated.run();
         meter = rateLimit;
     }
 
     public String credential() {
-        return Objects.requireNonNull(credential, "the route is public");
+        return caller().credential();
+    }
+
+    public Principal caller() {
+        return Objects.requireNonNull(caller, "the route is public");
+    }
+
+    /** Makes the request's calls to the daemon part of a trace. */
+    public void traced(Trace trace) {
+        caller = new Principal(trace.attachTo(credential()), caller().until());
+    }
+
+    /** Runs {@code cleanUp} once the reply is complete, which for a stream is long after its route has returned. */
+    public void whenAnswered(Runnable cleanUp) {
+        cleanUps.add(cleanUp);
+    }
+
+    void answered() {
+        cleanUps.forEach(Runnable::run);
+        cleanUps.clear();
     }
 
     /** Counts calls against the client's rate limit. */
@@ -134,13 +160,22 @@ public final class Exchange {
     }
 
     public byte[] body() {
-        requireSize(request.getLength());
+        return body(MAX_BODY);
+    }
+
+    /** The body of a request that has no credential yet. */
+    public byte[] loginBody() {
+        return body(MAX_LOGIN_BODY);
+    }
+
+    private byte[] body(int limit) {
+        requireSize(request.getLength(), limit);
         ByteArrayOutputStream body = new ByteArrayOutputStream();
         byte[] chunk = new byte[CHUNK];
         try (InputStream in = Request.asInputStream(request)) {
             for (int length = in.read(chunk); length >= 0; length = in.read(chunk)) {
                 body.write(chunk, 0, length);
-                requireSize(body.size());
+                requireSize(body.size(), limit);
                 if (System.nanoTime() - request.getHeadersNanoTime() > BODY_DEADLINE) {
                     throw new Problem(408, "timeout", "the body did not arrive within 30 seconds");
                 }
@@ -151,9 +186,14 @@ public final class Exchange {
         return body.toByteArray();
     }
 
-    private static void requireSize(long length) {
-        if (length > MAX_BODY) {
-            throw new Problem(413, "too-large", "a body can have at most 1 MiB: sign a digest, or encrypt a data key");
+    private static void requireSize(long length, int limit) {
+        if (length > limit) {
+            throw new Problem(
+                    413,
+                    "too-large",
+                    limit == MAX_BODY
+                            ? "a body can have at most 1 MiB: sign a digest, or encrypt a data key"
+                            : "a login can have at most 32 KiB");
         }
     }
 }

@@ -13,19 +13,25 @@ public final class Problem extends RuntimeException {
 
     private final int status;
     private final String code;
+    private final String reason;
 
     public Problem(int status, String code, String detail) {
+        this(status, code, code, detail);
+    }
+
+    private Problem(int status, String code, String reason, String detail) {
         super(detail, null, false, false);
         this.status = status;
         this.code = code;
+        this.reason = reason;
     }
 
     public static Problem invalid(String detail) {
         return new Problem(400, "invalid-request", detail);
     }
 
-    public static Problem unauthenticated(String detail) {
-        return new Problem(401, "unauthenticated", detail);
+    public static Problem unauthenticated(String reason, String detail) {
+        return new Problem(401, "unauthenticated", reason, detail);
     }
 
     public static Problem notFound(String detail) {
@@ -43,14 +49,9 @@ public final class Problem extends RuntimeException {
                     ATTRIBUTE_READ_ONLY,
                     ATTRIBUTE_TYPE_INVALID,
                     ATTRIBUTE_VALUE_INVALID,
-                    DATA_INVALID,
-                    DATA_LEN_RANGE,
                     KEY_SIZE_RANGE,
-                    KEY_TYPE_INCONSISTENT,
                     KEY_INDIGESTIBLE,
                     KEY_NOT_NEEDED,
-                    KEY_FUNCTION_NOT_PERMITTED,
-                    MECHANISM_INVALID,
                     MECHANISM_PARAM_INVALID,
                     SIGNATURE_INVALID,
                     SIGNATURE_LEN_RANGE,
@@ -63,12 +64,14 @@ public final class Problem extends RuntimeException {
                     DOMAIN_PARAMS_INVALID,
                     CURVE_NOT_SUPPORTED,
                     PUBLIC_KEY_INVALID -> invalid(detail);
+            case KEY_TYPE_INCONSISTENT, KEY_FUNCTION_NOT_PERMITTED, DATA_INVALID, DATA_LEN_RANGE, MECHANISM_INVALID ->
+                new Problem(422, "unsuitable", detail);
             case ENCRYPTED_DATA_INVALID, ENCRYPTED_DATA_LEN_RANGE, WRAPPED_KEY_INVALID, WRAPPED_KEY_LEN_RANGE ->
                 new Problem(
-                        400,
+                        422,
                         "invalid-ciphertext",
                         "the ciphertext is damaged, or was made with another key or other associated data");
-            case PIN_INCORRECT, PIN_INVALID, PIN_LEN_RANGE, PIN_LOCKED -> unauthenticated(detail);
+            case PIN_INCORRECT, PIN_INVALID, PIN_LEN_RANGE, PIN_LOCKED -> unauthenticated("credential", detail);
             case ACTION_PROHIBITED, ATTRIBUTE_SENSITIVE, KEY_NOT_WRAPPABLE, KEY_UNEXTRACTABLE ->
                 new Problem(403, "forbidden", detail);
             case FUNCTION_REJECTED -> new Problem(403, "rejected", detail);
@@ -127,6 +130,11 @@ public final class Problem extends RuntimeException {
 
     public int status() {
         return status;
+    }
+
+    /** A label for metrics: the code or, for a 401, what was refused. */
+    public String reason() {
+        return reason;
     }
 
     public String detail() {

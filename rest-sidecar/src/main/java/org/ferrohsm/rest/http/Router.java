@@ -44,7 +44,12 @@ public final class Router {
 
     /** Adds a document that anybody can get. */
     public void publish(String path, Function<Exchange, Reply> handler) {
-        entries.add(new Entry(split(path), new Route("GET", path, true, handler)));
+        publish("GET", path, handler);
+    }
+
+    /** Adds a route that needs no credential. */
+    public void publish(String method, String path, Function<Exchange, Reply> handler) {
+        entries.add(new Entry(split(path), new Route(method, path, true, handler)));
     }
 
     public List<Route> routes() {
@@ -53,7 +58,7 @@ public final class Router {
 
     /** Finds a request's route and sets its variables. */
     public Route find(Exchange exchange) {
-        if (AMBIGUOUS.matcher(exchange.path()).find()) {
+        if (isAmbiguous(exchange.path())) {
             throw Problem.invalid("the path has a semicolon, a dot segment or a needless escape");
         }
         String[] path = split(exchange.path());
@@ -90,6 +95,12 @@ public final class Router {
             }
         }
         return variables;
+    }
+
+    /** The pattern is slow, and few paths need it. */
+    private static boolean isAmbiguous(String path) {
+        return (path.contains(";") || path.contains("%") || path.contains("/."))
+                && AMBIGUOUS.matcher(path).find();
     }
 
     private static String[] split(String path) {

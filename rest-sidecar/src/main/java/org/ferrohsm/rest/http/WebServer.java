@@ -16,11 +16,14 @@ import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.function.IntPredicate;
 import javax.net.ssl.SSLContext;
 import org.eclipse.jetty.http2.server.HTTP2CServerConnectionFactory;
+import org.eclipse.jetty.io.Connection;
 import org.eclipse.jetty.server.Handler;
 import org.eclipse.jetty.server.HttpConfiguration;
 import org.eclipse.jetty.server.HttpConnectionFactory;
+import org.eclipse.jetty.server.LocalConnector;
 import org.eclipse.jetty.server.NetworkConnectionLimit;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
@@ -43,12 +46,14 @@ public final class WebServer implements AutoCloseable {
     private static final long IDLE_AT_SHUTDOWN_MILLIS = 200;
 
     private final Server server;
+    private final WaitingConnections waiting;
     private final List<SslContextFactory> secured = new ArrayList<>();
 
     /** Each connection can have a thread, so slow callers cannot starve the others. */
     public WebServer(int connections) {
         server = new Server(new QueuedThreadPool(connections + SPARE_THREADS));
         server.addBean(new NetworkConnectionLimit(connections, server));
+        waiting = new WaitingConnections(connections);
         server.setStopTimeout(TIMEOUT_MILLIS);
         server.setErrorHandler((request, response, done) -> {
             int status = response.getStatus();
@@ -60,7 +65,9 @@ public final class WebServer implements AutoCloseable {
                                     status,
                                     "invalid-request",
                                     "the request's path or headers are malformed or too long");
-            problem.reply(UUID.randomUUID()).send(response, done);
+            Reply reply = problem.reply(UUID.randomUUID());
+            reply.begin(response);
+            reply.finish(response, done);
             return true;
         });
     }
@@ -74,6 +81,7 @@ public final class WebServer implements AutoCloseable {
         config.setHeaderCacheSize(0);
         config.addCustomizer(new SecureRequestCustomizer(false));
         HttpConnectionFactory http = new HttpConnectionFactory(config);
+        http.addBean(waiting);
         ServerConnector connector = tls == null
                 ? new ServerConnector(server, 1, -1, http)
                 : new ServerConnector(
@@ -112,19 +120,49 @@ public final class WebServer implements AutoCloseable {
     public void start(Function<Exchange, Reply> application) throws IOException {
         server.setHandler(new GracefulHandler(new Handler.Abstract() {
             @Override
-            public boolean handle(Request request, Response response, Callback done) {
-                Reply reply = application.apply(new Exchange(request));
-                if (!request.consumeAvailable()) {
-                    reply.header("Connection", "close");
+            public boolean handle(Request request, Response response, Callback done) throws IOException {
+                Connection connection = request.getConnectionMetaData().getConnection();
+                Exchange exchange = new Exchange(request, () -> waiting.busy(connection));
+                Reply reply;
+                try {
+                    reply = application.apply(exchange);
+                    if (!request.consumeAvailable()) {
+                        reply.header("Connection", "close");
+                    }
+                    reply.begin(response);
+                } finally {
+                    exchange.answered();
+                    waiting.answered(connection);
                 }
-                reply.send(response, done);
+                reply.finish(response, done);
                 return true;
             }
         }));
         try {
             server.start();
         } catch (Exception e) {
-            throw new IOException("cannot start the HTTP server: " + e, e);
+            throw new IOException("cannot start the HTTP server: " + Causes.of(e), e);
+        }
+    }
+
+    /** Closes the connections that are taking too long to send a request. */
+    public void closeOverdue() {
+        waiting.closeOverdue();
+    }
+
+    /** Answers a request in memory, for as long as {@code goOn} accepts the count. */
+    public void rehearse(String request, IntPredicate goOn, Function<Exchange, Reply> application) throws IOException {
+        LocalConnector connector = new LocalConnector(server);
+        server.addConnector(connector);
+        server.setStopTimeout(0);
+        start(application);
+        try (LocalConnector.LocalEndPoint connection = connector.connect()) {
+            int count = 0;
+            do {
+                connection.addInput(request);
+            } while (connection.getResponse() != null && goOn.test(++count));
+        } catch (Exception e) {
+            throw new IOException("the HTTP server failed a test request: " + Causes.of(e), e);
         }
     }
 
@@ -174,7 +212,7 @@ public final class WebServer implements AutoCloseable {
                 factory.reload(same -> same.setSslContext(tls));
             }
         } catch (Exception e) {
-            throw new IOException("cannot use the new certificate: " + e, e);
+            throw new IOException("cannot use the new certificate: " + Causes.of(e), e);
         }
     }
 

@@ -7,6 +7,7 @@ import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -15,12 +16,13 @@ import org.ferrohsm.core.admin.ServiceOperations;
 import org.ferrohsm.core.admin.ServiceOperations.Identity;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.rest.http.Exchange;
+import org.ferrohsm.rest.http.Principal;
 import org.ferrohsm.rest.http.Problem;
 import org.ferrohsm.rest.http.Reply;
 import org.ferrohsm.rest.http.Sha256;
 
 /**
- * Finds a request's credential and applies its client's rate limit. The daemon checks the credential again in every call;
+ * Finds a request's credential and applies its client's limits. The daemon checks the credential again in every call;
  * what is remembered here only says whose limit applies.
  */
 public final class Authenticator {
@@ -29,20 +31,29 @@ public final class Authenticator {
 
     private final ServiceOperations service;
     private final CertificateClients certificates;
-    private final Supplier<RateLimit> newLimit;
-    private final Map<String, RateLimit> byClient = new ConcurrentHashMap<>();
-    private final Map<ByteBuffer, RateLimit> byCredential = new ConcurrentHashMap<>();
+    private final JwtClients jwts;
+    private final Supplier<ClientLimits> newLimit;
+    private final Map<String, ClientLimits> byClient = new ConcurrentHashMap<>();
+    private final Map<ByteBuffer, ClientLimits> byCredential = new ConcurrentHashMap<>();
 
-    public Authenticator(ServiceOperations service, CertificateClients certificates, int rate, LongSupplier nanos) {
+    public Authenticator(
+            ServiceOperations service,
+            CertificateClients certificates,
+            JwtClients jwts,
+            int rate,
+            int concurrency,
+            LongSupplier nanos) {
+        this.jwts = jwts;
         this.service = service;
         this.certificates = certificates;
-        this.newLimit = () -> new RateLimit(rate, nanos);
+        this.newLimit = () -> new ClientLimits(rate, concurrency, nanos);
     }
 
     public Reply authenticated(Exchange exchange, Function<Exchange, Reply> handler) {
-        String credential = credential(exchange);
+        Principal caller = caller(exchange);
+        String credential = caller.credential();
         ByteBuffer digest = ByteBuffer.wrap(Sha256.of(credential));
-        RateLimit limit = byCredential.get(digest);
+        ClientLimits limit = byCredential.get(digest);
         if (limit == null) {
             Identity identity = service.identify(credential);
             limit = byClient.computeIfAbsent(
@@ -52,8 +63,9 @@ public final class Authenticator {
             }
             byCredential.put(digest, limit);
         }
-        limit.admit();
-        exchange.authenticated(credential, limit::charge);
+        limit.enter();
+        exchange.whenAnswered(limit::leave);
+        exchange.authenticated(caller, limit::charge);
         try {
             return handler.apply(exchange);
         } catch (HsmException | Problem e) {
@@ -63,29 +75,30 @@ public final class Authenticator {
         }
     }
 
-    private String credential(Exchange exchange) {
+    private Principal caller(Exchange exchange) {
         List<String> tokens = new ArrayList<>(exchange.headers("X-Vault-Token"));
         exchange.headers("Authorization")
                 .forEach(value -> tokens.add(
                         value.regionMatches(true, 0, BEARER, 0, BEARER.length())
                                 ? value.substring(BEARER.length()).strip()
                                 : ""));
+        tokens.remove(LoginToken.FOR_CERTIFICATE);
         List<X509Certificate> chain = exchange.certificates();
         if (tokens.size() > (chain.isEmpty() ? 1 : 0)) {
             throw Problem.invalid("the request has more than one credential");
         }
         if (!chain.isEmpty()) {
-            // A browser would present its certificate for any site that asks it to.
-            if (exchange.header("Origin").isPresent()
-                    || exchange.header("Sec-Fetch-Site").isPresent()) {
-                throw new Problem(403, "forbidden", "browsers cannot use client certificates here");
-            }
-            return certificates.credential(chain);
+            return certificates.caller(exchange);
         }
-        if (tokens.isEmpty() || !tokens.get(0).startsWith("fhsm_")) {
-            throw Problem.unauthenticated(
-                    "send an API token from `ferrohsm client token` as Authorization: Bearer fhsm_...");
+        String token = tokens.isEmpty() ? "" : tokens.get(0);
+        // After a space, the daemon would expect a trace.
+        if (token.startsWith("fhsm_") && !token.contains(" ")) {
+            return new Principal(token, Optional.empty());
         }
-        return tokens.get(0);
+        if (token.contains(".")) {
+            return jwts.caller(token);
+        }
+        throw Problem.unauthenticated(
+                "missing", "send an API token from `ferrohsm client token`, or a JWT, as Authorization: Bearer");
     }
 }

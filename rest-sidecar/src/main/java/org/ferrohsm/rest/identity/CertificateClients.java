@@ -14,11 +14,14 @@ import java.security.KeyStore;
 import java.security.cert.CRL;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
+import java.security.cert.X509CRL;
 import java.security.cert.X509Certificate;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
@@ -27,6 +30,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509TrustManager;
+import org.ferrohsm.rest.http.Causes;
+import org.ferrohsm.rest.http.Exchange;
+import org.ferrohsm.rest.http.Principal;
 import org.ferrohsm.rest.http.Problem;
 import org.ferrohsm.rest.tls.Pem;
 
@@ -69,12 +75,28 @@ public final class CertificateClients {
             }
         } catch (IOException | UncheckedIOException e) {
             loaded = Loaded.NOTHING;
-            throw new IOException("no client certificate is accepted until this is fixed: " + e, e);
+            throw new IOException("no client certificate is accepted until this is fixed: " + Causes.of(e), e);
         }
     }
 
-    /** The credential of the one client that a chain identifies. */
-    String credential(List<X509Certificate> chain) {
+    /** The issuers whose revocation list should have been replaced by now. It still applies. */
+    public List<String> outdatedLists(Instant now) {
+        return loaded.revoked.stream()
+                .map(X509CRL.class::cast)
+                .filter(list -> list.getNextUpdate() != null
+                        && list.getNextUpdate().toInstant().isBefore(now))
+                .map(list -> list.getIssuerX500Principal().getName())
+                .toList();
+    }
+
+    /** The one client that a request's certificate identifies. */
+    public Principal caller(Exchange exchange) {
+        // A browser would present its certificate for any site that asks it to.
+        if (exchange.header("Origin").isPresent()
+                || exchange.header("Sec-Fetch-Site").isPresent()) {
+            throw new Problem(403, "forbidden", "browsers cannot use client certificates here");
+        }
+        List<X509Certificate> chain = exchange.certificates();
         Loaded now = loaded;
         Set<String> names = names(chain.get(0));
         List<Binding> found = now.bindings.stream()
@@ -85,9 +107,9 @@ public final class CertificateClients {
             throw unknown();
         }
         if (found.size() > 1) {
-            throw Problem.unauthenticated("the certificate matches several clients");
+            throw Problem.unauthenticated("certificate", "the certificate matches several clients");
         }
-        return found.get(0).credential;
+        return new Principal(found.get(0).credential, Optional.empty());
     }
 
     private static Set<String> names(X509Certificate certificate) {
@@ -105,6 +127,7 @@ public final class CertificateClients {
 
     private static Problem unknown() {
         return Problem.unauthenticated(
+                "certificate",
                 "the certificate is expired, revoked, or not that of a client: see `ferrohsm client certificate`");
     }
 

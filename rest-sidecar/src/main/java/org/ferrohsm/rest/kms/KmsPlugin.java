@@ -30,7 +30,7 @@ public record KmsPlugin(ServiceOperations service, String label, Path tokenFile,
 
     /** gRPC's codes for HTTP's. */
     private static final Map<Integer, String> CODES =
-            Map.of(400, "3", 401, "16", 403, "7", 404, "5", 405, "12", 409, "9", 503, "14");
+            Map.of(400, "3", 422, "3", 401, "16", 403, "7", 404, "5", 405, "12", 409, "9", 503, "14");
 
     private static final String INTERNAL = "13";
 

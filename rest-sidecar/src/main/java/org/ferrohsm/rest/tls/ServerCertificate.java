@@ -30,6 +30,7 @@ import javax.net.ssl.X509TrustManager;
 import org.bouncycastle.asn1.ASN1Primitive;
 import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
 import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
+import org.ferrohsm.rest.http.Causes;
 
 /** The files {@code tls.crt} and {@code tls.key}, which can be replaced while the service runs. */
 public final class ServerCertificate {
@@ -92,7 +93,7 @@ public final class ServerCertificate {
             expiry = Optional.of(chain.get(0).getNotAfter().toInstant());
             return Optional.of(context);
         } catch (GeneralSecurityException | IOException | IllegalArgumentException e) {
-            throw new IOException("cannot use " + certificateFile + " with tls.key: " + e, e);
+            throw new IOException("cannot use " + certificateFile + " with tls.key: " + Causes.of(e), e);
         }
     }
 

@@ -3,6 +3,7 @@
 package org.ferrohsm.rest.transit;
 
 import java.time.Clock;
+import java.time.Instant;
 import java.util.concurrent.TimeUnit;
 import org.ferrohsm.core.admin.ServiceOperations;
 import org.ferrohsm.core.admin.ServiceOperations.Identity;
@@ -30,11 +31,13 @@ public record SystemRoutes(ServiceOperations service, Runnable checkReady, Clock
 
     private Reply lookup(Exchange call) {
         Identity identity = service.identify(call.credential());
-        long expires = identity.credential().expires();
+        long expires = Math.min(
+                identity.credential().expires(),
+                call.caller().until().map(Instant::toEpochMilli).orElse(Long.MAX_VALUE));
         return Vault.data(Json.object()
                 .put("accessor", identity.credential().id())
                 .put("display_name", identity.client().name())
-                .put("type", "service")
+                .put("type", call.credential().startsWith("fhsm_") ? "service" : "batch")
                 .put("renewable", false)
                 .put("expire_time", Json.time(expires))
                 .put("ttl", TimeUnit.MILLISECONDS.toSeconds(expires - clock.millis()))

@@ -57,19 +57,13 @@ public record TransitKeys(ServiceOperations service) {
             Vault.route(router, method, "/v1/{mount}/keys", this::list);
             Vault.route(router, method, "/v1/{mount}/keys/", this::list);
         }
-        Vault.route(router, "GET", "/v1/{mount}/keys/{name}", call -> view(read(call)));
+        Vault.route(router, "GET", "/v1/{mount}/keys/{name}", call -> view(call, read(call)));
         Vault.write(router, "/v1/{mount}/keys/{name}", this::create);
         Vault.write(
                 router,
                 "/v1/{mount}/keys/{name}/rotate",
-                (call, body) -> view(service.rotateKey(call.credential(), call.variable("name"))));
+                (call, body) -> view(call, service.rotateKey(call.credential(), call.variable("name"))));
 
-        String destroy =
-                "transit cannot delete or configure keys here: destroy a version with DELETE /api/v1/keys/NAME?version=N";
-        Vault.route(router, "DELETE", "/v1/{mount}/keys/{name}", call -> refuse(destroy));
-        Stream.of("config", "trim")
-                .forEach(path ->
-                        Vault.write(router, "/v1/{mount}/keys/{name}/" + path, (call, body) -> refuse(destroy)));
         Stream.of("export/{type}/{name}", "export/{type}/{name}/{version}", "backup/{name}")
                 .forEach(path -> Vault.route(
                         router,
@@ -107,17 +101,17 @@ public record TransitKeys(ServiceOperations service) {
         }
         boolean both = type.startsWith("rsa");
         try {
-            return view(service.createKey(call.credential(), call.variable("name"), type, both, both, List.of()));
+            return view(call, service.createKey(call.credential(), call.variable("name"), type, both, both, List.of()));
         } catch (HsmException e) {
             // Vault clients create their key at every start.
             if (e.fault() == Fault.OPERATION_ACTIVE && read(call).type().equals(type)) {
-                return view(read(call));
+                return view(call, read(call));
             }
             throw e;
         }
     }
 
-    private static Reply view(KeyInfo key) {
+    private Reply view(Exchange call, KeyInfo key) {
         String type = TYPES.entrySet().stream()
                 .filter(each -> key.type().startsWith(each.getValue()))
                 .map(Map.Entry::getKey)
@@ -127,6 +121,7 @@ public record TransitKeys(ServiceOperations service) {
         ObjectNode view = Json.object()
                 .put("name", key.label())
                 .put("type", type)
+                .put("deletion_allowed", TransitDeletion.isAllowed(service, call))
                 .put("latest_version", versions.get(versions.size() - 1).number())
                 .put("min_decryption_version", versions.get(0).number())
                 .put("supports_signing", key.signs() && !type.equals("hmac"))
@@ -134,7 +129,7 @@ public record TransitKeys(ServiceOperations service) {
                 .put("supports_decryption", key.decrypts());
         Stream.of("min_available_version", "min_encryption_version", "auto_rotate_period")
                 .forEach(name -> view.put(name, 0));
-        Stream.of("supports_derivation", "derived", "exportable", "allow_plaintext_backup", "deletion_allowed")
+        Stream.of("supports_derivation", "derived", "exportable", "allow_plaintext_backup")
                 .forEach(name -> view.put(name, false));
         ObjectNode keys = view.putObject("keys");
         for (KeyVersion version : versions) {

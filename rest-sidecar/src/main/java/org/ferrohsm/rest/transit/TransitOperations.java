@@ -7,6 +7,8 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.security.SecureRandom;
 import java.util.Arrays;
+import java.util.Base64;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -16,7 +18,6 @@ import org.ferrohsm.core.admin.ServiceOperations.CallResult;
 import org.ferrohsm.core.admin.ServiceOperations.KeyCall;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.text.Jwk;
-import org.ferrohsm.rest.api.OperationRoutes;
 import org.ferrohsm.rest.api.Versioned;
 import org.ferrohsm.rest.http.Exchange;
 import org.ferrohsm.rest.http.Fields;
@@ -28,6 +29,7 @@ import org.ferrohsm.rest.http.Router;
 /** Transit's operations with keys, alone or in batches. */
 public record TransitOperations(ServiceOperations service, String url, SecureRandom random) {
     private static final int MAX_BATCH = 1000;
+    private static final int MAX_RANDOM = 128 * 1024;
 
     /** One operation: a request's body, or an element of its batch on top of that body. */
     private record Item(Exchange call, Fields fields, boolean mayAsk) {
@@ -54,6 +56,9 @@ public record TransitOperations(ServiceOperations service, String url, SecureRan
         }
         Vault.write(router, "/v1/{mount}/datakey/plaintext/{name}", (call, body) -> dataKey(call, body, true));
         Vault.write(router, "/v1/{mount}/datakey/wrapped/{name}", (call, body) -> dataKey(call, body, false));
+        for (String path : List.of("", "/platform", "/{bytes}", "/platform/{bytes}")) {
+            Vault.write(router, "/v1/{mount}/random" + path, this::randomBytes);
+        }
     }
 
     private void add(Router router, String path, Function<Item, ObjectNode> operation) {
@@ -98,7 +103,7 @@ public record TransitOperations(ServiceOperations service, String url, SecureRan
                         Vault.fields(Json.object().<ObjectNode>setAll(shared).setAll((ObjectNode) item)),
                         false)));
             } catch (HsmException | Problem e) {
-                if (Problem.of(e).status() != 400) {
+                if (Vault.status(Problem.of(e)) != 400) {
                     throw e;
                 }
                 result.put("error", Problem.of(e).detail());
@@ -211,18 +216,27 @@ public record TransitOperations(ServiceOperations service, String url, SecureRan
         return item.fields.choice("marshaling_algorithm", "asn1", "jws").equals("jws");
     }
 
-    /** Vault clients take any 2xx for a result, so a call that waits is an error. */
     private CallResult perform(Item item, KeyCall use) {
-        CallResult result = service.perform(item.call.credential(), use, item.mayAsk, item.call.purpose());
-        if (result.waiting().isPresent()) {
-            throw new Problem(
-                    403,
-                    "rejected",
-                    "this needs approval at "
-                            + OperationRoutes.page(url, result.waiting().get())
-                            + " - repeat the call once it is approved");
+        return Vault.requireDone(service.perform(item.call.credential(), use, item.mayAsk, item.call.purpose()), url);
+    }
+
+    private Reply randomBytes(Exchange call, Fields body) {
+        service.identify(call.credential());
+        String count = call.variable("bytes").isEmpty()
+                ? body.number("bytes").orElse(32L).toString()
+                : call.variable("bytes");
+        if (!count.matches("[1-9][0-9]{0,5}") || Integer.parseInt(count) > MAX_RANDOM) {
+            throw Problem.invalid("\"bytes\" must be a number from 1 to " + MAX_RANDOM);
         }
-        return result;
+        body.choice("source", "platform");
+        byte[] bytes = new byte[Integer.parseInt(count)];
+        random.nextBytes(bytes);
+        return Vault.data(Json.object()
+                .put(
+                        "random_bytes",
+                        body.choice("format", "base64", "hex").equals("hex")
+                                ? HexFormat.of().formatHex(bytes)
+                                : Base64.getEncoder().encodeToString(bytes)));
     }
 
     private static ObjectNode versioned(String field, CallResult result) {

@@ -3,12 +3,15 @@
 package org.ferrohsm.rest.transit;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.ferrohsm.core.admin.ServiceOperations.CallResult;
+import org.ferrohsm.rest.api.OperationRoutes;
 import org.ferrohsm.rest.http.Exchange;
 import org.ferrohsm.rest.http.Fields;
 import org.ferrohsm.rest.http.Json;
@@ -28,8 +31,6 @@ public final class Vault {
             "exportable",
             "allow_plaintext_backup",
             "auto_rotate_period",
-            "min_encryption_version",
-            "min_decryption_version",
             "managed_key_name",
             "managed_key_id",
             "signature_context",
@@ -50,29 +51,56 @@ public final class Vault {
 
     public static Reply error(Problem problem) {
         Reply reply = Reply.json(Json.object().set("errors", Json.texts(List.of(problem.detail()))))
-                .status(problem.status() == 401 ? 403 : problem.status());
+                .status(status(problem));
         return problem.status() == 429 ? reply.header("Retry-After", "1") : reply;
     }
 
+    static int status(Problem problem) {
+        return switch (problem.status()) {
+            case 401 -> 403;
+            case 422 -> 400;
+            default -> problem.status();
+        };
+    }
+
     static void route(Router router, String method, String path, Function<Exchange, Reply> handler) {
-        router.add(method, path, call -> {
+        router.add(method, path, checkingHeaders(handler));
+    }
+
+    static Function<Exchange, Reply> checkingHeaders(Function<Exchange, Reply> handler) {
+        return call -> {
             for (String header : List.of("X-Vault-Wrap-TTL", "X-Vault-Namespace")) {
                 if (!call.header(header).orElse("").isEmpty()) {
                     throw Problem.invalid("FerroHSM does not support " + header);
                 }
             }
             return handler.apply(call);
-        });
+        };
     }
 
     /** Adds a route that takes a body. POST and PUT are the same, and the content type is ignored. */
     static void write(Router router, String path, BiFunction<Exchange, Fields, Reply> handler) {
         for (String method : List.of("POST", "PUT")) {
-            route(router, method, path, call -> {
-                JsonNode body = Json.parse(call.body());
-                return handler.apply(call, fields(body.isMissingNode() || body.isNull() ? Json.object() : body));
-            });
+            route(router, method, path, call -> handler.apply(call, parse(call.body())));
         }
+    }
+
+    static Fields parse(byte[] bytes) {
+        JsonNode body = Json.parse(bytes);
+        return fields(body.isMissingNode() || body.isNull() ? Json.object() : body);
+    }
+
+    /** Vault clients take any 2xx for a result, so a call that waits is an error. */
+    static CallResult requireDone(CallResult result, String url) {
+        if (result.waiting().isPresent()) {
+            throw new Problem(
+                    403,
+                    "rejected",
+                    "this needs approval at "
+                            + OperationRoutes.page(url, result.waiting().get())
+                            + " - repeat the call once it is approved");
+        }
+        return result;
     }
 
     static Fields fields(JsonNode object) {
@@ -92,7 +120,11 @@ public final class Vault {
     }
 
     static Reply data(JsonNode data) {
-        return Reply.json(Json.object()
+        return Reply.json(envelope().set("data", data));
+    }
+
+    static ObjectNode envelope() {
+        return Json.object()
                 .put("request_id", UUID.randomUUID().toString())
                 .put("lease_id", "")
                 .put("renewable", false)
@@ -100,6 +132,6 @@ public final class Vault {
                 .putNull("wrap_info")
                 .putNull("warnings")
                 .putNull("auth")
-                .set("data", data));
+                .putNull("data");
     }
 }

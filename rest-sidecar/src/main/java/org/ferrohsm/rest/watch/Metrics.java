@@ -17,47 +17,46 @@ import java.time.Clock;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
 import org.ferrohsm.core.admin.ServiceOperations;
+import org.ferrohsm.core.admin.ServiceOperations.AnchorState;
+import org.ferrohsm.core.admin.ServiceOperations.CheckResult;
 import org.ferrohsm.core.admin.ServiceOperations.TokenStatus;
 import org.ferrohsm.rest.http.Exchange;
+import org.ferrohsm.rest.http.Problem;
 import org.ferrohsm.rest.http.Reply;
 import org.ferrohsm.rest.http.Router;
 import org.jspecify.annotations.Nullable;
 
 /** Metrics for Prometheus. No label holds a client, a key, or anything else that a caller chooses. */
 public final class Metrics {
-    private final Counter requests = Counter.builder()
-            .name("ferrohsm_http_requests_total")
-            .help("HTTP requests that were answered.")
-            .labelNames("route", "method", "status")
-            .withoutExemplars()
-            .build();
-    private final Histogram durations = Histogram.builder()
-            .name("ferrohsm_http_request_seconds")
-            .help("Time to answer a request.")
-            .labelNames("route")
-            .classicOnly()
-            .classicUpperBounds(.0005, .001, .0025, .005, .01, .025, .05, .1, .25, .5, 1, 2.5)
-            .withoutExemplars()
-            .build();
-    private final Counter refused = Counter.builder()
-            .name("ferrohsm_auth_failures_total")
-            .help("Requests without a valid credential.")
-            .withoutExemplars()
-            .build();
-
+    private final Counter requests =
+            counter("http_requests", "HTTP requests that were answered.", "route", "method", "status");
+    private final Histogram durations = histogram("http_request", "Time to answer a request.", "route");
+    private final Counter refused = counter("auth_failures", "Requests without a valid credential.", "reason");
+    private final Counter limited = counter("rate_limited", "Requests that a limit has refused.", "limit");
+    private final OperationMetrics operations;
     private final ServiceOperations service;
     private final Health health;
     private final Supplier<Optional<Instant>> certificateExpiry;
     private final Clock clock;
 
     public Metrics(
-            ServiceOperations service, Health health, Supplier<Optional<Instant>> certificateExpiry, Clock clock) {
+            ServiceOperations service,
+            OperationMetrics operations,
+            Health health,
+            Supplier<Optional<Instant>> certificateExpiry,
+            Clock clock) {
         this.service = service;
         this.health = health;
+        this.operations = operations;
+        refused.initLabelValues("credential");
+        limited.initLabelValues("rate-limited");
         this.certificateExpiry = certificateExpiry;
         this.clock = clock;
     }
@@ -74,8 +73,12 @@ public final class Metrics {
         durations.labelValues(path).observe(nanos / 1e9);
     }
 
-    public void authenticationFailed() {
-        refused.inc();
+    public void failed(Problem problem) {
+        if (problem.status() == 401 || problem.status() == 429) {
+            (problem.status() == 401 ? refused : limited)
+                    .labelValues(problem.reason())
+                    .inc();
+        }
     }
 
     private Reply scrape(Exchange call) {
@@ -84,14 +87,50 @@ public final class Metrics {
                 requests.collect(),
                 durations.collect(),
                 refused.collect(),
-                keyAges(status),
+                limited.collect(),
+                gauges(
+                        "build_info",
+                        "The service's version.",
+                        "version",
+                        List.of(Objects.toString(Metrics.class.getPackage().getImplementationVersion(), "unknown")),
+                        version -> version,
+                        version -> 1),
+                gauges(
+                        "issuer_key_age_seconds",
+                        "How long an issuer's key has been active.",
+                        "issuer",
+                        status.issuers(),
+                        issuer -> issuer.settings().name(),
+                        issuer -> age(issuer.keys().get(0).since())),
+                gauges(
+                        "audit_anchor_up",
+                        "1 unless the last delivery to the anchor failed.",
+                        "anchor",
+                        status.log().anchors(),
+                        AnchorState::name,
+                        anchor -> anchor.up() ? 1 : 0),
+                gauges(
+                        "self_check_ok",
+                        "1 if this part of the last self-check passed.",
+                        "check",
+                        service.selfCheck(call.credential(), false).checks(),
+                        CheckResult::name,
+                        check -> check.problem().isEmpty() ? 1 : 0),
+                gauge(
+                        "audit_checkpoint_lag_seconds",
+                        "The age of the oldest record that no checkpoint covers.",
+                        status.log().uncoveredSince().map(this::age).orElse(0L)),
                 gauge("ready", "1 if the service is ready.", health.problem().isEmpty() ? 1 : 0),
-                gauge("audit_records", "Records that the audit log has had.", status.auditRecords()),
+                gauge(
+                        "audit_records",
+                        "Records that the audit log has had.",
+                        status.log().records()),
                 gauge("requests_pending", "Requests that are waiting for approval.", status.pendingRequests()),
                 gauge(
                         "request_oldest_seconds",
                         "How long the oldest of them has waited.",
                         status.oldestPending().map(this::age).orElse(0L))));
+        all.addAll(operations.collect());
         status.nextExpiry()
                 .ifPresent(time -> all.add(gauge(
                         "credential_expiry_seconds",
@@ -112,15 +151,32 @@ public final class Metrics {
         return Reply.of(PrometheusTextFormatWriter.CONTENT_TYPE, text.toByteArray());
     }
 
-    private GaugeSnapshot keyAges(TokenStatus status) {
-        GaugeSnapshot.Builder ages = GaugeSnapshot.builder()
-                .name("ferrohsm_issuer_key_age_seconds")
-                .help("How long an issuer's key has been active.");
-        status.issuers()
-                .forEach(issuer -> ages.dataPoint(point(
-                        age(issuer.keys().get(0).since()),
-                        Labels.of("issuer", issuer.settings().name()))));
-        return ages.build();
+    private static <T> GaugeSnapshot gauges(
+            String name, String help, String label, List<T> items, Function<T, String> key, ToLongFunction<T> value) {
+        GaugeSnapshot.Builder all =
+                GaugeSnapshot.builder().name("ferrohsm_" + name).help(help);
+        items.forEach(item -> all.dataPoint(point(value.applyAsLong(item), Labels.of(label, key.apply(item)))));
+        return all.build();
+    }
+
+    static Counter counter(String name, String help, String... labels) {
+        return Counter.builder()
+                .name("ferrohsm_" + name + "_total")
+                .help(help)
+                .labelNames(labels)
+                .withoutExemplars()
+                .build();
+    }
+
+    static Histogram histogram(String name, String help, String label) {
+        return Histogram.builder()
+                .name("ferrohsm_" + name + "_seconds")
+                .help(help)
+                .labelNames(label)
+                .classicOnly()
+                .classicUpperBounds(.0005, .001, .0025, .005, .01, .025, .05, .1, .25, .5, 1, 2.5)
+                .withoutExemplars()
+                .build();
     }
 
     private long age(long millis) {

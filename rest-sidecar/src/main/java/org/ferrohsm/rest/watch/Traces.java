@@ -16,6 +16,8 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
@@ -23,7 +25,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.ferrohsm.core.admin.ServiceOperations;
+import org.ferrohsm.core.admin.ServiceOperations.RecordInfo;
 import org.ferrohsm.core.admin.ServiceOperations.TraceRecord;
+import org.ferrohsm.core.admin.Trace;
+import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.rest.http.Causes;
 import org.ferrohsm.rest.http.Exchange;
 import org.ferrohsm.rest.http.Json;
 import org.ferrohsm.rest.http.Problem;
@@ -31,7 +37,7 @@ import org.ferrohsm.rest.http.Reply;
 import org.ferrohsm.rest.http.Router;
 
 /**
- * Gives each request that its caller has sampled a span and an audit record, which name each other. Spans go to a collector as
+ * Gives each request that its caller has sampled a span and audit records, which name each other. Spans go to a collector as
  * OTLP/HTTP in JSON.
  */
 public final class Traces {
@@ -76,15 +82,40 @@ public final class Traces {
         attribute(span, "http.request.method", route.method());
         attribute(span, "http.route", route.path());
         try {
-            TraceRecord record = service.trace(call.credential(), parent.group(1), id, name);
-            attribute(span, "ferrohsm.audit.log", record.log());
-            attribute(span, "ferrohsm.audit.seq", record.seq());
-            Reply reply = route.handler().apply(call);
+            Reply reply = recorded(call, route, new Trace(parent.group(1), id), span);
             finish(span, reply.status());
             return reply;
         } catch (RuntimeException e) {
             finish(span, Problem.of(e).status());
             throw e;
+        }
+    }
+
+    private Reply recorded(Exchange call, Router.Route route, Trace trace, ObjectNode span) {
+        TraceRecord first =
+                service.trace(call.credential(), trace, span.path("name").asText());
+        call.traced(trace);
+        try {
+            return route.handler().apply(call);
+        } finally {
+            Optional<RecordInfo> use = use(call, trace, first.seq());
+            attribute(span, "ferrohsm.audit.log", first.log());
+            attribute(span, "ferrohsm.audit.seq", use.map(RecordInfo::seq).orElse(first.seq()));
+            use.ifPresent(record -> {
+                attribute(span, "ferrohsm.operation", record.operation());
+                record.details().stream()
+                        .filter(detail -> Set.of("mechanism", "request").contains(detail.name()))
+                        .forEach(detail -> attribute(span, "ferrohsm." + detail.name(), detail.value()));
+            });
+        }
+    }
+
+    /** A failure here must not cost the caller its result. */
+    private Optional<RecordInfo> use(Exchange call, Trace trace, long from) {
+        try {
+            return service.tracedUse(call.credential(), trace, from);
+        } catch (HsmException e) {
+            return Optional.empty();
         }
     }
 
@@ -114,7 +145,7 @@ public final class Traces {
                     boolean sent = failure == null && response.statusCode() == 200;
                     if (!sent) {
                         log.say("dropped spans that " + collector + " did not take: "
-                                + (failure == null ? "status " + response.statusCode() : failure));
+                                + (failure == null ? "status " + response.statusCode() : Causes.of(failure)));
                     }
                     return sent;
                 });

@@ -38,6 +38,16 @@ export async function api(path, method = 'GET', body = undefined) {
   throw new Error(`${detail[0].toUpperCase()}${detail.slice(1)}.`);
 }
 
+/** Calls `changed` whenever the open requests change, until the service ends the stream or `signal` aborts it. */
+export async function watchRequests(signal, changed) {
+  const response = await fetch('/api/v1/events', { headers: { Authorization: `Bearer ${sessionStorage.token}` }, signal });
+  if (!response.ok) return;
+  const reader = response.body.pipeThrough(new TextDecoderStream()).getReader();
+  for (let part = await reader.read(); !part.done; part = await reader.read()) {
+    if (/\d/.test(part.value)) await changed();
+  }
+}
+
 /** One screenful of a list. The service may return short pages when few items match. */
 export async function search(path, query) {
   const items = [];

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Signs in, and shows the page that the address names.
 
-import { api, isSignedIn, signIn, signOut } from './api.js';
+import { api, isSignedIn, signIn, signOut, watchRequests } from './api.js';
 import { action, fill, h, note, retime } from './dom.js';
 import { auditPage } from './audit.js';
 import { keysPage } from './keys.js';
@@ -17,9 +17,11 @@ const PAGES = [
   { path: 'status', title: 'Status', draw: statusPage, isFor: me => me.rights.includes('monitor') },
   { path: 'passkey', title: 'Passkey', draw: passkeyPage, isFor: me => me.rights.includes('review') },
 ];
-const REFRESH_MILLIS = 5000;
+const REFRESH_MILLIS = 15000;
+const RECONNECT_MILLIS = 3000;
 const [main, nav, who, stale] = ['main', 'nav', '#who', '#stale'].map(name => document.querySelector(name));
 let latest = 0;
+let stream;
 
 function showSignIn() {
   const token = h('input', { type: 'password', autocomplete: 'current-password', required: true, placeholder: 'fhsm_…' });
@@ -34,11 +36,15 @@ function showSignIn() {
   main.ariaBusy = null;
   document.title = 'Sign in · FerroHSM';
   fill(main,
-    h('h1', 'Sign in'),
-    h('p', 'Enter the API token that your security officer gave you.'),
+    h('h1', location.hash.startsWith('#/requests/') ? 'Sign in to review this request' : 'Sign in'),
+    h('p', 'Enter your personal API token. It begins with fhsm_, and your password manager can keep it for next time.'),
     h('form', { onsubmit }, h('label', 'API token', token), h('button.primary', 'Sign in')),
     outcome,
-    h('p.quiet', 'Signing in never asks for your passkey. Your passkey is only for voting.'));
+    h('p.quiet', 'Signing in approves nothing, and never asks for your passkey.'),
+    h('details', h('summary', 'I have no API token'),
+      h('p', 'Ask your security officer, the person who manages FerroHSM, to run these commands with your name:'),
+      h('pre', 'ferrohsm client add NAME --owner NAME --allow review\nferrohsm client token NAME')));
+  listen();
   token.focus();
 }
 
@@ -66,6 +72,7 @@ async function show() {
   fill(main, content);
   main.focus({ preventScroll: true });
   scrollTo(0, 0);
+  listen();
 }
 
 async function refresh() {
@@ -77,9 +84,21 @@ async function refresh() {
   } catch {
     stale.textContent ||= `Not updated since ${new Date().toLocaleTimeString()}. Trying again…`;
   }
-  setTimeout(refresh, REFRESH_MILLIS);
+}
+
+/** Only a visible tab keeps a stream, because browsers allow few connections to one host. */
+function listen() {
+  if (document.hidden || !isSignedIn()) stream?.abort();
+  else if (!stream) {
+    stream = new AbortController();
+    watchRequests(stream.signal, refresh).catch(refresh).finally(() => {
+      stream = undefined;
+      setTimeout(listen, RECONNECT_MILLIS);
+    });
+  }
 }
 
 addEventListener('hashchange', show);
-setTimeout(refresh, REFRESH_MILLIS);
+addEventListener('visibilitychange', listen);
+setInterval(refresh, REFRESH_MILLIS);
 show();

@@ -91,17 +91,24 @@ export function searchForm(page, label, query) {
 export const nextLink = (page, text, query, cursor) =>
   cursor && h('p', h('a', { href: `#/${page}?${new URLSearchParams({ search: query.get('search') ?? '', cursor })}` }, text));
 
-/** A part of a page that is loaded again every few seconds, and drawn again if it has changed. */
+/** A part of a page that is loaded again on each event and from time to time, and drawn again if it has changed. */
 export async function live(load, draw) {
   const element = h('div.live');
   let shown;
+  let started = 0;
+  let drawn = 0;
   element.refresh = async () => {
+    const turn = ++started;
     const data = await load();
+    if (turn < drawn) return;
+    drawn = turn;
     if (JSON.stringify(data) === shown) return;
     shown = JSON.stringify(data);
     const focused = element.contains(document.activeElement) && document.activeElement.outerHTML;
+    const opened = [...element.querySelectorAll('details[open] > summary')].map(each => each.textContent);
     fill(element, draw(data));
-    if (focused) [...element.querySelectorAll('a, button, input')].find(each => each.outerHTML === focused)?.focus();
+    element.querySelectorAll('summary').forEach(each => { each.parentNode.open ||= opened.includes(each.textContent); });
+    if (focused) [...element.querySelectorAll('a, button, input, summary')].find(each => each.outerHTML === focused)?.focus();
   };
   await element.refresh();
   return element;

@@ -53,22 +53,32 @@ function destroyForm(key) {
     outcome);
 }
 
+async function policy(me, key) {
+  const uses = { sign: key.usage.includes('sign'), decrypt: key.usage.includes('encrypt'), destroy: true };
+  const operations = Object.keys(uses).filter(each => uses[each] && me.rights.includes(each));
+  return key.type !== 'other' && operations.length > 0 && Promise.all(operations.map(async operation => {
+    const { decision, reason } = await api('policy/explain', 'POST', { key: key.label, operation })
+      .catch(error => ({ decision: 'not possible', reason: error.message }));
+    return h('div', `To ${operation}: ${decision.replace('-', ' ')}`, h('div.quiet.fine', plain(reason)));
+  }));
+}
+
 async function detail(me, label) {
   const key = await api(pathOf(label));
   const pem = /^(ec|ed|rsa)/.test(key.type) && await api(`${pathOf(label)}/public`);
   const outcome = h('div');
   const copy = action(outcome, () => navigator.clipboard.writeText(pem).then(() => fill(outcome, note('done', 'Copied.'))));
   const rotate = action(outcome, () => api(`${pathOf(label)}/rotate`, 'POST').then(() => go(location.hash)));
-  const id = text => me.rights.includes('audit') ? h('a', { href: `#/audit?search=${text}`, title: 'Audit records' }, text) : text;
+  const id = text => [h('code', text), me.rights.includes('audit') && h('div', h('a', { href: `#/audit?search=${text}` }, 'Who has used it'))];
   return [
     h('h1', 'The key ', quoted(key.label)),
-    facts({ Type: key.type, Usage: key.usage.join(', '), 'Policy tags': key.tags.join(', ') }),
+    facts({ Type: key.type, Usage: key.usage.join(', '), 'Policy tags': key.tags.join(', '), Policy: await policy(me, key) }),
     pem && h('pre', pem),
     h('div.actions',
       pem && h('button', { onclick: copy }, 'Copy the public key'),
       me.rights.includes('rotate') && h('button', { onclick: rotate }, 'Rotate to a new version')),
     outcome,
-    table(['Version', 'Created', 'Id'], key.versions.map(each => [each.version, each.created ? time(each.created) : '–', h('code', id(each.id))])),
+    table(['Version', 'Created', 'Id'], key.versions.map(each => [each.version, each.created ? time(each.created) : '–', id(each.id)])),
     me.rights.includes('destroy') && destroyForm(key),
   ];
 }

@@ -77,6 +77,7 @@ paths:
         - $ref: '#/components/parameters/Label'
         - $ref: '#/components/parameters/DestroyedVersion'
         - $ref: '#/components/parameters/Purpose'
+        - $ref: '#/components/parameters/Prefer'
       responses:
         '204':
           description: Destroyed.
@@ -121,6 +122,7 @@ paths:
       parameters:
         - $ref: '#/components/parameters/Label'
         - $ref: '#/components/parameters/Purpose'
+        - $ref: '#/components/parameters/Prefer'
       requestBody:
         required: true
         content:
@@ -142,6 +144,7 @@ paths:
       parameters:
         - $ref: '#/components/parameters/Label'
         - $ref: '#/components/parameters/Purpose'
+        - $ref: '#/components/parameters/Prefer'
       requestBody:
         required: true
         content:
@@ -163,6 +166,7 @@ paths:
       parameters:
         - $ref: '#/components/parameters/Label'
         - $ref: '#/components/parameters/Purpose'
+        - $ref: '#/components/parameters/Prefer'
       requestBody:
         required: true
         content:
@@ -184,6 +188,7 @@ paths:
       parameters:
         - $ref: '#/components/parameters/Label'
         - $ref: '#/components/parameters/Purpose'
+        - $ref: '#/components/parameters/Prefer'
       requestBody:
         required: true
         content:
@@ -216,12 +221,54 @@ paths:
             application/json:
               schema: {$ref: '#/components/schemas/Result'}
         default: {$ref: '#/components/responses/Problem'}
+  /api/v1/keys/{label}/wrap:
+    post:
+      operationId: wrap
+      summary: Export another key under this one
+      description: Needs the right `wrap`, and both keys among the client's. Uses AES-KWP, or RSA-OAEP with SHA-256.
+      parameters:
+        - $ref: '#/components/parameters/Label'
+        - $ref: '#/components/parameters/Purpose'
+        - $ref: '#/components/parameters/Prefer'
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/WrapInput'}
+      responses:
+        '200':
+          description: The result, in `wrapped`.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Result'}
+        '202': {$ref: '#/components/responses/Waiting'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/keys/{label}/unwrap:
+    post:
+      operationId: unwrap
+      summary: Import a key that is wrapped under this one
+      description: Needs the right `unwrap`. The new key cannot be exported.
+      parameters:
+        - $ref: '#/components/parameters/Label'
+        - $ref: '#/components/parameters/Purpose'
+        - $ref: '#/components/parameters/Prefer'
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/UnwrapInput'}
+      responses:
+        '204':
+          description: The key was imported.
+        '202': {$ref: '#/components/responses/Waiting'}
+        default: {$ref: '#/components/responses/Problem'}
   /api/v1/results/{id}:
     get:
       operationId: getResult
       summary: Get the result of a call that needed approval
       description: Carries out the call once it is approved, and repeats the result for an hour. Answers 403 if the request was denied or has expired.
       parameters:
+        - $ref: '#/components/parameters/Prefer'
         - $ref: '#/components/parameters/Id'
       responses:
         '200':
@@ -230,7 +277,7 @@ paths:
             application/json:
               schema: {$ref: '#/components/schemas/Result'}
         '204':
-          description: The key was destroyed.
+          description: The key was destroyed, or imported.
         '202': {$ref: '#/components/responses/Waiting'}
         default: {$ref: '#/components/responses/Problem'}
   /api/v1/requests:
@@ -284,13 +331,43 @@ paths:
           application/json:
             schema: {$ref: '#/components/schemas/PasskeyVote'}
           text/plain:
-            schema: {type: string, description: The file that `ferrohsm approval sign` wrote.}
+            schema: {type: string, pattern: '^ferrohsm-approval-vote 1 [0-9a-f-]{36}\r?\n([A-Za-z0-9+/]{4})+([A-Za-z0-9+/]{2}==|[A-Za-z0-9+/]{3}=)?\r?\n?$', description: The file that `ferrohsm approval sign` wrote.}
       responses:
         '200':
           description: The request after the vote.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Request'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/events:
+    get:
+      operationId: watchRequests
+      summary: Follow changes of the open requests
+      description: Sends the event `requests` at once and after each change. Its data only tells one state from another.
+      parameters:
+        - $ref: '#/components/parameters/Seconds'
+      responses:
+        '200':
+          description: Server-sent events.
+          content:
+            text/event-stream: {}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/policy/explain:
+    post:
+      operationId: explain
+      summary: Ask what the policy would say to a call
+      description: Needs the right to that operation. Nothing is done.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/ExplainInput'}
+      responses:
+        '200':
+          description: The decision.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Explanation'}
         default: {$ref: '#/components/responses/Problem'}
   /api/v1/policy:
     get:
@@ -322,6 +399,25 @@ paths:
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Jwt'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/issuers/{name}/verify:
+    post:
+      operationId: verifyJwt
+      summary: Verify a JWT, including an old HS256 one
+      description: Needs the right `introspect`.
+      parameters:
+        - $ref: '#/components/parameters/Name'
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/JwtCheckInput'}
+      responses:
+        '200':
+          description: The verdict, also for an invalid token.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/JwtCheck'}
         default: {$ref: '#/components/responses/Problem'}
   /issuers/{name}/jwks.json:
     get:
@@ -370,6 +466,67 @@ paths:
           content:
             application/json:
               schema: {$ref: '#/components/schemas/RecordList'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/audit/records/{seq}/proof:
+    get:
+      operationId: prove
+      summary: Prove that a record is in the log
+      description: Needs the right `audit`. Reads the whole log, apart from its archives.
+      parameters:
+        - $ref: '#/components/parameters/Seq'
+      responses:
+        '200':
+          description: A file for `ferrohsm audit prove --check`.
+          content:
+            text/plain:
+              schema: {type: string}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/audit/checkpoint:
+    get:
+      operationId: getCheckpoint
+      summary: Get the newest signed checkpoint
+      description: Needs the right `audit`.
+      responses:
+        '200':
+          description: The checkpoint and the log's public keys.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Checkpoint'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/audit/export:
+    get:
+      operationId: exportLog
+      summary: Export the log
+      description: Needs the right `audit`. Answers 403 if the store has other tokens.
+      responses:
+        '200':
+          description: A file for `ferrohsm audit verify --file`.
+          content:
+            text/plain:
+              schema: {type: string}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/self-check:
+    get:
+      operationId: getSelfCheck
+      summary: Get a self-check that is less than an hour old
+      description: Needs the right `monitor`.
+      responses:
+        '200':
+          description: The results, also if a check has failed.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/SelfCheck'}
+        default: {$ref: '#/components/responses/Problem'}
+    post:
+      operationId: runSelfCheck
+      summary: Run the self-check, at most once a minute
+      description: Needs the right `monitor`.
+      responses:
+        '200':
+          description: The results, also if a check has failed.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/SelfCheck'}
         default: {$ref: '#/components/responses/Problem'}
   /api/v1/status:
     get:
@@ -421,17 +578,20 @@ paths:
         default: {$ref: '#/components/responses/Problem'}
 components:
   securitySchemes:
-    apiToken: {type: http, scheme: bearer, description: From `ferrohsm client token`.}
+    apiToken: {type: http, scheme: bearer, description: 'From `ferrohsm client token`, or a JWT that `ferrohsm client jwt` has admitted.'}
   parameters:
     Label: {name: label, in: path, required: true, schema: {type: string}, example: demo}
     Name: {name: name, in: path, required: true, schema: {type: string}, example: login}
     Id: {name: id, in: path, required: true, schema: {type: string, format: uuid}}
-    Version: {name: version, in: query, schema: {type: integer, minimum: 1}, description: The default is the newest.}
-    DestroyedVersion: {name: version, in: query, required: true, schema: {type: integer, minimum: 1}}
+    Version: {name: version, in: query, schema: {type: integer, minimum: 1, maximum: 2147483647}, description: The default is the newest.}
+    DestroyedVersion: {name: version, in: query, required: true, schema: {type: integer, minimum: 1, maximum: 2147483647}}
     Format: {name: format, in: query, schema: {type: string, enum: [pem, jwk], default: pem}}
     Search: {name: search, in: query, schema: {type: string}, description: Text that an item must contain.}
-    Cursor: {name: cursor, in: query, schema: {type: string}, description: The `next` of the previous page.}
+    Cursor: {name: cursor, in: query, schema: {type: string, pattern: '^[0-9]{1,18}$'}, description: The `next` of the previous page.}
     Limit: {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 1000, default: 100}}
+    Seq: {name: seq, in: path, required: true, schema: {type: integer, format: int64, minimum: 0}, example: 5}
+    Seconds: {name: seconds, in: query, schema: {type: integer, minimum: 0, maximum: 60, default: 60}, description: When the stream ends.}
+    Prefer: {name: Prefer, in: header, schema: {type: string}, description: 'With wait=N, waits up to N seconds (at most 60) for the approval.'}
     Purpose: {name: FerroHSM-Purpose, in: header, schema: {type: string, maxLength: 200}, description: Tells approvers what the call is for.}
   responses:
     Waiting:
@@ -475,10 +635,10 @@ components:
       additionalProperties: false
       required: [label, type]
       properties:
-        label: {type: string, description: "Up to 128 letters, digits, dots, dashes and underscores."}
+        label: {type: string, pattern: '^[A-Za-z0-9][A-Za-z0-9._-]{0,127}$'}
         type: {type: string, enum: ['ec:P-256', 'ec:P-384', 'ec:P-521', ed25519, 'rsa:2048', 'rsa:3072', 'rsa:4096', 'aes:128', 'aes:192', 'aes:256', 'hmac:256', 'hmac:384', 'hmac:512']}
         usage: {type: string, enum: [sign, encrypt], description: "Only RSA has a choice, and signs by default."}
-        tags: {type: array, items: {type: string}, description: "Policy tags."}
+        tags: {type: array, items: {type: string, pattern: '^[a-z0-9][a-z0-9._-]{0,63}$'}, description: "Policy tags."}
     Key:
       type: object
       required: [label, type, usage, tags, versions]
@@ -502,6 +662,7 @@ components:
         items: {type: array, items: {$ref: '#/components/schemas/Key'}}
         next: {type: string, description: "The cursor of the next page. A page can be empty and still have one."}
     SignInput:
+      oneOf: [{required: [data]}, {required: [digest]}]
       type: object
       additionalProperties: false
       properties:
@@ -509,8 +670,9 @@ components:
         digest: {type: string, format: byte, description: "The hash of the data, for ECDSA and RSA."}
         algorithm: {type: string, enum: [ES256, ES384, ES512, RS256, RS384, RS512, PS256, PS384, PS512, EdDSA, HS256, HS384, HS512], description: "The default follows from the key."}
         format: {type: string, enum: [der, raw], description: "Of an ECDSA signature: der (the default) for OpenSSL, raw for JWS."}
-        version: {type: integer, format: int64, minimum: 0, description: "The default, 0, is the newest."}
+        version: {type: integer, format: int64, minimum: 0, maximum: 2147483647, description: "The default, 0, is the newest."}
     VerifyInput:
+      oneOf: [{required: [data]}, {required: [digest]}]
       type: object
       additionalProperties: false
       required: [signature]
@@ -520,7 +682,7 @@ components:
         digest: {type: string, format: byte, description: "The hash of the data, for ECDSA and RSA."}
         algorithm: {type: string, enum: [ES256, ES384, ES512, RS256, RS384, RS512, PS256, PS384, PS512, EdDSA, HS256, HS384, HS512], description: "The default follows from the key."}
         format: {type: string, enum: [der, raw], description: "Of an ECDSA signature: der (the default) for OpenSSL, raw for JWS."}
-        version: {type: integer, format: int64, minimum: 0, description: "The default, 0, is the newest."}
+        version: {type: integer, format: int64, minimum: 0, maximum: 2147483647, description: "The default, 0, is the newest."}
     EncryptInput:
       type: object
       additionalProperties: false
@@ -533,7 +695,7 @@ components:
       additionalProperties: false
       required: [ciphertext]
       properties:
-        ciphertext: {type: string, description: "Exactly as it was returned."}
+        ciphertext: {type: string, pattern: '^(fhsm|vault):v[1-9][0-9]{0,8}:([A-Za-z0-9+/]{4})*([A-Za-z0-9+/]{2}==|[A-Za-z0-9+/]{3}=)?$', description: "Exactly as it was returned."}
         associatedData: {type: string, format: byte}
     Result:
       type: object
@@ -543,6 +705,7 @@ components:
         algorithm: {type: string}
         signature: {type: string, format: byte}
         valid: {type: boolean}
+        wrapped: {type: string, format: byte}
         ciphertext: {type: string, description: "fhsm:vVERSION:BASE64. For AES-GCM, the bytes are the nonce (12), the ciphertext and the tag (16)."}
         plaintext: {type: string, format: byte}
     Waiting:
@@ -554,7 +717,7 @@ components:
         page: {type: string, description: "The link for approvers."}
     Request:
       type: object
-      required: [id, state, operation, key, mechanism, requester, description, purpose, quorum, uses, opened, until, reason, digest, votes, passkeys]
+      required: [id, state, operation, key, mechanism, requester, description, purpose, quorum, uses, opened, until, reason, digest, votes, allowsPasskeys, passkeys]
       properties:
         id: {type: string, format: uuid}
         state: {type: string, enum: [pending, approved, consumed, denied, expired, revoked, superseded]}
@@ -572,6 +735,7 @@ components:
         digest: {type: string, description: "What votes sign, in hexadecimal."}
         dataDigest: {type: string, description: "See docs/spec/approval.md. This is not what sha256sum prints."}
         votes: {type: array, items: {$ref: '#/components/schemas/Vote'}}
+        allowsPasskeys: {type: boolean}
         passkeys: {type: array, items: {$ref: '#/components/schemas/Passkey'}, description: "Those that can vote. Empty in lists."}
     RequestList:
       type: object
@@ -599,7 +763,7 @@ components:
       required: [verdict, time, passkey, authenticatorData, clientData, signature]
       properties:
         verdict: {type: string, enum: [approve, deny, revoke]}
-        time: {type: integer, format: int64, minimum: 0, description: "Milliseconds since 1970."}
+        time: {type: integer, format: int64, minimum: 0, maximum: 999999999999999, description: "Milliseconds since 1970."}
         passkey: {type: string, format: byte}
         authenticatorData: {type: string, format: byte}
         clientData: {type: string, format: byte}
@@ -610,8 +774,8 @@ components:
       properties:
         subject: {type: string, description: "The default is the client's name."}
         audience: {type: string, description: "The default is the issuer's first."}
-        lifetime: {type: integer, format: int64, minimum: 0, description: "In seconds. The default is 300."}
-        claims: {type: object, description: "Further claims."}
+        lifetime: {type: integer, format: int64, minimum: 1, maximum: 31622400, description: "In seconds. The default is 300."}
+        claims: {type: object, description: "Further claims, other than iss, sub, aud, exp, nbf, iat, jti and client_id."}
         key: {type: string, enum: [active, next], description: "Use next to test a verifier before a rotation."}
     Jwt:
       type: object
@@ -649,9 +813,11 @@ components:
         next: {type: string, description: "The cursor of the next page. A page can be empty and still have one."}
     Status:
       type: object
-      required: [auditRecords, pendingRequests, issuers]
+      required: [auditRecords, checkpointRecords, anchors, pendingRequests, issuers]
       properties:
         auditRecords: {type: integer, format: int64, minimum: 0}
+        checkpointRecords: {type: integer, format: int64, minimum: 0}
+        anchors: {type: array, items: {$ref: '#/components/schemas/Anchor'}}
         pendingRequests: {type: integer, format: int64, minimum: 0}
         issuers: {type: array, items: {$ref: '#/components/schemas/Issuer'}}
     Issuer:
@@ -667,8 +833,79 @@ components:
       required: [kid, state, until]
       properties:
         kid: {type: string}
-        state: {type: string, enum: [next, active, retired]}
+        state: {type: string, enum: [next, active, retired, legacy]}
         until: {type: string, format: date-time}
+    WrapInput:
+      type: object
+      additionalProperties: false
+      required: [key]
+      properties:
+        key: {type: string, description: "The label of an extractable key."}
+    UnwrapInput:
+      type: object
+      additionalProperties: false
+      required: [wrapped, label, type]
+      properties:
+        wrapped: {type: string, format: byte}
+        label: {type: string, pattern: '^[A-Za-z0-9][A-Za-z0-9._-]{0,127}$'}
+        type: {type: string, enum: [aes, hmac, rsa, ec, ed25519], description: "An AES key will encrypt, and the others sign."}
+    ExplainInput:
+      type: object
+      additionalProperties: false
+      required: [key]
+      properties:
+        key: {type: string}
+        operation: {type: string, enum: [sign, verify, encrypt, decrypt, wrap, unwrap, destroy], default: sign}
+        algorithm: {type: string}
+    Explanation:
+      type: object
+      required: [decision, reason]
+      properties:
+        decision: {type: string, enum: [allowed, counted, needs-approval, denied]}
+        reason: {type: string, description: "Names the rule and its line."}
+        quorum: {type: string}
+    JwtCheckInput:
+      type: object
+      additionalProperties: false
+      required: [token]
+      properties:
+        token: {type: string}
+        audience: {type: string, description: "The default is the issuer's first."}
+    JwtCheck:
+      type: object
+      required: [valid, verdict]
+      properties:
+        valid: {type: boolean}
+        verdict: {type: string, enum: [valid, malformed, wrong-algorithm, unknown-key, bad-signature, wrong-issuer, wrong-audience, expired, not-yet-valid]}
+        kid: {type: string}
+        claims: {type: object, description: "Only if the token is valid."}
+    Checkpoint:
+      type: object
+      required: [checkpoint, keys]
+      properties:
+        checkpoint: {type: string}
+        keys: {type: array, items: {type: string}}
+    Anchor:
+      type: object
+      required: [name, up, pending]
+      properties:
+        name: {type: string}
+        up: {type: boolean}
+        pending: {type: integer, format: int64, minimum: 0}
+    SelfCheck:
+      type: object
+      required: [ok, time, checks]
+      properties:
+        ok: {type: boolean}
+        time: {type: string, format: date-time}
+        checks: {type: array, items: {$ref: '#/components/schemas/Check'}}
+    Check:
+      type: object
+      required: [name, ok]
+      properties:
+        name: {type: string}
+        ok: {type: boolean}
+        problem: {type: string}
     Health:
       type: object
       required: [status]

@@ -58,9 +58,10 @@ async function create(person) {
     h('ol',
       h('li', h('button.small', { onclick: () => download(`${person}.passkey`, file) }, `Download ${person}.passkey`),
         'and send it to your security officer. It contains no secret.'),
-      h('li', 'They enrol it:', h('pre', `ferrohsm approver enroll ${person}-passkey --person ${person} --public ${person}.passkey --group GROUP`)),
+      h('li', 'They run this command, with your group of approvers as GROUP:', h('pre', `ferrohsm approver enroll ${person}-passkey --person ${person} --public ${person}.passkey --group GROUP`)),
       h('li', 'Check with them, in person or by phone, that the command shows this fingerprint: ',
         h('div', grouped(toHex(await sha256(response.getPublicKey())).slice(0, 24))))),
+    h('p', 'Then open the request again. It will have an Approve button.'),
   ];
 }
 

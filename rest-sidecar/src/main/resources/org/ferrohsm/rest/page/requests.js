@@ -3,7 +3,7 @@
 // The open requests, and the page on which one is decided.
 
 import { api, fromHex, sha256, toHex } from './api.js';
-import { action, download, facts, fill, grouped, h, live, note, plain, quoted, time } from './dom.js';
+import { action, download, facts, fill, grouped, h, live, nextLink, note, plain, quoted, searchForm, time } from './dom.js';
 import { signVote } from './passkey.js';
 
 const STATES = {
@@ -15,6 +15,7 @@ const STATES = {
   expired: ['quiet', 'Expired'],
   superseded: ['quiet', 'Closed'],
 };
+const PAGE = 25;
 const VERDICTS = { approve: 'approved', deny: 'denied', revoke: 'revoked' };
 
 // What RSA signatures put before a digest (RFC 8017, section 9.2).
@@ -26,6 +27,8 @@ const DIGEST_INFO = {
 
 const capital = text => text[0].toUpperCase() + text.slice(1);
 const isOpen = request => ['pending', 'approved'].includes(request.state);
+const isOwn = (me, request) => me.owners.some(person => request.requester.split(/[ :]/).includes(person));
+const hasVoted = (me, request) => request.votes.some(vote => me.owners.includes(vote.approver));
 
 /** Built from what the token has verified, never from the requester's stated purpose. */
 function headline({ description, operation, key, uses, dataDigest }) {
@@ -43,17 +46,37 @@ function summary(request) {
   return h('div.quiet', `Requested by ${requester(request)} `, time(request.opened), isOpen(request) && ['. Expires ', time(request.until)], '.');
 }
 
-function list({ items }) {
-  const waiting = items.filter(request => request.state === 'pending').length;
-  return [
-    h('h1', `${waiting || 'No'} ${waiting === 1 ? 'request is' : 'requests are'} waiting for approval`),
-    items.length === 0 && h('p', 'New requests appear here by themselves. The policy decides what needs approval: ', h('code', 'ferrohsm policy show')),
-    h('ul.cards', items.map(request => h('li',
-      h('a', { href: `#/requests/${request.id}` }, headline(request)),
-      request.purpose && h('div', h('span.quiet', 'Requester says '), quoted(request.purpose, 80)),
-      summary(request),
-      h(`div.${STATES[request.state][0]}`, STATES[request.state][1], request.votes.length > 0 && ` · votes so far: ${request.votes.length}`)))),
-  ];
+/** Where several groups must agree, only the token knows which votes count for which. */
+function progress({ state, quorum, votes }) {
+  const needed = quorum.match(/^(\d+) of \S+$/)?.[1];
+  const people = new Set(votes.map(vote => vote.approver)).size;
+  return [STATES[state][1], state === 'pending' && (people < needed ? `: ${people} of ${needed} so far` : `: ${people} so far`)];
+}
+
+const card = (me, request) => h('li',
+  h('a', { href: `#/requests/${request.id}` }, headline(request)),
+  request.purpose && h('div', h('span.quiet', 'Requester says '), quoted(request.purpose, 80)),
+  summary(request),
+  h(`div.${STATES[request.state][0]}`, progress(request), hasVoted(me, request) && ' · you have approved'));
+
+function list(me, query) {
+  const form = searchForm('requests', 'Key, requester or purpose', query);
+  const wanted = (query.get('search') ?? '').toLowerCase();
+  const first = Number(query.get('cursor')) || 0;
+  const isSettled = request => request.state !== 'pending' || hasVoted(me, request) || isOwn(me, request);
+  return live(() => api('requests'), ({ items }) => {
+    const waiting = items.filter(request => request.state === 'pending').length;
+    const found = items.filter(each => [each.key, each.requester, each.purpose, each.description].join(' ').toLowerCase().includes(wanted))
+      .sort((one, other) => isSettled(one) - isSettled(other));
+    const shown = found.slice(first, first + PAGE);
+    return [
+      h('h1', `${waiting || 'No'} ${waiting === 1 ? 'request is' : 'requests are'} waiting for approval`),
+      items.length === 0 ? h('p', 'New requests appear here automatically. The policy decides what needs approval: ', h('code', 'ferrohsm policy show')) : form,
+      shown.length < items.length && h('p.quiet', shown.length === 0 ? 'No requests match.' : `Showing ${first + 1} to ${first + shown.length} of ${found.length}.`),
+      h('ul.cards', shown.map(request => card(me, request))),
+      nextLink('requests', 'More requests', query, found.length > first + PAGE && first + PAGE),
+    ];
+  });
 }
 
 /** Programs sign a file, its digest, or the DigestInfo around that. */
@@ -76,9 +99,9 @@ function fileCheck(request) {
     if (!file) return;
     fill(outcome, await isAbout(request, file)
       ? note('done', '✓ The request is about exactly this file.')
-      : note('failed', '✗ This file does not match the request.'));
+      : note('failed', '✗ This file does not match the request. Ask the requester before you approve.'));
   });
-  return [h('label', 'Choose or drop the file you expect, to compare it. It is not uploaded.', input), outcome];
+  return [h('label', 'Optional: choose the file you expect, to see if it matches. It stays on your device.', input), outcome];
 }
 
 function keyFileSteps(request, outcome) {
@@ -88,7 +111,7 @@ function keyFileSteps(request, outcome) {
     await api(`requests/${request.id}/votes`, 'POST', input.files[0]);
     await recorded(outcome);
   });
-  return h('details', h('summary', 'Vote with a key file'), h('ol',
+  return h('details', { open: !request.allowsPasskeys }, h('summary', request.allowsPasskeys ? 'Vote with a key file instead of a passkey' : 'Vote with a key file'), h('ol',
     h('li', h('button.small', { onclick }, 'Download the request')),
     h('li', 'Sign it on your own machine:', h('pre', 'ferrohsm approval sign request.txt --key YOUR.key --out vote.txt')),
     h('li', h('label', 'Upload vote.txt', input))));
@@ -109,35 +132,41 @@ function decision(me, request, outcome) {
     }),
   }, text);
   if (passkeys.length === 0) {
-    const isOwn = me.owners.some(person => request.requester.split(/[ :]/).includes(person));
-    return h('p.quiet', isOwn ? 'You cannot vote on your own request.'
-      : ['You have no ', h('a', { href: '#/passkey' }, 'passkey'), ' that the policy accepts for this request.']);
+    return h('p', request.allowsPasskeys
+      ? ['To vote here, ', h('a', { href: '#/passkey' }, 'set up a passkey'), '. If you have one, ask your security officer to enrol it in the group named above.']
+      : 'The policy does not accept passkeys for this request. Vote with your key file, as shown below.');
   }
-  if (request.state === 'approved') return h('div.actions', button('danger', 'revoke', 'Revoke the approval'));
-  return request.votes.some(vote => me.owners.includes(vote.approver))
-    ? h('div.actions', button('danger', 'deny', 'Deny instead'), h('span.quiet', 'You have approved. More approvals are needed.'))
-    : h('div.actions', button('danger', 'deny', 'Deny'), button('primary', 'approve', 'Approve with passkey'));
+  if (request.state === 'approved') {
+    return [h('p', 'No more votes are needed, and the requester can go ahead. Until then, you can still stop it.'),
+      h('div.actions', button('danger', 'revoke', 'Revoke the approval'))];
+  }
+  return hasVoted(me, request)
+    ? [h('p', 'Your part is done. FerroHSM does not notify the other approvers, so you may want to send them this page.'),
+      h('div.actions', button('danger', 'deny', 'Deny instead'))]
+    : [h('p.quiet', 'Your approval applies to this request only. A single denial closes it for everyone.'),
+      h('div.actions', button('danger', 'deny', 'Deny'), button('primary', 'approve', 'Approve with passkey'))];
 }
 
 function detail(me, id) {
   const outcome = h('div');
   let check;
   return live(() => api(`requests/${encodeURIComponent(id)}`), request => {
-    const [tone, state] = STATES[request.state];
-    const canVote = isOpen(request) && me.rights.includes('review');
+    const [tone] = STATES[request.state];
+    const canVote = isOpen(request) && me.rights.includes('review') && !isOwn(me, request);
     check ??= request.dataDigest && ['sign', 'policy'].includes(request.operation) && fileCheck(request);
     return [
       h('h1', headline(request)),
       summary(request),
-      note(tone, state, request.reason && ` (${request.reason})`),
+      note(tone, progress(request), request.reason && ` (${request.reason})`),
       facts({
-        'Requester says': request.purpose && [quoted(request.purpose), h('div.quiet', 'FerroHSM cannot verify this.')],
-        Data: check,
-        Needs: request.quorum.replace(/(\d+) of /g, (_, count) => `${count} ${count === '1' ? 'person' : 'people'} from the group `),
+        'Requester says': request.purpose && [quoted(request.purpose), h('div.quiet', 'These are their own words, which FerroHSM cannot check.')],
+        'Check the file': check,
+        Needs: request.quorum.replace(/(\d+) of ([\w.-]+)/g, (_, count, group) => `${count} ${count === '1' ? 'person' : 'people'} from the group “${group}”`),
         Votes: request.votes.length === 0 ? 'None yet'
           : request.votes.map(vote => h('div', `${vote.approver} ${VERDICTS[vote.verdict]} `, time(vote.time))),
       }),
       outcome,
+      isOpen(request) && isOwn(me, request) && h('p', 'You cannot vote on your own request. Send this page to the approvers.'),
       canVote && decision(me, request, outcome),
       canVote && keyFileSteps(request, outcome),
       h('details', h('summary', 'Technical details'), facts({
@@ -151,4 +180,4 @@ function detail(me, id) {
   });
 }
 
-export const requestsPage = (me, id) => id ? detail(me, id) : live(() => api('requests'), list);
+export const requestsPage = (me, id, query) => id ? detail(me, id) : list(me, query);

@@ -5,17 +5,24 @@ package org.ferrohsm.rest.boot;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.ferrohsm.core.admin.ClientOperations.Right;
 import org.ferrohsm.core.admin.IssuerOperations.IssuerSettings;
+import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.engine.WebSignature;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.governance.approval.Verdict;
+import org.ferrohsm.core.session.Session;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,7 +36,7 @@ class ApprovalsTest extends SiteTest {
               {"name": "two", "keys": {"tags": ["two"]}, "operations": ["sign"], "passkeys": "allow",
                "approvals": [{"group": "board", "count": 2}],
                "break-glass": {"approvals": [{"group": "board", "count": 1}], "after": "PT2H"}},
-              {"name": "one", "keys": {"labels": ["one*"]}, "operations": ["encrypt", "decrypt", "destroy"],
+              {"name": "one", "keys": {"labels": ["one*"]}, "operations": ["encrypt", "decrypt", "destroy", "export", "unwrap"],
                "approvals": [{"group": "board", "count": 1}]},
               {"name": "many", "keys": {"labels": ["many"]}, "operations": ["sign"], "activation": {"uses": 5},
                "approvals": [{"group": "board", "count": 1}]},
@@ -206,5 +213,54 @@ class ApprovalsTest extends SiteTest {
                         flags,
                         change)
                 .refused(403, words);
+    }
+
+    @Test
+    void a_stream_announces_a_request_whose_caller_waits_for_the_result() throws Exception {
+        try (Stream<String> lines = ci.lines("events")) {
+            Iterator<String> events =
+                    lines.filter(line -> line.startsWith("data:")).iterator();
+            String before = events.next();
+            CompletableFuture<Web.Answer> call = CompletableFuture.supplyAsync(() -> ci.send(
+                    "POST",
+                    "keys/one/encrypt",
+                    "{\"plaintext\":\"wait\"}",
+                    "Content-Type",
+                    "application/json",
+                    "Prefer",
+                    "wait=60"));
+            assertNotEquals(before, events.next());
+            approve(ci.post("keys/one/encrypt", "{'plaintext':'wait'}"));
+            call.get(5, TimeUnit.MINUTES).expect(200);
+        }
+    }
+
+    @Test
+    void the_policy_explains_a_call_by_its_rule() {
+        Web.Answer answer = ci.post("policy/explain", "{'key':'one','operation':'decrypt'}");
+        assertEquals("needs-approval", answer.text("decision"));
+        assertTrue(answer.text("reason").contains("\"one\""));
+        ci.post("policy/explain", "{'key':'one','operation':'destroy'}").expect(403);
+    }
+
+    @Test
+    void a_key_leaves_and_returns_wrapped_once_each_step_is_approved() {
+        Session user = site.user("walter");
+        site.aesKey(user, "one-kek", Cka.CKA_WRAP, Cka.CKA_UNWRAP);
+        site.aesKey(user, "one-data", Cka.CKA_ENCRYPT, Cka.CKA_DECRYPT, Cka.CKA_EXTRACTABLE);
+        String ciphertext = ci.get(approve(ci.post("keys/one-data/encrypt", "{'plaintext':'aGk='}")))
+                .text("ciphertext");
+        ci.post("keys/one-kek/wrap", "{'key':'one-data'}").expect(403);
+        all.post("keys/one-kek/wrap", "{'key':'one'}").expect(403);
+        String wrapped = all.get(approve(all.post("keys/one-kek/wrap", "{'key':'one-data'}")))
+                .text("wrapped");
+        all.post("keys/one-kek/unwrap", "{'wrapped':'%s','label':'one','type':'aes'}", wrapped)
+                .expect(409);
+        all.get(approve(all.post("keys/one-kek/unwrap", "{'wrapped':'%s','label':'one-back','type':'aes'}", wrapped)))
+                .expect(204);
+        assertEquals(
+                "aGk=",
+                ci.get(approve(ci.post("keys/one-back/decrypt", "{'ciphertext':'%s'}", ciphertext)))
+                        .text("plaintext"));
     }
 }

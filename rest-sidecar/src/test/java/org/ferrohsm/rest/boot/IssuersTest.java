@@ -4,19 +4,29 @@ package org.ferrohsm.rest.boot;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.nimbusds.jose.JWSAlgorithm;
+import com.nimbusds.jose.JWSHeader;
+import com.nimbusds.jose.crypto.MACSigner;
 import com.nimbusds.jose.crypto.factories.DefaultJWSVerifierFactory;
 import com.nimbusds.jose.jwk.AsymmetricJWK;
 import com.nimbusds.jose.jwk.JWK;
 import com.nimbusds.jose.jwk.JWKSet;
+import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.SignedJWT;
+import java.nio.charset.StandardCharsets;
 import java.security.KeyPairGenerator;
 import java.time.Duration;
+import java.util.Arrays;
+import java.util.Base64;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.ferrohsm.core.admin.ClientOperations.Client;
@@ -25,6 +35,7 @@ import org.ferrohsm.core.attribute.Template;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.core.text.Jwk;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -75,13 +86,9 @@ class IssuersTest extends SiteTest {
         Web client = issuer("rules", "EdDSA");
         String path = "issuers/rules/tokens";
         all.post(path, "{}").expect(403);
-        client.post(path, "{'subject':'admin'}").expect(403);
-        Stream.of(
-                        "{'audience':'bank'}",
-                        "{'lifetime':301}",
-                        "{'claims':{'sub':'admin'}}",
-                        "{'claims':{'ſUB':'admin'}}",
-                        "{'claims':[]}")
+        Stream.of("{'subject':'admin'}", "{'audience':'bank'}", "{'lifetime':301}")
+                .forEach(body -> client.post(path, body).expect(403));
+        Stream.of("{'claims':{'sub':'admin'}}", "{'claims':{'ſUB':'admin'}}", "{'claims':[]}")
                 .forEach(body -> client.post(path, body).expect(400));
         assertEquals(
                 0,
@@ -158,5 +165,70 @@ class IssuersTest extends SiteTest {
         assertTrue(kids("moved").contains("old"));
         site.pass(Duration.ofSeconds(100));
         assertFalse(kids("moved").contains("old"));
+    }
+
+    private String verdict(String issuer, String jwt) {
+        return all.post("issuers/" + issuer + "/verify", "{'token':'%s'}", jwt).text("verdict");
+    }
+
+    @Test
+    void the_verify_route_checks_key_audience_and_time() {
+        Web client = issuer("checked", "ES256");
+        String jwt = client.post("issuers/checked/tokens", "{}").text("token");
+        client.post("issuers/checked/verify", "{'token':'%s'}", jwt).expect(403);
+        assertEquals(
+                "checked",
+                all.post("issuers/checked/verify", "{'token':'%s'}", jwt).text("claims/sub"));
+        assertEquals(
+                "wrong-audience",
+                verdict(
+                        "checked",
+                        client.post("issuers/checked/tokens", "{'audience':'shop'}")
+                                .text("token")));
+        assertEquals("bad-signature", verdict("checked", jwt.replaceFirst("[^.]*$", "A".repeat(86))));
+        site.pass(Duration.ofMinutes(6));
+        assertEquals("expired", verdict("checked", jwt));
+        site.admin.issuers().revoke(site.so, "checked", false);
+        assertEquals("unknown-key", verdict("checked", jwt));
+    }
+
+    @Test
+    void a_damaged_token_is_never_valid_and_never_an_error() {
+        String jwt = issuer("damaged", "ES256")
+                .post("issuers/damaged/tokens", "{'claims':{'a':[[1],{'b':2e9},'c']}}")
+                .text("token");
+        assertEquals("valid", verdict("damaged", jwt));
+        Random random = new Random(7519);
+        for (int round = 0; round < 500; round++) {
+            String[] parts = jwt.split("\\.", -1);
+            byte[] part = Base64.getUrlDecoder().decode(parts[round % 3]);
+            int at = random.nextInt(part.length);
+            part[at] ^= (byte) (1 + random.nextInt(255));
+            parts[round % 3] = Jwk.base64(random.nextBoolean() ? part : Arrays.copyOf(part, at));
+            assertNotEquals(
+                    "valid",
+                    site.admin
+                            .issuers()
+                            .verify(all.token(), "damaged", String.join(".", parts), Optional.empty())
+                            .verdict()
+                            .toString());
+        }
+    }
+
+    @Test
+    void an_imported_secret_verifies_for_its_time_and_is_neither_published_nor_a_credential() throws Exception {
+        issuer("shared", "ES256");
+        byte[] secret = "s".repeat(32).getBytes(StandardCharsets.UTF_8);
+        SignedJWT old = new SignedJWT(
+                new JWSHeader(JWSAlgorithm.HS256), JWTClaimsSet.parse(Map.<String, Object>of("exp", 1L << 33)));
+        old.sign(new MACSigner(secret));
+        site.admin.issuers().importSecret(site.so, "shared", "other", new byte[] {1}, 100);
+        assertEquals("bad-signature", verdict("shared", old.serialize()));
+        site.admin.issuers().importSecret(site.so, "shared", "legacy", secret, 100);
+        assertEquals("valid", verdict("shared", old.serialize()));
+        assertEquals(2, kids("shared").size());
+        site.with(old.serialize()).get("whoami").expect(401);
+        site.pass(Duration.ofSeconds(100));
+        assertEquals("unknown-key", verdict("shared", old.serialize()));
     }
 }

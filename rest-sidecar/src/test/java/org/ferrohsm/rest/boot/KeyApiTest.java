@@ -92,7 +92,7 @@ class KeyApiTest extends SiteTest {
                 .text("ciphertext");
         assertEquals("2", all.post(key + "/rotate", "").text("versions/1/version"));
         assertEquals("aGk=", all.post(key + "/decrypt", input, first).text("plaintext"));
-        all.post(key + "/decrypt", "{'ciphertext':'%s'}", first).refused(400, "invalid-ciphertext");
+        all.post(key + "/decrypt", "{'ciphertext':'%s'}", first).refused(422, "invalid-ciphertext");
 
         String second = site.client(label, label, Right.REWRAP)
                 .post(key + "/rewrap", input, first)
@@ -147,5 +147,13 @@ class KeyApiTest extends SiteTest {
                         .map(call -> call.join().response().statusCode())
                         .sorted()
                         .toList());
+    }
+
+    @Test
+    void a_duplicate_does_not_take_the_place_of_a_destroyed_version() {
+        all.create("raced", "aes:256");
+        site.aesKey(site.user("loser"), "raced");
+        all.send("DELETE", "keys/raced?version=1", "").expect(204);
+        all.get("keys/raced").expect(404);
     }
 }

@@ -55,7 +55,7 @@ class ProtocolTest extends SiteTest {
     @Test
     void only_public_documents_are_served_without_a_credential() {
         for (Router.Route route : site.service.routes()) {
-            if (!route.path().matches("/|/openapi.yaml|/(ui|health|issuers|v1/sys)/.*")) {
+            if (!route.path().matches("/|/openapi.yaml|/(ui|health|issuers|v1/sys)/.*|/v1/auth/.*/login")) {
                 site.with("")
                         .send(route.method(), route.path().replaceAll("\\{\\w+}", "x"), "")
                         .refused(route.path().startsWith("/v1/") ? 403 : 401, "send an API token");
@@ -65,21 +65,21 @@ class ProtocolTest extends SiteTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-            keys/ec/sign | {'data':'','data':''} | not valid JSON
-            keys/ec/sign | [] | JSON object
-            keys/ec/sign | {'data':'','digest':''} | either
-            keys/ec/sign | {'data':'*'} | base64
-            keys/ec/sign | {'digest':'AQ=='} | 32 bytes
-            keys/ec/sign | {'data':'','algorithm':'HS256'} | try ES256
-            keys/ec/sign | {'data':'','version':-1} | whole number
-            keys/aes/sign | {'data':''} | cannot sign
-            keys/aes/encrypt | {'plaintext':'','aad':'AQ=='} | associatedData
-            keys/aes/decrypt | {'ciphertext':'fhsm:v1:AQ=='} | invalid-ciphertext
-            keys | {'label':'a/b','type':'ed25519'} | a label
-            keys | {'label':'weak','type':'rsa:1024'} | rsa:2048
+            400 | keys/ec/sign | {'data':'','data':''} | not valid JSON
+            400 | keys/ec/sign | [] | JSON object
+            400 | keys/ec/sign | {'data':'','digest':''} | either
+            400 | keys/ec/sign | {'data':'*'} | base64
+            422 | keys/ec/sign | {'digest':'AQ=='} | 32 bytes
+            422 | keys/ec/sign | {'data':'','algorithm':'HS256'} | try ES256
+            400 | keys/ec/sign | {'data':'','version':-1} | whole number
+            422 | keys/aes/sign | {'data':''} | cannot sign
+            400 | keys/aes/encrypt | {'plaintext':'','aad':'AQ=='} | associatedData
+            422 | keys/aes/decrypt | {'ciphertext':'fhsm:v1:AQ=='} | invalid-ciphertext
+            400 | keys | {'label':'a/b','type':'ed25519'} | a label
+            400 | keys | {'label':'weak','type':'rsa:1024'} | rsa:2048
             """)
-    void a_callers_mistake_is_explained(String path, String body, String words) {
-        all.post(path, body).refused(400, words);
+    void a_callers_mistake_is_explained(int status, String path, String body, String words) {
+        all.post(path, body).refused(status, words);
     }
 
     @ParameterizedTest
@@ -102,14 +102,26 @@ class ProtocolTest extends SiteTest {
         StringBuilder seen = new StringBuilder();
         for (Router.Route route : site.service.routes()) {
             for (String body : route.method().equals("POST")
-                    ? List.of(mark, "{'@':1}", "{'data':'@'}", "{'plaintext':'@'}", "{'input':'@!','ciphertext':'@'}")
+                    ? List.of(
+                            mark,
+                            "{'@':1}",
+                            "{'data':'@'}",
+                            "{'plaintext':'@'}",
+                            "{'key':'@'}",
+                            "{'token':'@'}",
+                            "{'jwt':'@.@.@'}",
+                            "{'input':'@!','ciphertext':'@'}")
                     : List.of("")) {
                 String path = route.path()
-                        .replaceAll("\\{(label|name)}", route.path().contains("crypt") ? "aes" : "ec")
+                        .replaceAll(
+                                "\\{(label|name)}",
+                                route.method().equals("DELETE")
+                                        ? mark
+                                        : route.path().contains("crypt") ? "aes" : "ec")
                         .replaceAll("\\{\\w+}", mark);
                 Web.Answer answer = all.send(
                         route.method(),
-                        path + "?search=" + mark,
+                        path + "?seconds=0&search=" + mark,
                         body.replace('\'', '"').replace("@", mark),
                         "Content-Type",
                         "application/json",
@@ -124,6 +136,7 @@ class ProtocolTest extends SiteTest {
         seen.append(all.get("/metrics").expect(200).body())
                 .append(all.get("audit/records?limit=1000").json())
                 .append(site.log);
+        assertTrue(seen.toString().contains("operations_total{algorithm=\"ES256\",operation=\"sign\",result=\"ok\"}"));
         assertFalse(seen.toString().contains(mark));
         assertFalse(seen.toString().contains(all.token().substring(20)));
         assertTrue(seen.toString().contains("method=\"POST\",route=\"/api/v1/keys/{label}/sign\",status=\"200\""));

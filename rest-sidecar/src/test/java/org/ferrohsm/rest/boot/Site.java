@@ -16,25 +16,32 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZoneOffset;
+import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.LongStream;
 import org.ferrohsm.core.admin.Administration;
 import org.ferrohsm.core.admin.ClientOperations.Client;
 import org.ferrohsm.core.admin.ClientOperations.Right;
 import org.ferrohsm.core.admin.IssuerOperations;
 import org.ferrohsm.core.admin.ServiceOperations;
 import org.ferrohsm.core.admin.local.LocalAdministration;
+import org.ferrohsm.core.attribute.Template;
 import org.ferrohsm.core.boot.ConfigValues;
 import org.ferrohsm.core.boot.HsmConfig;
 import org.ferrohsm.core.boot.HsmRuntime;
+import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Ckf;
+import org.ferrohsm.core.ck.Ckm;
 import org.ferrohsm.core.ck.Cku;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.core.mechanism.MechanismCall;
 import org.ferrohsm.core.secret.SecretBytes;
 import org.ferrohsm.core.session.Application;
 import org.ferrohsm.core.session.Caller;
@@ -57,8 +64,7 @@ final class Site implements AutoCloseable {
     private final AtomicLong passed = new AtomicLong();
     private final AtomicLong stepped = new AtomicLong();
     private final Instant start = Instant.now();
-    private final Clock clock =
-            ((InstantSource) () -> start.plusNanos(passed.get() + stepped.get())).withZone(ZoneOffset.UTC);
+    final Clock clock = ((InstantSource) () -> start.plusNanos(passed.get() + stepped.get())).withZone(ZoneOffset.UTC);
 
     Site(Path folder) throws IOException {
         this(folder, Map.of());
@@ -103,6 +109,7 @@ final class Site implements AutoCloseable {
                 encoded(web, "issuers", IssuerOperations.class),
                 encoded(web, "service", ServiceOperations.class));
         service = new Service(Settings.of(config), wired, new Log(log::add, passed::get), clock, passed::get);
+        service.start();
     }
 
     private static <T> T encoded(Administration target, String group, Class<T> type) {
@@ -144,6 +151,17 @@ final class Site implements AutoCloseable {
     Session user(String name) {
         admin.tokens().addUser(so, name, false, pin("secret"));
         return login(runtime.newApplication(name), Cku.CKU_USER, name + ":secret");
+    }
+
+    /** Generates a key as a PKCS#11 program would. It has the id of a version 1. */
+    void aesKey(Session session, String label, long... flags) {
+        Template.Builder key = Template.builder()
+                .put(Cka.CKA_LABEL, label)
+                .put(Cka.CKA_VALUE_LEN, 32L)
+                .put(Cka.CKA_ID, Arrays.copyOf(HexFormat.of().parseHex("6668736d00000001"), 24));
+        LongStream.concat(LongStream.of(Cka.CKA_TOKEN, Cka.CKA_PRIVATE, Cka.CKA_SENSITIVE), LongStream.of(flags))
+                .forEach(flag -> key.put(flag, true));
+        runtime.keys().generate(session, MechanismCall.of(Ckm.CKM_AES_KEY_GEN), key.build());
     }
 
     static SecretBytes pin(String text) {

@@ -4,6 +4,7 @@ package org.ferrohsm.rest.boot;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.net.URI;
@@ -34,22 +35,35 @@ class TracesTest {
                 exported.complete(Json.parse(call.body()));
                 return Reply.empty(200);
             });
-            Web client = site.client("traced", "*", Right.AUDIT);
+            Web client = site.client("traced", "*", Right.AUDIT, Right.CREATE, Right.SIGN);
+            client.create("marked", "ed25519");
             String trace = "ab".repeat(16);
             String parent = "00-" + trace + "-00000000000000cd-0";
-            client.send("GET", "keys/marked", "", "traceparent", parent + "0").expect(404);
-            site.with("")
-                    .send("GET", "keys/marked", "", "traceparent", parent + "1")
-                    .expect(401);
-            client.send("GET", "keys/marked", "", "traceparent", parent + "1").expect(404);
+            sign(client, parent + "0").expect(200);
+            sign(site.with(""), parent + "1").expect(401);
+            sign(client, parent + "1").expect(200);
             site.service.refresh();
 
             JsonNode spans = exported.get(5, TimeUnit.MINUTES).findValue("spans");
-            JsonNode records = client.get("audit/records?search=" + trace).json();
+            JsonNode records =
+                    client.get("audit/records?limit=1&search=" + trace).json();
             assertEquals(List.of(trace), spans.findValuesAsText("traceId"));
             assertEquals(records.findValuesAsText("span"), spans.findValuesAsText("spanId"));
-            assertEquals(List.of(records.findValue("seq").asText(), "404"), spans.findValuesAsText("intValue"));
-            assertFalse(spans.toString().matches(".*(marked|traced|fhsm_).*"));
+            assertEquals(List.of(records.findValue("seq").asText(), "200"), spans.findValuesAsText("intValue"));
+            assertEquals(List.of("SIGN"), records.findValuesAsText("operation"));
+            assertTrue(spans.findValuesAsText("stringValue").contains("CKM_EDDSA"));
+            assertFalse(spans.toString().matches(".*(marked|c2VjcmV0|traced|fhsm_).*"));
         }
+    }
+
+    private static Web.Answer sign(Web client, String parent) {
+        return client.send(
+                "POST",
+                "keys/marked/sign",
+                "{\"data\":\"c2VjcmV0\"}",
+                "Content-Type",
+                "application/json",
+                "traceparent",
+                parent);
     }
 }

@@ -72,4 +72,31 @@ class TransitTest extends SiteTest {
         assertEquals("1", all.post("/v1/transit/keys/data", "").text("data/latest_version"));
         all.post("/v1/transit/keys/data", "{'type':'ed25519'}").expect(409);
     }
+
+    @Test
+    void a_key_is_trimmed_and_deleted_only_with_the_right_to_destroy() {
+        String key = "/v1/transit/keys/doomed";
+        Web user = site.client("user", "*");
+        all.post(key, "").expect(200);
+        all.post(key + "/rotate", "").expect(200);
+        all.post(key + "/rotate", "").expect(200);
+        all.post(key + "/config", "{'min_decryption_version':2}").refused(400, "trim");
+        all.post(key + "/trim", "{'min_available_version':4}").expect(400);
+        all.post(key + "/trim", "{'min_available_version':2}").expect(204);
+        assertEquals("2", all.get(key).text("data/min_decryption_version"));
+        all.post(key + "/config", "{'deletion_allowed':false}").expect(400);
+        user.post(key + "/config", "{'deletion_allowed':true}").expect(400);
+        user.send("DELETE", key, "").expect(403);
+        all.send("DELETE", key, "").expect(204);
+        all.get(key).expect(404);
+    }
+
+    @Test
+    void random_bytes_have_the_requested_length() {
+        assertEquals(32, all.post("/v1/transit/random", "").bytes("data/random_bytes").length);
+        assertTrue(all.post("/v1/transit/random/5", "{'format':'hex'}")
+                .text("data/random_bytes")
+                .matches("[0-9a-f]{10}"));
+        all.post("/v1/transit/random/999999", "").expect(400);
+    }
 }

@@ -13,6 +13,7 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Base64;
+import java.util.stream.Stream;
 import org.ferrohsm.rest.http.Json;
 
 /** An HTTP client with one API token. JSON is written with single quotes. */
@@ -66,6 +67,17 @@ record Web(String url, String token) {
 
     void create(String label, String type) {
         post("keys", "{'label':'%s','type':'%s'}", label, type).expect(201);
+    }
+
+    /** The lines of a stream, as they arrive. */
+    Stream<String> lines(String path) {
+        return HTTP.sendAsync(
+                        HttpRequest.newBuilder(URI.create(url + "/api/v1/" + path))
+                                .header("Authorization", "Bearer " + token)
+                                .build(),
+                        HttpResponse.BodyHandlers.ofLines())
+                .join()
+                .body();
     }
 
     /** A path without a leading slash is below /api/v1. */

@@ -41,7 +41,10 @@ record LocalGovernance(LocalAdministration hsm) implements GovernanceOperations 
                 .filter(each -> each.toString().equals(operation))
                 .findFirst()
                 .orElseThrow(() -> Fault.ARGUMENTS_BAD.because("policies have no operation named " + operation));
-        Decision decision = service().explain(hsm.session(session), key, asked, mechanism.orElse(null));
+        return explanation(service().explain(hsm.session(session), key, asked, mechanism.orElse(null)));
+    }
+
+    static Explanation explanation(Decision decision) {
         Optional<ApprovalTerms> terms =
                 decision instanceof Decision.NeedsApproval needs ? Optional.of(needs.terms()) : Optional.empty();
         return new Explanation(

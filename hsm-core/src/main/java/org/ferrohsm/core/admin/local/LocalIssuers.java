@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.admin.local;
 
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import org.ferrohsm.core.admin.IssuerOperations;
@@ -52,6 +53,25 @@ record LocalIssuers(LocalAdministration hsm) implements IssuerOperations {
     @Override
     public IssuedJwt issue(String credential, String name, JwtOrder order) {
         return hsm.asClient(credential, caller -> hsm.services().signer().issue(caller, name, order));
+    }
+
+    @Override
+    public void importSecret(long session, String name, String kid, byte[] secret, long keepFor) {
+        try {
+            issuers().importSecret(hsm.session(session), name, kid, secret, keepFor);
+        } finally {
+            Arrays.fill(secret, (byte) 0);
+        }
+    }
+
+    @Override
+    public CheckedJwt verify(String credential, String name, String jwt, Optional<String> audience) {
+        return hsm.asClient(credential, caller -> hsm.services().verifier().verify(caller, name, jwt, audience));
+    }
+
+    @Override
+    public void recordCheck(String credential, String issuer, CheckedJwt jwt) {
+        hsm.asClient(credential, caller -> hsm.services().verifier().recordLogin(caller, issuer, jwt));
     }
 
     private Issuers issuers() {

@@ -2,19 +2,20 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.admin.local;
 
-import java.security.KeyPair;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.ferrohsm.core.access.RecordViews;
+import org.ferrohsm.core.admin.AuditOperations;
 import org.ferrohsm.core.admin.ClientOperations.Right;
+import org.ferrohsm.core.admin.GovernanceOperations;
 import org.ferrohsm.core.admin.ServiceOperations;
+import org.ferrohsm.core.admin.Trace;
 import org.ferrohsm.core.audit.AuditAction;
 import org.ferrohsm.core.audit.AuditEvent;
 import org.ferrohsm.core.audit.AuditLog;
-import org.ferrohsm.core.engine.Engines;
+import org.ferrohsm.core.engine.EngineChecks;
 import org.ferrohsm.core.engine.WebSignature;
-import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.governance.InForce;
 import org.ferrohsm.core.token.Transactions;
 
@@ -26,17 +27,8 @@ record LocalService(LocalAdministration hsm) implements ServiceOperations {
             hsm.runtime().anchoring().requireRunning(tx);
             return tx.lastAudit();
         });
-hsm.services().logins().endOld();
-Engines engines = hsm.runtime().engines();
-        KeyPair pair = WebSignature.ES256.generate(engines);
-        byte[] message = {1};
-        if (!WebSignature.ES256.verifies(
-                engines,
-                pair.getPublic().getEncoded(),
-                message,
-                WebSignature.ES256.sign(engines, pair.getPrivate(), message))) {
-            throw Fault.DEVICE_ERROR.because("a test signature did not verify");
-        }
+        hsm.services().logins().endOld();
+        EngineChecks.signAndVerify(hsm.runtime().engines(), WebSignature.ES256);
     }
 
     @Override
@@ -123,7 +115,7 @@ Engines engines = hsm.runtime().engines();
             caller.require(Right.MONITOR);
             List<Long> pending = hsm.services().requests().pendingSince(caller.token());
             return new TokenStatus(
-                    RecordViews.count(caller.session().access().store()),
+                    hsm.services().log().status(),
                     pending.size(),
                     pending.stream().findFirst(),
                     hsm.services().clients().nextExpiry(caller.token()),
@@ -132,7 +124,7 @@ Engines engines = hsm.runtime().engines();
     }
 
     @Override
-    public TraceRecord trace(String credential, String trace, String span, String route) {
+    public TraceRecord trace(String credential, Trace trace, String route) {
         AuditLog log = hsm.runtime().auditLog();
         return hsm.asClient(
                 credential,
@@ -141,10 +133,48 @@ Engines engines = hsm.runtime().engines();
                         log.append(AuditEvent.of(AuditAction.CLIENT_TRACE)
                                 .actor(caller.session().access().actor())
                                 .token(caller.token())
-                                .detail("trace", trace)
-                                .detail("span", span)
+                                .detail("trace", trace.id())
+                                .detail("span", trace.span())
                                 .detail("route", route)
                                 .build())));
     }
+
+    @Override
+    public Optional<RecordInfo> tracedUse(String credential, Trace trace, long from) {
+        return hsm.asClient(credential, caller -> RecordViews.tracedUse(caller, trace, from));
+    }
+
+    @Override
+    public GovernanceOperations.Explanation explain(
+            String credential, String label, Right operation, String algorithm) {
+        return hsm.asClient(
+                credential,
+                caller -> LocalGovernance.explanation(
+                        hsm.services().calls().explain(caller, label, operation, algorithm)));
+    }
+
+    @Override
+    public long requestsVersion(String credential) {
+        return hsm.asClient(credential, hsm.services().requests()::version);
+    }
+
+    @Override
+    public AuditOperations.SignedCheckpoint checkpoint(String credential) {
+        return hsm.asClient(credential, hsm.services().log()::checkpoint);
+    }
+
+    @Override
+    public String prove(String credential, long seq) {
+        return hsm.asClient(credential, caller -> hsm.services().log().prove(caller, seq));
+    }
+
+    @Override
+    public ExportPart export(String credential, long from) {
+        return hsm.asClient(credential, caller -> hsm.services().log().export(caller, from));
+    }
+
+    @Override
+    public CheckReport selfCheck(String credential, boolean fresh) {
+        return hsm.asClient(credential, caller -> hsm.services().selfCheck().report(caller, fresh));
+    }
 }
-//IMPORTS

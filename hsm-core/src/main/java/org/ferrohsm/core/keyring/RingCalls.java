@@ -24,12 +24,13 @@ import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.governance.approval.Dossier;
 import org.ferrohsm.core.governance.approval.RequestState;
+import org.ferrohsm.core.governance.policy.Decision;
 import org.ferrohsm.core.service.GovernanceService;
 import org.ferrohsm.core.session.Session;
 import org.ferrohsm.core.token.Identities;
 
 /** Checks a client's right to a call, and either carries it out or keeps it until it is approved. */
-public final class KeyCalls {
+public final class RingCalls {
     private static final int MAX_WAITING = 64;
     private static final int MAX_KEPT_BYTES = 64 * 1024;
     private static final int LONGEST_PURPOSE = 200;
@@ -41,7 +42,7 @@ public final class KeyCalls {
     private final SecureRandom random;
     private final NamedLocks locks = new NamedLocks();
 
-    public KeyCalls(KeyUses uses, GovernanceService governance, AuditLog audit, Clock clock, SecureRandom random) {
+    public RingCalls(KeyUses uses, GovernanceService governance, AuditLog audit, Clock clock, SecureRandom random) {
         this.uses = uses;
         this.governance = governance;
         this.audit = audit;
@@ -58,10 +59,14 @@ public final class KeyCalls {
         if (call.operation() == Right.REWRAP) {
             return rewrap(caller, key, call);
         }
-        if (mayAsk && uses.needsApproval(caller.session(), key, call)) {
+        // The rules of either key can ask for the approval of a wrap.
+        if (mayAsk
+                && (call.operation() == Right.WRAP
+                        ? uses.isGoverned(caller.session())
+                        : uses.needsApproval(caller.session(), key, call))) {
             return withKept(caller, kept -> ask(caller, kept, key, KeptCall.of(key, call)));
         }
-        return mayAsk ? uses.run(caller.session(), key, call) : withoutAsking(caller, key, call);
+        return mayAsk ? uses.run(caller, key, call) : withoutAsking(caller, key, call);
     }
 
     public CallResult result(ClientCall caller, UUID id) {
@@ -69,8 +74,8 @@ public final class KeyCalls {
             KeptCalls.Entry entry = tidy(caller, kept, open(caller)).stream()
                     .filter(each -> each.id().equals(id))
                     .findFirst()
-                    .orElseThrow(KeyCalls::unknown);
-            KeptCall call = kept.get(id).orElseThrow(KeyCalls::unknown);
+                    .orElseThrow(RingCalls::unknown);
+            KeptCall call = kept.get(id).orElseThrow(RingCalls::unknown);
             if (call.result().isPresent()) {
                 return repeat(caller, entry, call);
             }
@@ -83,6 +88,16 @@ public final class KeyCalls {
                     ? waiting(call, id, entry.request())
                     : attempt(caller, kept, key, call, Optional.of(entry));
         });
+    }
+
+    /** What the policy would say to a call with the newest version. */
+    public Decision explain(ClientCall caller, String label, Right operation, String algorithm) {
+        caller.require(operation);
+        byte[] sample = new byte[Algorithm.NONCE_BYTES + Algorithm.TAG_BITS / Byte.SIZE];
+        return uses.explain(
+                caller.session(),
+                KeyRing.require(caller, label).newest(),
+                new KeyCall(operation, label, 0, algorithm, sample, new byte[0], false, false));
     }
 
     /** Deletes the calls and results of a client. */
@@ -116,7 +131,7 @@ public final class KeyCalls {
             throw Fault.FUNCTION_REJECTED.because(
                     "this key needs approval to " + call.operation() + ", so that must be a call of its own");
         }
-        return uses.run(caller.session(), key, call);
+        return uses.run(caller, key, call);
     }
 
     private CallResult rewrap(ClientCall caller, RingKey key, KeyCall call) {
@@ -163,7 +178,7 @@ public final class KeyCalls {
     private CallResult attempt(
             ClientCall caller, KeptCalls kept, RingKey key, KeptCall call, Optional<KeptCalls.Entry> known) {
         try {
-            CallResult result = uses.run(caller.session(), key, call.call());
+            CallResult result = uses.run(caller, key, call.call());
             known.ifPresent(entry -> kept.put(entry.id(), entry.request(), call.finished(result)));
             return result;
         } catch (HsmException e) {
@@ -183,6 +198,9 @@ public final class KeyCalls {
     private CallResult repeat(ClientCall caller, KeptCalls.Entry entry, KeptCall call) {
         if (call.call().operation() != Right.DESTROY) {
             sameKey(caller, call);
+        }
+        if (call.call().operation() == Right.WRAP) {
+            KeyRing.require(caller, KeyTransfers.otherLabel(call.call()));
         }
         audit.append(AuditEvent.of(AuditAction.RESULT_READ)
                 .actor(caller.session().access().actor())

@@ -1,0 +1,117 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.core.access;
+
+import java.io.IOException;
+import java.io.StringWriter;
+import java.io.UncheckedIOException;
+import java.util.Optional;
+import java.util.UUID;
+import org.ferrohsm.core.admin.AuditOperations.SignedCheckpoint;
+import org.ferrohsm.core.admin.ClientOperations.Right;
+import org.ferrohsm.core.admin.ServiceOperations.AnchorState;
+import org.ferrohsm.core.admin.ServiceOperations.ExportPart;
+import org.ferrohsm.core.admin.ServiceOperations.LogStatus;
+import org.ferrohsm.core.audit.Anchoring;
+import org.ferrohsm.core.audit.AuditExport;
+import org.ferrohsm.core.audit.AuditRecord;
+import org.ferrohsm.core.audit.AuditSource;
+import org.ferrohsm.core.audit.Checkpoints;
+import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.core.quota.RunningCall;
+import org.ferrohsm.core.service.AuditService;
+import org.ferrohsm.core.service.StoredLog;
+import org.ferrohsm.core.tlog.NoteKey;
+import org.ferrohsm.core.token.Transactions;
+import org.ferrohsm.store.api.AuditRow;
+import org.ferrohsm.store.api.StoreReader;
+
+/** Checkpoints, proofs and exports for clients. All tokens share the log, but a client never sees another token's records. */
+public record LogViews(StoredLog log, UUID id, Checkpoints checkpoints, Anchoring anchoring) {
+    private static final int RECORDS_PER_PART = 256;
+
+    public LogStatus status() {
+        long covered = covered();
+        return new LogStatus(
+                log.last().orElse(-1) + 1,
+                covered,
+                row(covered).flatMap(AuditRecord::of).map(AuditRecord::wallMillis),
+                anchoring.statuses().stream()
+                        .map(each -> new AnchorState(each.name(), each.awaySince() == 0, each.pending()))
+                        .toList());
+    }
+
+    public SignedCheckpoint checkpoint(ClientCall caller) {
+        caller.require(Right.AUDIT);
+        return new SignedCheckpoint(
+                checkpoints.latest().orElseGet(checkpoints::make).format(),
+                checkpoints.publicKeys().stream().map(NoteKey::text).toList());
+    }
+
+    public String prove(ClientCall caller, long seq) {
+        caller.require(Right.AUDIT);
+        if (seq < 0
+                || row(seq).filter(row -> caller.token()
+                                .equals(RecordViews.decode(row).event().token()))
+                        .isEmpty()) {
+            throw Fault.OBJECT_HANDLE_INVALID.because(
+                    "this token has no record with that number, or it has been archived");
+        }
+        RunningCall.slow();
+        if (seq >= covered()) {
+            checkpoints.make();
+        }
+        return new AuditService(log).prove(seq, null).format();
+    }
+
+    public ExportPart export(ClientCall caller, long from) {
+        caller.require(Right.AUDIT);
+        if (new Transactions(log.store()).read(StoreReader::tokens).size() > 1) {
+            throw shared(caller);
+        }
+        if (from != 0 && from < log.first()) {
+            throw Fault.FUNCTION_FAILED.because("record " + from + " has just been archived: try again");
+        }
+        StringWriter text = new StringWriter();
+        try (AuditSource source = log.open(from, false)) {
+            if (from == 0) {
+                AuditExport.writeStart(source.claimedLog(), source.checkpoint(), text);
+            }
+            int count = 0;
+            for (AuditRow row = source.next(); row != null; row = source.next()) {
+                if (count++ == RECORDS_PER_PART) {
+                    return new ExportPart(text.toString(), Optional.of(row.seq()));
+                }
+                UUID token = RecordViews.decode(row).event().token();
+                if (token != null && !token.equals(caller.token())) {
+                    throw shared(caller);
+                }
+                AuditExport.writeRecord(row, text);
+            }
+            AuditExport.writeHead(source.end().head(), text);
+            return new ExportPart(text.toString(), Optional.empty());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static HsmException shared(ClientCall caller) {
+        return caller.refuse(
+                "cannot export a log that has records of other tokens: fetch proofs, or use `ferrohsm audit export`");
+    }
+
+    private long covered() {
+        return checkpoints
+                .latest()
+                .map(note -> Math.max(0, note.claimedSize(Checkpoints.origin(id))))
+                .orElse(0L);
+    }
+
+    private Optional<AuditRow> row(long seq) {
+        return new Transactions(log.store())
+                .read(tx -> tx.audit(seq, 1)).stream()
+                        .filter(row -> row.seq() == seq)
+                        .findFirst();
+    }
+}

@@ -1,0 +1,181 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.rest.identity;
+
+import com.nimbusds.jwt.JWT;
+import com.nimbusds.jwt.JWTClaimsSet;
+import com.nimbusds.jwt.JWTParser;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.text.ParseException;
+import java.time.Clock;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import java.util.stream.Stream;
+import org.ferrohsm.core.admin.IssuerOperations;
+import org.ferrohsm.core.admin.IssuerOperations.CheckedJwt;
+import org.ferrohsm.core.admin.IssuerOperations.JwtVerdict;
+import org.ferrohsm.rest.http.Causes;
+import org.ferrohsm.rest.http.Principal;
+import org.ferrohsm.rest.http.Problem;
+import org.ferrohsm.rest.http.Sha256;
+import org.ferrohsm.rest.watch.Log;
+
+/** The credentials that the service keeps for callers with a JWT from an identity provider. */
+public final class JwtClients {
+    private static final int MAX_REMEMBERED = 10_000;
+    private static final long REMEMBER = TimeUnit.MINUTES.toNanos(1);
+
+    private record Accepted(Principal caller, long at) {}
+
+    private record Loaded(
+            List<JwtBinding> bindings, Map<KeySet.Source, KeySet> keySets, Map<ByteBuffer, Accepted> accepted) {}
+
+    private final Path folder;
+    private final IssuerOperations issuers;
+    private final Log log;
+    private final Clock clock;
+    private final LongSupplier nanos;
+    private volatile Loaded loaded = new Loaded(List.of(), Map.of(), Map.of());
+
+    public JwtClients(Path folder, IssuerOperations issuers, Log log, Clock clock, LongSupplier nanos) {
+        this.folder = folder;
+        this.issuers = issuers;
+        this.log = log;
+        this.clock = clock;
+        this.nanos = nanos;
+    }
+
+    /** Reads the folder again, and starts fetching the key sets that are due. */
+    public void reload() {
+        List<JwtBinding> bindings = read();
+        if (!bindings.equals(loaded.bindings)) {
+            Map<KeySet.Source, KeySet> keySets = new HashMap<>();
+            bindings.forEach(binding -> keySets.computeIfAbsent(
+                    binding.source(), source -> loaded.keySets.getOrDefault(source, new KeySet(source, log, nanos))));
+            loaded = new Loaded(bindings, keySets, new ConcurrentHashMap<>());
+        }
+        loaded.keySets.values().forEach(KeySet::refresh);
+    }
+
+    private List<JwtBinding> read() {
+        try (Stream<Path> files = Files.exists(folder) ? Files.list(folder) : Stream.empty()) {
+            return files.filter(file -> file.toString().endsWith(".jwt"))
+                    .sorted()
+                    .flatMap(this::read)
+                    .toList();
+        } catch (IOException | UncheckedIOException e) {
+            log.say("no JWT is accepted: " + Causes.of(e));
+            return List.of();
+        }
+    }
+
+    private Stream<JwtBinding> read(Path file) {
+        try {
+            return Stream.of(JwtBinding.parse(Files.readAllBytes(file)));
+        } catch (IOException | Problem e) {
+            log.say("ignoring " + file + ": " + Causes.of(e));
+            return Stream.empty();
+        }
+    }
+
+    /** The caller with a JWT or a login token. A token's signature is checked once a minute. */
+    Principal caller(String token) {
+        Loaded now = loaded;
+        ByteBuffer digest = ByteBuffer.wrap(Sha256.of(token));
+        Accepted known = now.accepted.get(digest);
+        if (known != null && nanos.getAsLong() - known.at < REMEMBER && isCurrent(known.caller)) {
+            return known.caller;
+        }
+        Principal caller = token.startsWith(LoginToken.PREFIX)
+                ? LoginToken.open(token, now.bindings)
+                        .filter(this::isCurrent)
+                        .orElseThrow(() -> Problem.unauthenticated(
+                                "login-token", "the token is invalid or has expired: log in again"))
+                : verify(now, token, "");
+        if (now.accepted.size() >= MAX_REMEMBERED) {
+            now.accepted.clear();
+        }
+        now.accepted.put(digest, new Accepted(caller, nanos.getAsLong()));
+        return caller;
+    }
+
+    /** The caller with a JWT. Unless it is empty, {@code client} says which client the token is for. */
+    public Principal login(String jwt, String client) {
+        return verify(loaded, jwt, client);
+    }
+
+    private boolean isCurrent(Principal caller) {
+        return caller.until().orElseThrow().isAfter(clock.instant());
+    }
+
+    private Principal verify(Loaded now, String text, String client) {
+        JWT jwt;
+        JWTClaimsSet claims;
+        try {
+            jwt = JWTParser.parse(text);
+            claims = Objects.requireNonNull(jwt.getJWTClaimsSet());
+        } catch (ParseException | RuntimeException e) {
+            throw refusal(JwtVerdict.MALFORMED);
+        }
+        List<JwtBinding> ofIssuer = now.bindings.stream()
+                .filter(each -> each.source().issuer().equals(claims.getIssuer()))
+                .toList();
+        List<JwtBinding> claimed = ofIssuer.stream()
+                .filter(each -> each.isClaimedBy(claims) && (client.isEmpty() || client.equals(each.client())))
+                .toList();
+        // A token that fits no client is checked against the closest, so that its refusal has a reason and a record.
+        JwtBinding binding = Stream.of(
+                        claimed.stream(),
+                        ofIssuer.stream().filter(each -> each.subject().equals(claims.getSubject())),
+                        ofIssuer.stream())
+                .flatMap(Function.identity())
+                .findFirst()
+                .orElseThrow(() -> refusal(JwtVerdict.WRONG_ISSUER));
+        CheckedJwt result =
+                binding.check(jwt, claims, Objects.requireNonNull(now.keySets.get(binding.source())), clock.instant());
+        if (result.verdict() == JwtVerdict.VALID && (claimed.size() != 1 || isAboutAnother(claims))) {
+            result = new CheckedJwt(JwtVerdict.WRONG_SUBJECT, result.kid());
+        }
+        issuers.recordCheck(binding.secret(), binding.source().issuer(), result);
+        if (result.verdict() != JwtVerdict.VALID) {
+            throw refusal(result.verdict());
+        }
+        return new Principal(
+                binding.secret(),
+                Optional.of(claims.getExpirationTime().toInstant().plusSeconds(JwtBinding.SKEW_SECONDS)));
+    }
+
+    /** Clients of our own issuers can get tokens about others, which must not make them those others here. */
+    private boolean isAboutAnother(JWTClaimsSet claims) {
+        return !claims.getSubject().equals(claims.getClaim("client_id"))
+                && issuers.find(claims.getIssuer()).isPresent();
+    }
+
+    private static Problem refusal(JwtVerdict verdict) {
+        return Problem.unauthenticated(
+                "jwt-" + verdict,
+                switch (verdict) {
+                    case MALFORMED, VALID -> "the JWT is malformed, or has no exp";
+                    case WRONG_ALGORITHM -> "the JWT's algorithm is not accepted for its issuer";
+                    case UNKNOWN_KEY -> "the JWT's key is not in its issuer's key set";
+                    case BAD_SIGNATURE -> "the JWT's signature is invalid";
+                    case WRONG_ISSUER -> "no client uses the JWT's issuer: see `ferrohsm client jwt`";
+                    case WRONG_AUDIENCE -> "the JWT is for another audience";
+                    case WRONG_SUBJECT ->
+                        "the JWT's subject does not identify exactly one client: see `ferrohsm client jwt`";
+                    case EXPIRED -> "the JWT has expired";
+                    case NOT_YET_VALID -> "the JWT is not valid yet: check the clocks";
+                });
+    }
+}

@@ -1,0 +1,133 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.rest.identity;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.nimbusds.jose.jwk.JWK;
+import com.nimbusds.jose.jwk.JWKSet;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.text.ParseException;
+import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import org.ferrohsm.core.text.WebDocument;
+import org.ferrohsm.rest.http.Causes;
+import org.ferrohsm.rest.http.Json;
+import org.ferrohsm.rest.http.Problem;
+import org.ferrohsm.rest.watch.Log;
+import org.jspecify.annotations.Nullable;
+
+/** The public keys of an identity provider. They come from the configured place, never from an address in a token. */
+final class KeySet {
+    private static final long REFRESH = TimeUnit.MINUTES.toNanos(5);
+    private static final long KEEP = TimeUnit.HOURS.toNanos(24);
+    /** Made-up kids can cause one fetch in this time, and delay a real new key by as much. */
+    private static final long PAUSE = TimeUnit.SECONDS.toNanos(10);
+
+    private static final long WAIT_SECONDS = 20;
+
+    /** {@code jwks} is a URL, a path, or empty for discovery. */
+    record Source(String issuer, String jwks, String authorities) {}
+
+    private record Fetched(List<JWK> keys, long at) {}
+
+    private final Source source;
+    private final Log log;
+    private final LongSupplier nanos;
+    private volatile Fetched last;
+    private long triedAt;
+    private CountDownLatch fetching = new CountDownLatch(0);
+
+    KeySet(Source source, Log log, LongSupplier nanos) {
+        this.source = source;
+        this.log = log;
+        this.nanos = nanos;
+        triedAt = nanos.getAsLong() - KEEP;
+        last = new Fetched(List.of(), triedAt);
+    }
+
+    /** Starts a fetch in the background if one is due. */
+    void refresh() {
+        if (age() >= REFRESH) {
+            fetch();
+        }
+    }
+
+    /** The keys with this kid, or all if the token has none. */
+    List<JWK> find(@Nullable String kid) {
+        if (age() >= KEEP || matching(kid).isEmpty()) {
+            try {
+                if (!fetch().await(WAIT_SECONDS, TimeUnit.SECONDS)) {
+                    log.say("still waiting for the keys of " + source.issuer);
+                }
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            }
+        }
+        if (age() >= KEEP) {
+            throw new Problem(
+                    503,
+                    "issuer-unavailable",
+                    "the keys of the token's issuer cannot be fetched: the service's log has the reason");
+        }
+        return matching(kid);
+    }
+
+    private long age() {
+        return nanos.getAsLong() - last.at;
+    }
+
+    private List<JWK> matching(@Nullable String kid) {
+        return last.keys.stream()
+                .filter(key -> kid == null || kid.equals(key.getKeyID()))
+                .toList();
+    }
+
+    private synchronized CountDownLatch fetch() {
+        if (fetching.getCount() == 0 && nanos.getAsLong() - triedAt >= PAUSE) {
+            triedAt = nanos.getAsLong();
+            CountDownLatch done = new CountDownLatch(1);
+            Thread thread = new Thread(() -> load(done), "ferrohsm-jwks");
+            thread.setDaemon(true);
+            thread.start();
+            fetching = done;
+        }
+        return fetching;
+    }
+
+    private void load(CountDownLatch done) {
+        try {
+            last = new Fetched(JWKSet.parse(read()).toPublicJWKSet().getKeys(), nanos.getAsLong());
+        } catch (IOException e) {
+            log.say("cannot update the keys of " + source.issuer + ": " + Causes.of(e));
+        } catch (ParseException | RuntimeException e) {
+            log.say("the key set or the discovery document of " + source.issuer + " is malformed");
+        } finally {
+            done.countDown();
+        }
+    }
+
+    private String read() throws IOException {
+        if (source.jwks.startsWith("/")) {
+            return Files.readString(Path.of(source.jwks));
+        }
+        return WebDocument.fetch(source.jwks.isEmpty() ? discover() : source.jwks, source.authorities)
+                .text();
+    }
+
+    private String discover() throws IOException {
+        JsonNode document = Json.parse(WebDocument.fetch(WebDocument.discoveryOf(source.issuer), source.authorities)
+                .text()
+                .getBytes(StandardCharsets.UTF_8));
+        String url = document.path("jwks_uri").asText();
+        if (!document.path("issuer").asText().equals(source.issuer)
+                || (source.issuer.startsWith("https:") && !url.startsWith("https:"))) {
+            throw new IOException("its discovery document names another issuer, or a key set without TLS");
+        }
+        return url;
+    }
+}

@@ -1,0 +1,68 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.rest.transit;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import org.ferrohsm.core.admin.ServiceOperations;
+import org.ferrohsm.core.admin.ServiceOperations.Identity;
+import org.ferrohsm.rest.http.Exchange;
+import org.ferrohsm.rest.http.Fields;
+import org.ferrohsm.rest.http.Json;
+import org.ferrohsm.rest.http.Principal;
+import org.ferrohsm.rest.http.Problem;
+import org.ferrohsm.rest.http.Reply;
+import org.ferrohsm.rest.http.Router;
+import org.ferrohsm.rest.identity.CertificateClients;
+import org.ferrohsm.rest.identity.JwtClients;
+import org.ferrohsm.rest.identity.LoginToken;
+
+/** Vault's JWT and certificate logins. The mount can have any name, and a role is the name of a client. */
+public record LoginRoutes(ServiceOperations service, JwtClients jwts, CertificateClients certificates, Clock clock) {
+    private static final long LEASE_SECONDS = TimeUnit.MINUTES.toSeconds(15);
+
+    public void addTo(Router router) {
+        for (String method : List.of("POST", "PUT")) {
+            router.publish(method, "/v1/auth/{mount}/login", Vault.checkingHeaders(this::login));
+        }
+        Vault.write(router, "/v1/auth/token/renew-self", (call, body) -> {
+            throw Problem.invalid("lease is not renewable: log in again, or create a new API token");
+        });
+    }
+
+    private Reply login(Exchange call) {
+        Fields body = Vault.parse(call.loginBody());
+        Optional<String> jwt = body.optionalText("jwt");
+        if (jwt.isPresent() != call.certificates().isEmpty()) {
+            throw Problem.invalid("log in with either \"jwt\", or a client certificate at serve.listen-mtls");
+        }
+        String role = body.optionalText(jwt.isPresent() ? "role" : "name").orElse("");
+        Principal caller = jwt.isPresent() ? jwts.login(jwt.get().strip(), role) : certificates.caller(call);
+        Identity identity = service.identify(caller.credential());
+        String client = identity.client().name();
+        if (!role.isEmpty() && !role.equals(client)) {
+            throw Problem.unauthenticated("certificate", "the certificate belongs to another client");
+        }
+        Instant now = clock.instant();
+        Instant latest = now.plusSeconds(LEASE_SECONDS);
+        Instant until = caller.until().filter(latest::isAfter).orElse(latest);
+        ObjectNode answer = Vault.envelope();
+        ObjectNode auth = answer.putObject("auth")
+                .put(
+                        "client_token",
+                        jwt.isPresent()
+                                ? LoginToken.issue(caller.credential(), client, until)
+                                : LoginToken.FOR_CERTIFICATE)
+                .put("accessor", identity.credential().id())
+                .put("lease_duration", Math.max(1, until.getEpochSecond() - now.getEpochSecond()))
+                .put("renewable", false)
+                .put("token_type", "batch");
+        auth.set("policies", Json.texts(identity.client().rights()));
+        auth.putObject("metadata").put("role", client);
+        return Reply.json(answer);
+    }
+}

@@ -1,0 +1,218 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.rest.boot;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.nimbusds.jose.JWSAlgorithm;
+import com.nimbusds.jose.JWSHeader;
+import com.nimbusds.jose.crypto.ECDSASigner;
+import com.nimbusds.jose.crypto.MACSigner;
+import com.nimbusds.jose.jwk.Curve;
+import com.nimbusds.jose.jwk.ECKey;
+import com.nimbusds.jose.jwk.JWKSet;
+import com.nimbusds.jose.jwk.gen.ECKeyGenerator;
+import com.nimbusds.jwt.JWTClaimsSet;
+import com.nimbusds.jwt.PlainJWT;
+import com.nimbusds.jwt.SignedJWT;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.ferrohsm.core.admin.ClientOperations.Client;
+import org.ferrohsm.core.admin.ClientOperations.Right;
+import org.ferrohsm.core.admin.IssuerOperations.IssuerSettings;
+import org.ferrohsm.rest.http.Json;
+import org.ferrohsm.rest.http.Reply;
+import org.ferrohsm.rest.http.WebServer;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Callers with JWTs from an identity provider, which is a second server here. */
+class JwtLoginTest {
+    @TempDir
+    Path folder;
+
+    private final WebServer provider = new WebServer(4);
+    private final AtomicInteger fetches = new AtomicInteger();
+    private volatile ECKey key;
+    private volatile boolean down;
+    private String issuer;
+    private Site site;
+
+    @BeforeEach
+    void open() throws Exception {
+        key = newKey("first");
+        issuer = "http://127.0.0.1:" + provider.listen(URI.create("http://127.0.0.1:0"), null, false);
+        provider.start(call -> {
+            if (!call.path().equals("/keys")) {
+                return Reply.json(Json.object().put("issuer", issuer).put("jwks_uri", issuer + "/keys"));
+            }
+            fetches.incrementAndGet();
+            return down ? Reply.empty(500) : Reply.text("application/json", new JWKSet(key).toString());
+        });
+        site = new Site(folder);
+        site.client("ci", "*");
+        bind("ci", issuer);
+    }
+
+    @AfterEach
+    void close() throws IOException {
+        try (provider) {
+            site.close();
+        }
+    }
+
+    @Test
+    void a_wrong_token_is_refused_counted_and_recorded() throws Exception {
+        Web watcher = site.client("watcher", "none", Right.AUDIT, Right.MONITOR);
+        assertEquals("ci", whoami(good()).text("name"));
+        SignedJWT hmac = new SignedJWT(new JWSHeader(JWSAlgorithm.HS256), claims().build());
+        hmac.sign(new MACSigner(key.toPublicKey().getEncoded()));
+        Map.of(
+                        "wrong-audience",
+                        sign(key, claims().audience("MarkedValue")),
+                        "wrong-subject",
+                        sign(key, claims().subject("MarkedValue")),
+                        "wrong-algorithm",
+                        new PlainJWT(claims().build()).serialize(),
+                        "unknown-key",
+                        sign(newKey("MarkedValue"), claims()),
+                        "bad-signature",
+                        sign(newKey("first"), claims()),
+                        "malformed",
+                        sign(key, claims().claim("exp", null)),
+                        "expired",
+                        sign(key, claims().claim("exp", now() - 60)),
+                        "not-yet-valid",
+                        sign(key, claims().claim("nbf", now() + 61)))
+                .forEach((verdict, token) -> {
+                    String seen = whoami(token).expect(401).body()
+                            + watcher.get("/metrics").body()
+                            + watcher.get("audit/records?limit=1&search=JWT_CHECK")
+                                    .body()
+                            + site.log;
+                    assertTrue(
+                            seen.contains("{reason=\"jwt-" + verdict + "\"} 1")
+                                    && seen.contains("\"verdict\":\"" + verdict),
+                            seen);
+                    assertFalse(seen.contains("MarkedValue") || seen.contains("eyJ"));
+                });
+        whoami(hmac.serialize()).refused(401, "algorithm");
+        whoami(sign(key, claims().issuer(issuer + "/"))).refused(401, "issuer");
+        assertEquals(1, fetches.get());
+        site.pass(Duration.ofDays(2));
+        site.service.refresh();
+        whoami(good()).refused(401, "expired");
+        assertEquals(
+                "PIN_INCORRECT", watcher.get("audit/records?search=has+expired").text("items/0/result"));
+    }
+
+    @Test
+    void a_new_key_is_fetched_and_the_last_set_holds_for_a_day() throws Exception {
+        String old = good();
+        whoami(old).expect(200);
+        key = newKey("second");
+        site.pass(Duration.ofMinutes(1));
+        whoami(good()).expect(200);
+        whoami(old).refused(401, "key set");
+        down = true;
+        site.pass(Duration.ofHours(23));
+        whoami(old).expect(401);
+        whoami(good()).expect(200);
+        site.pass(Duration.ofHours(1));
+        whoami(good()).refused(503, "issuer-unavailable");
+    }
+
+    @Test
+    void a_vault_login_ends_with_its_jwt_and_with_its_client() throws Exception {
+        String login = "/v1/auth/jwt/login";
+        site.with("").post(login, "{'role':'other','jwt':'%s'}", good()).expect(403);
+        String token =
+                site.with("").post(login, "{'role':'ci','jwt':'%s'}", good()).text("auth/client_token");
+        assertEquals("ci", whoami(token).text("name"));
+        whoami(token.replaceFirst("[^.]*$", "A".repeat(43))).expect(401);
+        whoami("fhsl_certificate").expect(401);
+        site.pass(Duration.ofMinutes(6));
+        whoami(token).refused(401, "log in again");
+        token = site.with("").post(login, "{'jwt':'%s'}", good()).text("auth/client_token");
+        whoami(token).expect(200);
+        site.admin.clients().remove(site.so, "ci");
+        whoami(token).expect(401);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"EdDSA", "RS256"})
+    void a_token_of_our_own_issuer_only_identifies_the_client_that_asked_for_it(String algorithm) throws Exception {
+        String url = site.service.url() + "/issuers/own";
+        site.admin.issuers().create(site.so, new IssuerSettings("own", url, algorithm, List.of("hsm"), 300, 600, 300));
+        Web portal =
+                site.client(new Client("portal", List.of("olga"), List.of(), List.of(), List.of("own"), List.of("*")));
+        bind("portal", url);
+        bind("ci", url);
+        assertEquals(
+                "portal",
+                whoami(portal.post("issuers/own/tokens", "{}").text("token")).text("name"));
+        whoami(portal.post("issuers/own/tokens", "{'subject':'ci'}").text("token"))
+                .refused(401, "subject");
+    }
+
+    private void bind(String client, String url) throws IOException {
+        Files.writeString(Files.createDirectories(folder.resolve("clients")).resolve(client + ".jwt"), """
+    {"ferrohsm-jwt-credential": 1, "issuer": "%s", "subject": "%s", "audience": "hsm", "jwks": "", "ca": "",
+     "algorithms": ["RS256", "ES256", "EdDSA"], "secret": "%s"}
+    """.formatted(
+                        url,
+                        client,
+                        site.admin
+                                .clients()
+                                .createCredential(site.so, client, true, 2, Optional.of("uid:990"))
+                                .secret()));
+        site.service.refresh();
+    }
+
+    private Web.Answer whoami(String token) {
+        return site.with(token).get("whoami");
+    }
+
+    private long now() {
+        return site.clock.instant().getEpochSecond();
+    }
+
+    private JWTClaimsSet.Builder claims() {
+        return new JWTClaimsSet.Builder()
+                .issuer(issuer)
+                .subject("ci")
+                .audience("hsm")
+                .claim("exp", now() + 300);
+    }
+
+    private String good() throws Exception {
+        return sign(key, claims());
+    }
+
+    private static ECKey newKey(String kid) throws Exception {
+        return new ECKeyGenerator(Curve.P_256).keyID(kid).generate();
+    }
+
+    private static String sign(ECKey signer, JWTClaimsSet.Builder claims) throws Exception {
+        SignedJWT jwt = new SignedJWT(
+                new JWSHeader.Builder(JWSAlgorithm.ES256)
+                        .keyID(signer.getKeyID())
+                        .build(),
+                claims.build());
+        jwt.sign(new ECDSASigner(signer));
+        return jwt.serialize();
+    }
+}
