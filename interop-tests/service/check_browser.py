@@ -37,12 +37,14 @@ def save(page, text, name):
 
 
 def photograph(page, name):
+    assert not page.locator("main[aria-busy]").count(), f"{name} is still loading"
     photographed.append(name)
     shown.append(page.url + page.content())
     assert page.evaluate("[...document.querySelectorAll('main a, button, input, select, summary')].every(each => each.tabIndex === 0)")
     for width, scheme in itertools.product((360, 1280), ("light", "dark")):
         page.set_viewport_size({"width": width, "height": 900})
         page.emulate_media(color_scheme=scheme)
+        page.evaluate("scrollTo(0, 0)")
         page.screenshot(path=PAGES / f"{name}-{width}-{scheme}.png")
         assert page.evaluate("document.documentElement.scrollWidth") <= width, f"{name} scrolls sideways"
 
@@ -108,6 +110,9 @@ def approve_release():
     press(ann, "Approve with passkey")
     see(ann, "Your vote has been recorded")
     photograph(ann, "voted")
+    press(ann, "Back to all requests")
+    see(ann, "1 of 2 so far · you have approved")
+    press(ann, "Sign once")
     assert ci.get(url + waiting["result"]).status_code == 202
     bob.goto(waiting["page"])
     press(bob, "Approve with passkey")
@@ -184,7 +189,7 @@ with Machine() as machine, sync_playwright() as playwright:
     for number in range(REQUESTS):
         ask(b"%d" % number, f"nightly build {number}", builders[number % len(builders)])
     send_marked_values()
-    for path, text in ("keys", "tenant-0"), ("requests", "Showing 1 to 25"), (f"keys?search=-{KEYS - 1}", f"tenant-{KEYS - 1}"), ("audit", "APPROVAL_REQUEST"), ("status", "Issuer login"):
+    for path, text in ("keys", "tenant-0"), ("requests", "Showing 1 to 25"), (f"keys?search=-{KEYS - 1}", f"tenant-{KEYS - 1}"), ("audit", "APPROVAL_REQUEST"), ("status", "✓ objects"):
         began = time.monotonic()
         olga.goto(f"{url}/#/{path}")
         see(olga, text)

@@ -44,9 +44,10 @@ public final class RequestViews {
 
     /** Leaves out the passkeys, which only matter for voting on one request. */
     public List<RequestInfo> list(ClientCall caller) {
+        People people = people(caller);
         return open(caller.token())
                 .filter(each -> isVisible(caller, each))
-                .map(each -> view(each, People.NOBODY))
+                .map(each -> view(each, people, List.of()))
                 .toList();
     }
 
@@ -69,7 +70,13 @@ public final class RequestViews {
     }
 
     public RequestInfo show(ClientCall caller, UUID id) {
-        return view(require(caller, id), caller.has(Right.REVIEW) ? governance.people(caller.token()) : People.NOBODY);
+        Dossier dossier = require(caller, id);
+        People people = people(caller);
+        return view(dossier, people, passkeys(dossier.request(), people));
+    }
+
+    private People people(ClientCall caller) {
+        return caller.has(Right.REVIEW) ? governance.people(caller.token()) : People.NOBODY;
     }
 
     public RequestInfo vote(ClientCall caller, UUID id, Vote vote) {
@@ -126,7 +133,7 @@ public final class RequestViews {
                         .startsWith(Requesters.client(caller.client().name()) + " ");
     }
 
-    private RequestInfo view(Dossier dossier, People people) {
+    private RequestInfo view(Dossier dossier, People people, List<VotingPasskey> passkeys) {
         Request request = dossier.request();
         Subject subject = request.subject();
         Long mechanism = subject.mechanism();
@@ -156,7 +163,7 @@ public final class RequestViews {
                 request.encode(),
                 votes,
                 request.passkeys(),
-                passkeys(request, people));
+                passkeys);
     }
 
     private static List<VotingPasskey> passkeys(Request request, People people) {

@@ -4,7 +4,7 @@ package org.ferrohsm.core.audit;
 
 import java.util.Optional;
 import java.util.function.Supplier;
-import org.ferrohsm.core.admin.Trace;
+import org.ferrohsm.core.text.Trace;
 
 /** The trace of the call on this thread. Each use of a key in such a call gets its own record, and all its records name the trace. */
 public final class TracedCall {

@@ -9,6 +9,7 @@ import org.ferrohsm.core.admin.ClientOperations.Client;
 import org.ferrohsm.core.admin.ClientOperations.CredentialInfo;
 import org.ferrohsm.core.admin.ClientOperations.Right;
 import org.ferrohsm.core.admin.IssuerOperations.IssuerInfo;
+import org.ferrohsm.core.text.Trace;
 
 /**
  * What the HTTP service does for its clients (docs/spec/service.md). Each call carries the client's credential, which selects

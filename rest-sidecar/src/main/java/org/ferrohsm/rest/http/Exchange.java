@@ -18,7 +18,7 @@ import java.util.function.IntConsumer;
 import org.eclipse.jetty.http.HttpException;
 import org.eclipse.jetty.io.EndPoint;
 import org.eclipse.jetty.server.Request;
-import org.ferrohsm.core.admin.Trace;
+import org.ferrohsm.core.text.Trace;
 import org.jspecify.annotations.Nullable;
 
 /** A request. Its body is read only when a route asks for it. */

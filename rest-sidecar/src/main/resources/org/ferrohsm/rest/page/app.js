@@ -3,7 +3,7 @@
 // Signs in, and shows the page that the address names.
 
 import { api, isSignedIn, signIn, signOut, watchRequests } from './api.js';
-import { action, fill, h, note, retime } from './dom.js';
+import { action, command, fill, h, note, retime } from './dom.js';
 import { auditPage } from './audit.js';
 import { keysPage } from './keys.js';
 import { passkeyPage } from './passkey.js';
@@ -43,7 +43,7 @@ function showSignIn() {
     h('p.quiet', 'Signing in approves nothing, and never asks for your passkey.'),
     h('details', h('summary', 'I have no API token'),
       h('p', 'Ask your security officer, the person who manages FerroHSM, to run these commands with your name:'),
-      h('pre', 'ferrohsm client add NAME --owner NAME --allow review\nferrohsm client token NAME')));
+      command('ferrohsm client add NAME --owner NAME --allow review\nferrohsm client token NAME')));
   listen();
   token.focus();
 }

@@ -16,6 +16,9 @@ function actor(text) {
   return login ? [login, h('div.quiet.fine', process, ' ', program)] : plain(text);
 }
 
+const failure = ({ result, details }) =>
+  result === 'FUNCTION_REJECTED' && details.request ? h('div.pending', 'needed approval') : h('div.failed', result);
+
 function proof(seq) {
   const outcome = h('div');
   const onclick = action(outcome, async () => download(`record-${seq}.proof`, await api(`audit/records/${seq}/proof`)));
@@ -33,7 +36,7 @@ export async function auditPage(me, _, query) {
       : table(['Record', 'When', 'Event', 'Who', 'Details', 'Proof'], items.map(record => [
         record.seq,
         time(record.time),
-        [record.operation, record.result !== 'ok' && h('div.failed', record.result)],
+        [record.operation, record.result !== 'ok' && failure(record)],
         actor(record.actor),
         Object.entries(record.details).map(detail),
         proof(record.seq)])),

@@ -25,6 +25,9 @@ export const quoted = (text, longest = 300) =>
 
 export const grouped = hex => h('code', hex.match(/.{1,4}/g).join(' '));
 
+/** Commands, which wrap between words and not at the dashes of an option. */
+export const command = text => h('pre', text.split(/(\s)/).map(part => part.trim() ? h('span', part) : part));
+
 export const note = (tone, ...text) => h(`p.note.${tone}`, { role: tone === 'failed' ? 'alert' : 'status' }, text);
 
 export const facts = rows => h('dl', Object.entries(rows).map(([name, value]) => value && [h('dt', name), h('dd', value)]));

@@ -48,7 +48,7 @@ function destroyForm(key) {
     else go(isLast ? '#/keys' : location.hash);
   });
   return h('details', h('summary', isLast ? 'Destroy this key' : `Destroy the oldest version (${version})`),
-    h('p', 'This cannot be undone. Anything that it has encrypted becomes unreadable.'),
+    h('p', 'This cannot be undone. ', key.usage.includes('encrypt') ? 'Anything that it has encrypted becomes unreadable.' : 'It will no longer sign or verify.'),
     h('form', { onsubmit }, h('label', 'Type the label to confirm', typed), h('button.danger', 'Destroy')),
     outcome);
 }

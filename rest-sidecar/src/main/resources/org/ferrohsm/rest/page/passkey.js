@@ -3,7 +3,7 @@
 // Creates passkeys, and signs votes with them (docs/spec/approval.md, "Passkeys").
 
 import { fromBase64, fromHex, sha256, toBase64, toHex } from './api.js';
-import { action, download, fill, grouped, h, note } from './dom.js';
+import { action, command, download, fill, grouped, h, note } from './dom.js';
 
 const VERDICTS = { approve: 1, deny: 2, revoke: 3 };
 const ALGORITHMS = { ES256: -7, EdDSA: -8, RS256: -257 };
@@ -58,7 +58,7 @@ async function create(person) {
     h('ol',
       h('li', h('button.small', { onclick: () => download(`${person}.passkey`, file) }, `Download ${person}.passkey`),
         'and send it to your security officer. It contains no secret.'),
-      h('li', 'They run this command, with your group of approvers as GROUP:', h('pre', `ferrohsm approver enroll ${person}-passkey --person ${person} --public ${person}.passkey --group GROUP`)),
+      h('li', 'They run this command, with your group of approvers as GROUP:', command(`ferrohsm approver enroll ${person}-passkey --person ${person} --public ${person}.passkey --group GROUP`)),
       h('li', 'Check with them, in person or by phone, that the command shows this fingerprint: ',
         h('div', grouped(toHex(await sha256(response.getPublicKey())).slice(0, 24))))),
     h('p', 'Then open the request again. It will have an Approve button.'),

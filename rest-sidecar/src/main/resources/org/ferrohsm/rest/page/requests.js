@@ -3,7 +3,7 @@
 // The open requests, and the page on which one is decided.
 
 import { api, fromHex, sha256, toHex } from './api.js';
-import { action, download, facts, fill, grouped, h, live, nextLink, note, plain, quoted, searchForm, time } from './dom.js';
+import { action, command, download, facts, fill, grouped, h, live, nextLink, note, plain, quoted, searchForm, time } from './dom.js';
 import { signVote } from './passkey.js';
 
 const STATES = {
@@ -98,10 +98,10 @@ function fileCheck(request) {
     const [file] = input.files;
     if (!file) return;
     fill(outcome, await isAbout(request, file)
-      ? note('done', '✓ The request is about exactly this file.')
+      ? note('done', '✓ It is exactly this file.')
       : note('failed', '✗ This file does not match the request. Ask the requester before you approve.'));
   });
-  return [h('label', 'Optional: choose the file you expect, to see if it matches. It stays on your device.', input), outcome];
+  return [h('label', h('span.fine', 'Optional: choose the file you expect, to compare it. It is not uploaded.'), input), outcome];
 }
 
 function keyFileSteps(request, outcome) {
@@ -113,7 +113,7 @@ function keyFileSteps(request, outcome) {
   });
   return h('details', { open: !request.allowsPasskeys }, h('summary', request.allowsPasskeys ? 'Vote with a key file instead of a passkey' : 'Vote with a key file'), h('ol',
     h('li', h('button.small', { onclick }, 'Download the request')),
-    h('li', 'Sign it on your own machine:', h('pre', 'ferrohsm approval sign request.txt --key YOUR.key --out vote.txt')),
+    h('li', 'Sign it on your own machine:', command('ferrohsm approval sign request.txt --key YOUR.key --out vote.txt')),
     h('li', h('label', 'Upload vote.txt', input))));
 }
 
@@ -137,13 +137,13 @@ function decision(me, request, outcome) {
       : 'The policy does not accept passkeys for this request. Vote with your key file, as shown below.');
   }
   if (request.state === 'approved') {
-    return [h('p', 'No more votes are needed, and the requester can go ahead. Until then, you can still stop it.'),
+    return [h('p', 'The requester can now go ahead. Until they do, you can still stop it.'),
       h('div.actions', button('danger', 'revoke', 'Revoke the approval'))];
   }
   return hasVoted(me, request)
     ? [h('p', 'Your part is done. FerroHSM does not notify the other approvers, so you may want to send them this page.'),
       h('div.actions', button('danger', 'deny', 'Deny instead'))]
-    : [h('p.quiet', 'Your approval applies to this request only. A single denial closes it for everyone.'),
+    : [h('p.quiet.fine', 'You approve this request only. One denial closes it for everyone.'),
       h('div.actions', button('danger', 'deny', 'Deny'), button('primary', 'approve', 'Approve with passkey'))];
 }
 
@@ -159,7 +159,7 @@ function detail(me, id) {
       summary(request),
       note(tone, progress(request), request.reason && ` (${request.reason})`),
       facts({
-        'Requester says': request.purpose && [quoted(request.purpose), h('div.quiet', 'These are their own words, which FerroHSM cannot check.')],
+        'Requester says': request.purpose && [quoted(request.purpose), h('div.quiet.fine', 'Their own words, not verified.')],
         'Check the file': check,
         Needs: request.quorum.replace(/(\d+) of ([\w.-]+)/g, (_, count, group) => `${count} ${count === '1' ? 'person' : 'people'} from the group “${group}”`),
         Votes: request.votes.length === 0 ? 'None yet'

@@ -10,13 +10,13 @@ import org.ferrohsm.core.admin.AuditOperations;
 import org.ferrohsm.core.admin.ClientOperations.Right;
 import org.ferrohsm.core.admin.GovernanceOperations;
 import org.ferrohsm.core.admin.ServiceOperations;
-import org.ferrohsm.core.admin.Trace;
 import org.ferrohsm.core.audit.AuditAction;
 import org.ferrohsm.core.audit.AuditEvent;
 import org.ferrohsm.core.audit.AuditLog;
 import org.ferrohsm.core.engine.EngineChecks;
 import org.ferrohsm.core.engine.WebSignature;
 import org.ferrohsm.core.governance.InForce;
+import org.ferrohsm.core.text.Trace;
 import org.ferrohsm.core.token.Transactions;
 
 /** The calls of the HTTP service in this process. */

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: The FerroHSM authors
 // SPDX-License-Identifier: Apache-2.0
-package org.ferrohsm.core.admin;
+package org.ferrohsm.core.text;
 
 import java.util.Optional;
 import java.util.regex.Matcher;
