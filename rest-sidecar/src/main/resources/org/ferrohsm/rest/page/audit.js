@@ -16,8 +16,8 @@ function actor(text) {
   return login ? [login, h('div.quiet.fine', process, ' ', program)] : plain(text);
 }
 
-const failure = ({ result, details }) =>
-  result === 'FUNCTION_REJECTED' && details.request ? h('div.pending', 'needed approval') : h('div.failed', result);
+const failure = ({ operation, result, details }) =>
+  result === 'FUNCTION_REJECTED' && details.request && !operation.startsWith('APPROVAL_') ? h('div.pending', 'needed approval') : h('div.failed', result);
 
 function proof(seq) {
   const outcome = h('div');
