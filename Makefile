@@ -149,6 +149,11 @@ nonces: | deps  ## has 8 processes protect TEXTS messages each (10,000) with one
 	@$(MVN) -pl hsm-core -am test -Dtest=NonceStormTest -Dsurefire.failIfNoSpecifiedTests=false \
 		-Dferrohsm.nonces=$(or $(TEXTS),10000)
 
+.PHONY: seals
+seals: dist  ## tests seals against emulators of the clouds, swtpm and SoftHSM2; ONLY=tpm selects by name
+	@.ci/provision.sh seals
+	@interop-tests/seals/run.sh $(ONLY)
+
 .PHONY: growth anchors
 growth: | deps  ## compares costs with 1,000 and 1,000,000 audit records, and with 1 and 5,000 tokens; prunes the log
 	@$(MVN) -pl hsm-core -am test -Dtest=GrowthTest -Dsurefire.failIfNoSpecifiedTests=false \

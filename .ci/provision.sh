@@ -4,7 +4,7 @@
 #
 # Installs what the build, the tests and the demo need and this machine lacks. Looks for commands and files first, so that
 # it costs nothing where all is there; runs apt-get only when something is missing and only when it may, and else names
-# the packages. With arguments, looks for those sets only: build demo test fuzz engine image release large packages bench pages service.
+# the packages. With arguments, looks for those sets only: build demo test fuzz engine image release large packages bench pages seals service.
 set -u
 
 # set, a command or the pattern of a file, the Debian package that has it
@@ -56,6 +56,14 @@ packages debootstrap   debootstrap
 image dpkg-deb         dpkg
 pages curl             curl
 pages jq               jq
+seals curl             curl
+seals openssl          openssl
+seals swtpm            swtpm
+seals tpm2_unseal      tpm2-tools
+seals /usr/lib/*/libtss2-tcti-swtpm.so.0 libtss2-tcti-swtpm0
+seals softhsm2-util    softhsm2
+seals /usr/lib/python3/dist-packages/PyKCS11 python3-pykcs11
+seals /usr/lib/python3*/ensurepip python3-venv
 service curl           curl
 service chromium       chromium
 service wrk            wrk

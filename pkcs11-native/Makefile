@@ -47,7 +47,7 @@ HEADERS := $(wildcard src/*.h src/*.inc tests/*.h fuzz/*.h)
 FUZZ_SANITIZE := -fsanitize=fuzzer-no-link,address,undefined -fno-sanitize-recover=all -fno-omit-frame-pointer
 
 .PHONY: all asan tsan fuzz test test-release test-asan help clean
-all: $(OUT)/libferrohsm-pkcs11.so $(OUT)/libferrohsm-argon2.so $(OUT)/libferrohsm-platform.so  ## the library, and those by which Java hashes PINs and the daemon calls the system
+all: $(OUT)/libferrohsm-pkcs11.so $(OUT)/libferrohsm-argon2.so $(OUT)/libferrohsm-platform.so $(OUT)/ferrohsm-seal-pkcs11  ## the library, and what Java needs to hash PINs, call the system and use other HSMs
 asan: $(OUT)/asan/libferrohsm-pkcs11.so  ## the library with ASan and UBSan, see README.md
 tsan: $(OUT)/tsan/libferrohsm-pkcs11.so  ## the library with TSan, for programs that are served by a daemon: a JVM is no sight for it
 fuzz: $(patsubst %,$(OUT)/clang/fuzz_%,$(FUZZ_TARGETS))  ## the fuzzers, with clang's libFuzzer: see scripts/fuzz.sh
@@ -114,6 +114,9 @@ $(OUT)/asan/fuzz_%.ran: $(OUT)/asan/fuzz_% $(wildcard fuzz/corpus/*)
 
 $(OUT)/libferrohsm-argon2.so: $(OUT)/release/argon2id.o
 	$(CC) $(CFLAGS_ALL) $(HARDENING) $(LDFLAGS_ALL) -shared -Wl,--no-undefined $< -o $@ -largon2
+
+$(OUT)/ferrohsm-seal-pkcs11: $(OUT)/release/sealhelper.o
+	$(CC) $(CFLAGS_ALL) $(HARDENING) $(LDFLAGS_ALL) $< -o $@ -ldl
 
 $(OUT)/libferrohsm-platform.so: $(OUT)/release/platform.o
 	$(CC) $(CFLAGS_ALL) $(HARDENING) $(LDFLAGS_ALL) -shared -Wl,--no-undefined $< -o $@

@@ -67,6 +67,7 @@ if [ -n "$changed" ] || [ ! -d "$dist/lib/java/unsigned" ]; then
 fi
 
 put 755 pkcs11-native/target/libferrohsm-pkcs11.so "$dist/lib/libferrohsm-pkcs11.so"
+put 755 pkcs11-native/target/ferrohsm-seal-pkcs11 "$dist/lib/native/ferrohsm-seal-pkcs11"
 for library in argon2 platform; do
     put 755 "pkcs11-native/target/libferrohsm-$library.so" "$dist/lib/native/libferrohsm-$library.so"
 done

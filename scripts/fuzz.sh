@@ -23,6 +23,7 @@ mechanism  pkcs11-bridge/src/test/fuzz/mechanism org.ferrohsm.wire.codec.Mechani
 object     hsm-core/src/test/fuzz/object         org.ferrohsm.core.token.ObjectFuzzTest
 record     hsm-core/src/test/fuzz/record         org.ferrohsm.core.audit.RecordFuzzTest
 config     hsm-core/src/test/fuzz/config         org.ferrohsm.core.boot.ConfigFuzzTest
+seals      hsm-core/src/test/fuzz/seals          org.ferrohsm.core.seal.provider.SealsFuzzTest
 note       hsm-core/src/test/fuzz/note           org.ferrohsm.core.tlog.NoteFuzzTest
 policy     hsm-core/src/test/fuzz/policy         org.ferrohsm.core.governance.policy.PolicyFuzzTest
 approval   hsm-core/src/test/fuzz/approval       org.ferrohsm.core.governance.approval.ApprovalFuzzTest

@@ -40,7 +40,7 @@ License: MIT
  LIABILITY, WHETHER IN AN ACTION OF CONTRACT, TORT OR OTHERWISE, ARISING FROM, OUT OF OR IN CONNECTION WITH THE SOFTWARE OR
  THE USE OR OTHER DEALINGS IN THE SOFTWARE.
 Comment: The other libraries there (SQLite JDBC, Jackson, Amazon Corretto Crypto Provider) are under the Apache License 2.0,
- SLF4J under the license above; SQLite itself is in the public domain.
+ SLF4J and the SLIP-39 word list in hsm-core (by SatoshiLabs) under the license above; SQLite itself is in the public domain.
 END
         ;;
 esac

@@ -14,11 +14,11 @@ static const char *const others[] = {
     "audit.anchor.git.remote", "audit.anchor.s3.region", "audit.anchor.s3.days", "approval.wait", "approval.purpose",
     "gcm.iv", "slots.free", "pin.tries", "pin.argon2.memory-kib", "pin.argon2.passes", "pin.argon2.lanes", "node", "daemon.allow",
     "daemon.officers", "daemon.require-login", "daemon.user.connections", "daemon.user.memory-mib", "daemon.user.storage-mib",
-    "daemon.user.records-per-day",
+    "daemon.user.records-per-day", "seal.allow",
     "daemon.connections", "daemon.idle-seconds", "daemon.linger-seconds"};
 
 static const char *const paths[] = {
-    "seal.key.file", "audit.key.folder", "audit.anchor.folder", "audit.anchor.s3.key.file"};
+    "seal.key.file", "seal.folder", "seal.credentials.folder", "audit.key.folder", "audit.anchor.folder", "audit.anchor.s3.key.file"};
 
 /* In every locale of the host: isspace() may take a part of a letter for one. */
 static bool is_blank(char character)

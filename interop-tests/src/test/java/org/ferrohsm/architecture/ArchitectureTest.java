@@ -185,12 +185,12 @@ class ArchitectureTest {
                 "org.ferrohsm.cli..",
                 "org.ferrohsm.rest..",
                 "org.ferrohsm.core.issuer..",
+                "org.ferrohsm.core.remote..",
                 "org.ferrohsm.core.governance.approval..",
                 "org.ferrohsm.core.governance.policy..");
         confine("org.eclipse.jetty..", "org.ferrohsm.rest.http..");
         confine("io.prometheus..", "org.ferrohsm.rest.watch..");
-        // Time stamps, witnesses and S3 are reached by HTTP: that is what these anchors of the audit log are.
-        confine("java.net.http..", "org.ferrohsm.rest..", "org.ferrohsm.core.anchor..");
+        confine("java.net.http..", "org.ferrohsm.rest..", "org.ferrohsm.core.remote..");
         confine(
                 "org.bouncycastle..",
                 "org.ferrohsm.rest.tls..",

@@ -6,9 +6,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.ferrohsm.cli.output.ExitCode;
+import org.ferrohsm.core.admin.SealOperations;
 import org.ferrohsm.core.admin.StoreOperations;
 import org.ferrohsm.core.backup.Manifest;
 import org.ferrohsm.core.boot.HsmRuntime;
+import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.core.seal.SealSlot;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -33,25 +36,36 @@ public final class BackupCreate extends Verb {
         Backup backup = invocation.daemon().map(this::download).orElseGet(this::write);
         Map<String, Object> fields = BackupText.fields(backup.manifest());
         fields.put("file", file.toString());
-        fields.put("sealKey", backup.sealKey());
+        List<String> seals =
+                backup.seals().seals().stream().map(SealOperations.Seal::name).toList();
+        if (seals.contains(SealSlot.DEFAULT)) {
+            fields.put("sealKey", backup.sealKey());
+        }
+        fields.put("seals", seals);
+        String advice = backup.seals().hasOnlyDefaultSeal()
+                ? "It can only be restored with the seal key " + backup.sealKey()
+                        + ", which it does not contain: keep a copy of that key in another place."
+                : "It can only be restored with one of these seals, as they are now: " + String.join(", ", seals) + ".";
         invocation
                 .output()
                 .statement(
-                        List.of(
-                                "Wrote " + BackupText.contents(backup.manifest()) + " to " + file + ".",
-                                "It can only be restored with the seal key " + backup.sealKey()
-                                        + ", which it does not contain: keep a copy of that key in another place."),
+                        List.of("Wrote " + BackupText.contents(backup.manifest()) + " to " + file + ".", advice),
                         fields);
         return ExitCode.OK;
     }
 
-    private record Backup(Manifest manifest, String sealKey) {}
+    private record Backup(Manifest manifest, String sealKey, SealOperations.Status seals) {}
 
     private Backup write() {
         try (HsmRuntime runtime = HsmRuntime.open(invocation.config());
                 ProgressBar bar = new ProgressBar(invocation, "tokens, objects and records")) {
             Manifest manifest = runtime.backups().create(runtime.newApplication(Hsm.actor()), file, bar);
-            return new Backup(manifest, runtime.config().sealKeyFile().toString());
+            return new Backup(
+                    manifest,
+                    runtime.config().sealKeyFile().toString(),
+                    runtime.seals().status());
+        } catch (HsmException e) {
+            throw Hsm.openFailure(e);
         }
     }
 
@@ -71,7 +85,9 @@ public final class BackupCreate extends Verb {
             });
             NewFile.sync(file);
             return new Backup(
-                    Manifest.read(file, (done, total) -> {}), store.location().sealKey());
+                    Manifest.read(file, (done, total) -> {}),
+                    store.location().sealKey(),
+                    daemon.admin().seals().status());
         }
     }
 }

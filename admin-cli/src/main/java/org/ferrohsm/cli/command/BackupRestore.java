@@ -8,20 +8,25 @@ import java.util.Map;
 import org.ferrohsm.cli.output.ExitCode;
 import org.ferrohsm.core.boot.HsmConfig;
 import org.ferrohsm.core.boot.HsmRestore;
+import org.ferrohsm.core.fault.HsmException;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** {@code backup restore}. */
 @Command(
         name = "restore",
         description = {
-            "restores a backup to an empty store; the original store's seal key must be in place",
+            "restores a backup to an empty store; needs one of the seals that the store had then",
             "A new audit log begins. The old one, up to the backup, is written to a file and can"
                     + " still be verified."
         })
 public final class BackupRestore extends Verb {
     @Parameters(paramLabel = "FILE", description = "the backup")
     Path file = Path.of("");
+
+    @Mixin
+    SecretOption secrets = new SecretOption();
 
     BackupRestore(Invocation invocation) {
         super(invocation);
@@ -32,7 +37,10 @@ public final class BackupRestore extends Verb {
         HsmConfig config = invocation.config();
         HsmRestore.Restored restored;
         try (ProgressBar bar = new ProgressBar(invocation, "bytes")) {
-            restored = new HsmRestore(config, Hsm.actor()).restore(file, bar);
+            restored = secrets.unsealing(
+                    invocation, seals -> new HsmRestore(config, Hsm.actor()).restore(file, seals, bar));
+        } catch (HsmException e) {
+            throw Hsm.openFailure(e);
         }
         Map<String, Object> fields = BackupText.fields(restored.manifest());
         fields.put("store", config.store());

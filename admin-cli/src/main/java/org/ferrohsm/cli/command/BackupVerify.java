@@ -7,11 +7,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.ferrohsm.cli.output.ExitCode;
-import org.ferrohsm.core.seal.SealKeyFile;
 import org.ferrohsm.core.service.AuditEvidence;
 import org.ferrohsm.core.service.BackupService;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -29,6 +29,9 @@ public final class BackupVerify extends Verb {
     @Nullable
     Path keys;
 
+    @Mixin
+    SecretOption secrets = new SecretOption();
+
     BackupVerify(Invocation invocation) {
         super(invocation);
     }
@@ -37,11 +40,10 @@ public final class BackupVerify extends Verb {
     ExitCode run() {
         BackupService.Checked checked;
         try (ProgressBar bar = new ProgressBar(invocation, "bytes")) {
-            checked = BackupService.check(
-                    file,
-                    keys == null ? List.of() : AuditEvidence.keys(keys),
-                    new SealKeyFile(invocation.config().sealKeyFile()),
-                    bar);
+            checked = secrets.unsealing(
+                    invocation,
+                    seals ->
+                            BackupService.check(file, keys == null ? List.of() : AuditEvidence.keys(keys), seals, bar));
         }
         List<String> lines = new ArrayList<>();
         lines.add("OK: " + file + " is intact, written at " + BackupText.origin(checked.manifest()) + ": "

@@ -9,6 +9,7 @@ import org.ferrohsm.cli.doctor.Contents;
 import org.ferrohsm.cli.doctor.Finding;
 import org.ferrohsm.cli.doctor.Installation;
 import org.ferrohsm.cli.doctor.ProgramsHome;
+import org.ferrohsm.cli.doctor.SealFindings;
 import org.ferrohsm.cli.doctor.StoreFiles;
 import org.ferrohsm.cli.input.Token;
 import org.ferrohsm.cli.output.ExitCode;
@@ -66,6 +67,7 @@ public final class Doctor extends Verb {
             return;
         }
         try (Hsm hsm = daemon.orElseGet(() -> Hsm.open(config))) {
+            findings.addAll(SealFindings.of(hsm.admin().seals()));
             findings.addAll(new Contents(hsm.admin().store()).tokens(hsm.tokens()));
             if (keys) {
                 findings.addAll(keys(hsm, choice.in(hsm)));

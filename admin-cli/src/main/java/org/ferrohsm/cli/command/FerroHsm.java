@@ -174,6 +174,15 @@ public final class FerroHsm {
                         new AuditPrune(run),
                         new AuditProve(run)));
         nouns.put(
+                SealCommand.class,
+                run -> List.of(
+                        new SealStatus(run),
+                        new SealChange.Init(run),
+                        new SealChange.Add(run),
+                        new SealChange.Rotate(run),
+                        new SealChange.Remove(run),
+                        new SealUnseal(run)));
+        nouns.put(
                 BackupCommand.class,
                 run -> List.of(new BackupCreate(run), new BackupVerify(run), new BackupRestore(run)));
         nouns.put(ImportCommand.class, run -> List.of(new ImportSoftHsm(run)));

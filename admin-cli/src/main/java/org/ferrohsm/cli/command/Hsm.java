@@ -37,9 +37,13 @@ public final class Hsm implements AutoCloseable {
         try {
             return new Hsm(new LocalCryptoki(config, actor()));
         } catch (HsmException e) {
-            // C_Initialize must report an unusable seal key as a general error. Its exit code would mean a bug.
-            throw e.fault() == Fault.GENERAL_ERROR ? Fault.DEVICE_ERROR.because(String.valueOf(e.getMessage()), e) : e;
+            throw openFailure(e);
         }
+    }
+
+    /** C_Initialize must report an unusable seal as a general error, whose exit code would mean a bug. */
+    static HsmException openFailure(HsmException e) {
+        return e.fault() == Fault.GENERAL_ERROR ? Fault.DEVICE_ERROR.because(String.valueOf(e.getMessage()), e) : e;
     }
 
     /** What audit records call this run of the command. */

@@ -14,6 +14,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.ferrohsm.core.boot.HsmConfig;
+import org.ferrohsm.core.boot.HsmSeals;
+import org.ferrohsm.core.fault.HsmException;
 
 /** Looks at the files of a store and its seal key from outside: are they there, and who may read them? */
 public final class StoreFiles {
@@ -59,6 +61,9 @@ public final class StoreFiles {
         } else {
             findings.add(place("store file", database()));
         }
+        if (hasOtherSeals()) {
+            return findings;
+        }
         Path seal = config.sealKeyFile();
         if (Files.exists(seal)) {
             findings.add(permissions("seal key", seal));
@@ -71,6 +76,18 @@ public final class StoreFiles {
             findings.add(place("seal key", seal));
         }
         return findings;
+    }
+
+    private boolean hasOtherSeals() {
+        try {
+            return new HsmSeals(config)
+                    .peek()
+                    .filter(entry -> !entry.hasOnlyDefaultSeal())
+                    .isPresent();
+        } catch (HsmException e) {
+            // The check of the store reports this.
+            return false;
+        }
     }
 
     private Path database() {

@@ -13,6 +13,7 @@ import org.ferrohsm.core.admin.ClientOperations;
 import org.ferrohsm.core.admin.GovernanceOperations;
 import org.ferrohsm.core.admin.IssuerOperations;
 import org.ferrohsm.core.admin.KeyOperations;
+import org.ferrohsm.core.admin.SealOperations;
 import org.ferrohsm.core.admin.ServiceOperations;
 import org.ferrohsm.core.admin.StoreOperations;
 import org.ferrohsm.core.admin.TokenOperations;
@@ -29,6 +30,7 @@ record DaemonAdministration(DaemonCryptoki daemon, String group) implements Invo
                 proxy(daemon, "governance", GovernanceOperations.class),
                 proxy(daemon, "audit", AuditOperations.class),
                 proxy(daemon, "store", StoreOperations.class),
+                proxy(daemon, "seals", SealOperations.class),
                 proxy(daemon, "clients", ClientOperations.class),
                 proxy(daemon, "issuers", IssuerOperations.class),
                 proxy(daemon, "service", ServiceOperations.class));

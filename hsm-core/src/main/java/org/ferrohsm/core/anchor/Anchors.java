@@ -17,6 +17,8 @@ import java.util.Properties;
 import org.ferrohsm.core.audit.Anchor;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.core.remote.Endpoint;
+import org.ferrohsm.core.remote.RequestSigner;
 import org.ferrohsm.core.seal.HostJce;
 import org.ferrohsm.core.secret.SecretBytes;
 import org.ferrohsm.core.text.Setting;
@@ -111,8 +113,8 @@ public final class Anchors {
             throw Fault.ARGUMENTS_BAD.because(
                     file + " must have the lines access-key-id = ID and secret-access-key = KEY");
         }
-        RequestSigner signer =
-                new RequestSigner(keyId, SecretBytes.adopt(("AWS4" + secret).getBytes(UTF_8)), settings.s3Region());
+        RequestSigner signer = new RequestSigner(
+                keyId, SecretBytes.adopt(("AWS4" + secret).getBytes(UTF_8)), settings.s3Region(), "s3");
         return new ObjectStoreAnchor(name, bucket, settings.s3Days(), signer, settings.engines(), settings.clock());
     }
 

@@ -14,6 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.ferrohsm.core.audit.AnchorException;
+import org.ferrohsm.core.remote.Endpoint;
 import org.jspecify.annotations.Nullable;
 
 /** Runs git in one repository, whatever repository the program itself was started for. */

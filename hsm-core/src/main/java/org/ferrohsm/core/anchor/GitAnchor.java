@@ -15,6 +15,7 @@ import java.util.Optional;
 import org.ferrohsm.core.audit.Anchor;
 import org.ferrohsm.core.audit.AnchorException;
 import org.ferrohsm.core.audit.DurableFiles;
+import org.ferrohsm.core.remote.Endpoint;
 import org.ferrohsm.core.tlog.Checkpoint;
 import org.ferrohsm.core.tlog.SignedNote;
 import org.jspecify.annotations.Nullable;

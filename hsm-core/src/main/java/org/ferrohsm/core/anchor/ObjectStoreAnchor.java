@@ -24,6 +24,8 @@ import java.util.regex.Pattern;
 import org.ferrohsm.core.audit.Anchor;
 import org.ferrohsm.core.audit.AnchorException;
 import org.ferrohsm.core.engine.Engines;
+import org.ferrohsm.core.remote.HttpAnswer;
+import org.ferrohsm.core.remote.RequestSigner;
 
 /**
  * A bucket of an S3-compatible store with object lock: an object for each checkpoint, which nobody can delete or overwrite
@@ -76,7 +78,7 @@ final class ObjectStoreAnchor implements Anchor {
                 statement.checkpoint().size());
         URI object = URI.create(bucket.getScheme() + "://" + bucket.getRawAuthority() + RequestSigner.encode(path));
         // Look first: every PUT makes another version that nobody can delete.
-        HttpCall.Answer stored = read("HEAD", object);
+        HttpAnswer stored = read("HEAD", object);
         if (stored.status() == 200) {
             requireLocked(object, stored);
             if (Arrays.equals(content(object), note)) {
@@ -94,14 +96,14 @@ final class ObjectStoreAnchor implements Anchor {
     }
 
     private byte[] content(URI object) throws AnchorException {
-        HttpCall.Answer answer = read("GET", object);
+        HttpAnswer answer = read("GET", object);
         if (answer.status() != 200) {
             throw refused(object, answer);
         }
         return answer.body();
     }
 
-    private HttpCall.Answer read(String method, URI object) throws AnchorException {
+    private HttpAnswer read(String method, URI object) throws AnchorException {
         return send(method, object, new TreeMap<>(), new byte[0], clock.instant());
     }
 
@@ -117,7 +119,7 @@ final class ObjectStoreAnchor implements Anchor {
         if (onlyIfAbsent) {
             headers.put("if-none-match", "*");
         }
-        HttpCall.Answer put = send("PUT", object, headers, note, now);
+        HttpAnswer put = send("PUT", object, headers, note, now);
         if (onlyIfAbsent && put.status() == 501) {
             // This server has no conditional writes.
             put(object, note, false);
@@ -126,7 +128,7 @@ final class ObjectStoreAnchor implements Anchor {
         }
     }
 
-    private static void requireLocked(URI object, HttpCall.Answer stored) throws AnchorException {
+    private static void requireLocked(URI object, HttpAnswer stored) throws AnchorException {
         if (stored.status() != 200) {
             throw refused(object, stored);
         }
@@ -140,7 +142,7 @@ final class ObjectStoreAnchor implements Anchor {
     }
 
     /** The error code tells a wrong clock from a wrong key. It comes first because records cut long texts. */
-    private static AnchorException refused(URI object, HttpCall.Answer answer) {
+    private static AnchorException refused(URI object, HttpAnswer answer) {
         Matcher code = ERROR_CODE.matcher(new String(answer.body(), UTF_8));
         return new AnchorException(
                 "refused with " + answer.describe() + (code.find() ? ", " + code.group(1) : "")
@@ -151,7 +153,7 @@ final class ObjectStoreAnchor implements Anchor {
                 null);
     }
 
-    private HttpCall.Answer send(String method, URI object, SortedMap<String, String> headers, byte[] body, Instant now)
+    private HttpAnswer send(String method, URI object, SortedMap<String, String> headers, byte[] body, Instant now)
             throws AnchorException {
         Map<String, String> signed = new LinkedHashMap<>(signer.sign(method, object, headers, body, now));
         // The client sends this one itself.

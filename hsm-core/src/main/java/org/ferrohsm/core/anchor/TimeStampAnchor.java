@@ -12,6 +12,7 @@ import java.util.Map;
 import org.ferrohsm.core.audit.Anchor;
 import org.ferrohsm.core.audit.AnchorException;
 import org.ferrohsm.core.engine.Engines;
+import org.ferrohsm.core.remote.HttpAnswer;
 import org.ferrohsm.core.seal.HostJce;
 
 /**
@@ -48,7 +49,7 @@ final class TimeStampAnchor implements Anchor {
     public void keep(Statement statement) throws AnchorException {
         byte[] note = statement.note().format().getBytes(UTF_8);
         byte[] hash = HostJce.sha256().digest(note);
-        HttpCall.Answer answer =
+        HttpAnswer answer =
                 http.send("POST", authority, Map.of("Content-Type", "application/timestamp-query"), request(hash));
         if (answer.status() != 200) {
             throw new AnchorException(

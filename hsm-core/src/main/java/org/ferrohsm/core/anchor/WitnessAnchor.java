@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import org.ferrohsm.core.audit.Anchor;
 import org.ferrohsm.core.audit.AnchorException;
+import org.ferrohsm.core.remote.HttpAnswer;
 import org.ferrohsm.core.tlog.NoteException;
 import org.ferrohsm.core.tlog.NoteKey;
 import org.ferrohsm.core.tlog.NoteVerifier;
@@ -55,7 +56,7 @@ final class WitnessAnchor implements Anchor {
     @Override
     public void keep(Statement statement) throws AnchorException {
         long size = statement.checkpoint().size();
-        HttpCall.Answer answer = add(statement, known <= size ? known : 0);
+        HttpAnswer answer = add(statement, known <= size ? known : 0);
         for (int i = 0; i < MAX_CONFLICTS && answer.status() == CONFLICT; i++) {
             known = sizeIn(answer);
             if (known > statement.newestSize()) {
@@ -89,7 +90,7 @@ final class WitnessAnchor implements Anchor {
         };
     }
 
-    private HttpCall.Answer add(Statement statement, long old) throws AnchorException {
+    private HttpAnswer add(Statement statement, long old) throws AnchorException {
         StringBuilder body = new StringBuilder("old ").append(old).append('\n');
         for (byte[] hash : statement.consistency(old)) {
             body.append(Base64.getEncoder().encodeToString(hash)).append('\n');
@@ -98,7 +99,7 @@ final class WitnessAnchor implements Anchor {
         return http.send("POST", addCheckpoint, Map.of(), body.toString().getBytes(UTF_8));
     }
 
-    private static long sizeIn(HttpCall.Answer answer) throws AnchorException {
+    private static long sizeIn(HttpAnswer answer) throws AnchorException {
         String text = new String(answer.body(), UTF_8);
         if (!text.matches("(0|[1-9][0-9]{0,17})\n")) {
             throw new AnchorException("the witness answers 409 without a tree size", null);
@@ -107,7 +108,7 @@ final class WitnessAnchor implements Anchor {
     }
 
     /** The checkpoint with the witness's signature, which has to be there and right. */
-    private SignedNote cosigned(Statement statement, HttpCall.Answer answer) throws AnchorException {
+    private SignedNote cosigned(Statement statement, HttpAnswer answer) throws AnchorException {
         try {
             List<SignedNote.Line> lines = new ArrayList<>();
             for (String line : new String(answer.body(), UTF_8).lines().toList()) {

@@ -90,6 +90,10 @@ public enum AuditAction {
     RESULT_READ,
     /** A JWT issuer or its keys changed. */
     ISSUER_CHANGE,
+    /** A seal of the store was added, rotated or removed. */
+    SEAL_CHANGE,
+    /** People opened a sealed daemon with a passphrase or shares. */
+    UNSEAL,
 
     /** All tokens were written to a file. */
     BACKUP,

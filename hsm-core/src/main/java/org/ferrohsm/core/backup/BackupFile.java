@@ -23,6 +23,7 @@ import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.seal.Binding;
 import org.ferrohsm.core.seal.Hkdf;
 import org.ferrohsm.core.seal.HostJce;
+import org.ferrohsm.core.seal.RootEntry;
 import org.ferrohsm.core.seal.RootKey;
 import org.ferrohsm.core.seal.RootLabel;
 import org.ferrohsm.core.seal.SealKeySource;
@@ -36,7 +37,6 @@ import org.ferrohsm.store.api.StoreReader;
  */
 public final class BackupFile implements AutoCloseable {
     private static final byte[] TITLE = "ferrohsm-backup 1\n".getBytes(US_ASCII);
-    private static final int MAX_ROOT = 1024;
 
     private final RootKey root;
     private final SecretBytes key;
@@ -72,7 +72,7 @@ public final class BackupFile implements AutoCloseable {
                 throw Fault.ARGUMENTS_BAD.because(file + " is not a backup written by `ferrohsm backup create`");
             }
             int length = in.readInt();
-            if (length < 0 || length > MAX_ROOT) {
+            if (length < 0 || length > RootEntry.MAX_LENGTH) {
                 throw Fault.DATA_INVALID.because(
                         "the header of the backup " + file + " is damaged; use another backup");
             }

@@ -6,7 +6,6 @@ import java.util.OptionalLong;
 import org.ferrohsm.core.engine.Engines;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.seal.RootKey;
-import org.ferrohsm.core.seal.SealKeyFile;
 import org.ferrohsm.core.service.AuditService;
 import org.ferrohsm.core.token.StateRoot;
 import org.ferrohsm.core.token.Transactions;
@@ -57,7 +56,7 @@ public final class HsmAudit implements AutoCloseable {
             return new HsmAudit(config, store, null, null);
         }
         try {
-            RootKey root = RootKey.open(store, new SealKeyFile(config.sealKeyFile()), new Engines().random());
+            RootKey root = RootKey.open(store, config.unsealer(), new Engines().random());
             return new HsmAudit(config, store, root, null);
         } catch (HsmException e) {
             return new HsmAudit(config, store, null, String.valueOf(e.getMessage()));

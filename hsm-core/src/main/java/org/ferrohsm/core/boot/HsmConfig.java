@@ -17,6 +17,11 @@ import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.policy.GcmIv;
 import org.ferrohsm.core.policy.Profile;
 import org.ferrohsm.core.seal.PinCost;
+import org.ferrohsm.core.seal.SealKeySource;
+import org.ferrohsm.core.seal.provider.AllowedSeals;
+import org.ferrohsm.core.seal.provider.SealProviders;
+import org.ferrohsm.core.seal.provider.SealSettings;
+import org.ferrohsm.core.seal.provider.Unsealer;
 import org.ferrohsm.core.token.Transactions;
 import org.ferrohsm.store.Stores;
 import org.ferrohsm.store.api.StoreException;
@@ -28,6 +33,7 @@ public final class HsmConfig {
     private static final String IN_FILE = "sqlite:";
 
     private final ConfigValues values;
+    private @Nullable SealProviders seals;
 
     private HsmConfig(ConfigValues values) {
         this.values = values;
@@ -77,6 +83,33 @@ public final class HsmConfig {
 
     public Path sealKeyFile() {
         return path(ConfigKey.SEAL_KEY_FILE);
+    }
+
+    /** Always the same instance, which keeps connections and remembers refused PINs. */
+    public synchronized SealProviders seals() {
+        if (seals == null) {
+            seals = new SealProviders(new SealSettings(
+                    sealKeyFile(),
+                    () -> path(ConfigKey.SEAL_FOLDER),
+                    value(ConfigKey.SEAL_CREDENTIALS_FOLDER),
+                    allowedSeals(),
+                    pinCost(),
+                    Machine.clock()));
+        }
+        return seals;
+    }
+
+    /** Opens a store or a backup with the seals that need no people. */
+    public SealKeySource unsealer() {
+        return new Unsealer(seals());
+    }
+
+    private AllowedSeals allowedSeals() {
+        try {
+            return new AllowedSeals(value(ConfigKey.SEAL_ALLOW));
+        } catch (HsmException e) {
+            throw wrong(ConfigKey.SEAL_ALLOW, "has an " + e.getMessage());
+        }
     }
 
     public Path auditKeyFolder() {
@@ -215,6 +248,7 @@ public final class HsmConfig {
     private void check() {
         store();
         sealKeyFile();
+        allowedSeals();
         auditKeyFolder();
         tokenProfile();
         gcmIv();

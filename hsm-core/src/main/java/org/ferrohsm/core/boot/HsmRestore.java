@@ -35,7 +35,7 @@ import org.ferrohsm.core.governance.approval.Ballot;
 import org.ferrohsm.core.governance.ledger.GovernanceTime;
 import org.ferrohsm.core.governance.ledger.Ledger;
 import org.ferrohsm.core.seal.RootKey;
-import org.ferrohsm.core.seal.SealKeyFile;
+import org.ferrohsm.core.seal.SealKeySource;
 import org.ferrohsm.core.token.StateRoot;
 import org.ferrohsm.core.token.Transactions;
 import org.ferrohsm.store.api.Scopes;
@@ -76,10 +76,15 @@ public final class HsmRestore {
      *     seal key is missing or another store's; ARGUMENTS_BAD if the store is not empty
      */
     public Restored restore(Path file, Progress progress) {
+        return restore(file, config.unsealer(), progress);
+    }
+
+    /** The same, with another way to open the backup. */
+    public Restored restore(Path file, SealKeySource seals, Progress progress) {
         Manifest manifest = Manifest.read(file, progress);
         List<Path> written = new ArrayList<>();
         boolean done = false;
-        try (BackupFile backup = BackupFile.open(file, new SealKeyFile(config.sealKeyFile()));
+        try (BackupFile backup = BackupFile.open(file, seals);
                 TokenStore store = config.openStore()) {
             Restored restored = new Transactions(store).write(tx -> restore(tx, store, backup, manifest, written));
             done = true;

@@ -17,8 +17,8 @@ import org.ferrohsm.core.audit.Checkpoints;
 import org.ferrohsm.core.audit.Pruning;
 import org.ferrohsm.core.audit.UsageLeases;
 import org.ferrohsm.core.engine.Engines;
-import org.ferrohsm.core.governance.BackupConsent;
 import org.ferrohsm.core.governance.Governance;
+import org.ferrohsm.core.governance.StoreConsent;
 import org.ferrohsm.core.governance.approval.Ballot;
 import org.ferrohsm.core.governance.ledger.GovernanceTime;
 import org.ferrohsm.core.governance.ledger.Ledger;
@@ -31,7 +31,8 @@ import org.ferrohsm.core.quota.Quota;
 import org.ferrohsm.core.seal.PinKdf;
 import org.ferrohsm.core.seal.RootKey;
 import org.ferrohsm.core.seal.RootLabel;
-import org.ferrohsm.core.seal.SealKeyFile;
+import org.ferrohsm.core.seal.SealKeySource;
+import org.ferrohsm.core.seal.admin.SealService;
 import org.ferrohsm.core.service.AwaitedCalls;
 import org.ferrohsm.core.service.BackupService;
 import org.ferrohsm.core.service.CryptoService;
@@ -89,6 +90,7 @@ public final class HsmRuntime implements AutoCloseable {
     private final MessageService messages;
     private final MessageSigningService messageSigning;
     private final HealthService health;
+    private final SealService seals;
     private final BackupService backups;
     private final StagedBackups stagedBackups;
     private final GovernanceService governance;
@@ -172,7 +174,9 @@ public final class HsmRuntime implements AutoCloseable {
         messages = new MessageService(gate, nonces);
         messageSigning = new MessageSigningService(gate);
         health = new HealthService(transactions, directory, stateRoot);
-        backups = new BackupService(store, root, stateRoot, random, checkpoints, new BackupConsent(governed, audit));
+        seals = new SealService(store, root, config.seals(), governed, audit);
+        backups =
+                new BackupService(store, root, stateRoot, random, checkpoints, StoreConsent.toBackup(governed, audit));
         stagedBackups = new StagedBackups(
                 backups,
                 config.storeFile()
@@ -208,10 +212,19 @@ public final class HsmRuntime implements AutoCloseable {
 
     /** The same, with other rules for each profile. */
     static HsmRuntime open(HsmConfig config, Clock clock, LongSupplier nanos, Function<Profile, Policy> policies) {
+        return open(config, config.unsealer(), clock, nanos, policies);
+    }
+
+    static HsmRuntime open(
+            HsmConfig config,
+            SealKeySource seals,
+            Clock clock,
+            LongSupplier nanos,
+            Function<Profile, Policy> policies) {
         TokenStore store = config.openStore();
         boolean opened = false;
         try {
-            RootKey root = RootKey.open(store, new SealKeyFile(config.sealKeyFile()), new Engines().random());
+            RootKey root = RootKey.open(store, seals, new Engines().random());
             HsmRuntime runtime = new HsmRuntime(config, store, root, clock, nanos, policies);
             opened = true;
             return runtime;
@@ -362,6 +375,10 @@ public final class HsmRuntime implements AutoCloseable {
 
     public HealthService health() {
         return health;
+    }
+
+    public SealService seals() {
+        return seals;
     }
 
     public BackupService backups() {

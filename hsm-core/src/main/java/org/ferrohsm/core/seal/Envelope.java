@@ -61,7 +61,7 @@ public final class Envelope {
     }
 
     /** As {@link #open}, empty where that throws. */
-    static Optional<byte[]> tryOpen(SecretBytes key, byte[] aad, byte[] sealed) {
+    public static Optional<byte[]> tryOpen(SecretBytes key, byte[] aad, byte[] sealed) {
         if (sealed.length < OVERHEAD || sealed[0] != FORMAT) {
             return Optional.empty();
         }

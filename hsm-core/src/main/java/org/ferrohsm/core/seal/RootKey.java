@@ -8,27 +8,27 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.secret.SecretBytes;
 import org.ferrohsm.store.api.Scopes;
 import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.TokenStore;
 
-/**
- * A store's root key: random, wrapped by the seal key in an entry of the store, and after opening present only as the
- * keys derived from it.
- */
+/** A store's root key, which each of its seals wraps, and the keys derived from it. */
 public final class RootKey implements AutoCloseable {
-    private static final String ENTRY = "root";
+    static final String ENTRY = "root";
     private static final int LENGTH = 32;
     private static final int FIRST_VERSION = 1;
 
     private final UUID storeId;
     private final int version;
+    private final SecretBytes root;
     private final Map<RootLabel, SecretBytes> keys = new EnumMap<>(RootLabel.class);
 
     private RootKey(UUID storeId, int version, SecretBytes root) {
         this.storeId = storeId;
         this.version = version;
+        this.root = root.copy();
         for (RootLabel label : RootLabel.values()) {
             keys.put(label, Hkdf.key(root, Binding.of(label.purpose()).with(storeId)));
         }
@@ -45,9 +45,7 @@ public final class RootKey implements AutoCloseable {
     public static RootKey open(TokenStore store, SealKeySource source, SecureRandom random) {
         Optional<byte[]> entry = store.read(RootKey::find);
         if (entry.isPresent()) {
-            try (SealKey seal = source.load()) {
-                return unwrap(entry.get(), seal, store.location());
-            }
+            return unwrap(entry.get(), source, store.location());
         }
         try (SealKey seal = source.loadOrCreate(random)) {
             byte[] wrapped = store.write(tx -> find(tx).orElseGet(() -> {
@@ -55,7 +53,7 @@ public final class RootKey implements AutoCloseable {
                 tx.putEntry(Scopes.STORE, ENTRY, made);
                 return made;
             }));
-            return unwrap(wrapped, seal, store.location());
+            return unwrap(wrapped, source, store.location());
         }
     }
 
@@ -67,8 +65,25 @@ public final class RootKey implements AutoCloseable {
      * @throws org.ferrohsm.core.fault.HsmException as {@link #open}
      */
     public static RootKey unwrap(byte[] entry, SealKeySource source, String location) {
-        try (SealKey seal = source.load()) {
-            return unwrap(entry, seal, location);
+        return source.open(RootEntry.parse(entry, location), location);
+    }
+
+    /** The root key for a new store. */
+    public static RootKey generate(SecureRandom random) {
+        UUID storeId = new UUID(random.nextLong(), random.nextLong());
+        try (SecretBytes root = SecretBytes.random(LENGTH, random)) {
+            return new RootKey(storeId, FIRST_VERSION, root);
+        }
+    }
+
+    /** Returns this key if it {@linkplain RootEntry#verify verifies} the entry that it came from, and otherwise wipes it. */
+    public RootKey verifying(RootEntry entry, String location) {
+        try {
+            entry.verify(this, location);
+            return this;
+        } catch (HsmException e) {
+            close();
+            throw e;
         }
     }
 
@@ -99,10 +114,12 @@ public final class RootKey implements AutoCloseable {
     /** Wipes the keys. */
     @Override
     public void close() {
+        root.close();
         keys.values().forEach(SecretBytes::close);
     }
 
-    private static Optional<byte[]> find(StoreReader reader) {
+    /** Like {@link #wrapped}, but empty for a new store. */
+    public static Optional<byte[]> find(StoreReader reader) {
         Optional<byte[]> entry = reader.entry(Scopes.STORE, ENTRY);
         if (entry.isEmpty() && (!reader.tokens().isEmpty() || reader.lastAudit().isPresent())) {
             throw Fault.DEVICE_ERROR.because(
@@ -112,13 +129,16 @@ public final class RootKey implements AutoCloseable {
     }
 
     private static byte[] create(SealKey seal, SecureRandom random) {
-        UUID storeId = new UUID(random.nextLong(), random.nextLong());
-        try (SecretBytes root = SecretBytes.random(LENGTH, random)) {
-            return WrappedRoot.wrap(storeId, FIRST_VERSION, root, seal, random);
+        try (RootKey root = generate(random)) {
+            return root.wrap(seal, random);
         }
     }
 
-    private static RootKey unwrap(byte[] entry, SealKey seal, String location) {
+    byte[] wrap(SealKey seal, SecureRandom random) {
+        return WrappedRoot.wrap(storeId, version, root, seal, random);
+    }
+
+    static RootKey unwrap(byte[] entry, SealKey seal, String location) {
         WrappedRoot wrapped = WrappedRoot.parse(entry, location);
         try (SecretBytes root = wrapped.unwrap(seal, location)) {
             return new RootKey(wrapped.storeId(), wrapped.version(), root);

@@ -35,9 +35,16 @@ public final class SealKeyFile implements SealKeySource {
             EnumSet.of(PosixFilePermission.GROUP_WRITE, PosixFilePermission.OTHERS_WRITE);
 
     private final Path file;
+    private final String setting;
 
     /** The key in {@code file}; nothing is read yet. */
     public SealKeyFile(Path file) {
+        this(file, "seal.key.file");
+    }
+
+    /** The same, for a path that messages call {@code setting}. */
+    public SealKeyFile(Path file, String setting) {
+        this.setting = setting;
         this.file = file.toAbsolutePath();
     }
 
@@ -57,8 +64,8 @@ public final class SealKeyFile implements SealKeySource {
             return read();
         } catch (NoSuchFileException e) {
             throw Fault.GENERAL_ERROR.because(
-                    "there is no seal key at " + file
-                            + ": restore it from your backup, or set seal.key.file to its path",
+                    "there is no seal key at " + file + ": restore it from your backup, or set " + setting
+                            + " to its path",
                     e);
         } catch (IOException e) {
             throw unreadable(e);
@@ -85,7 +92,7 @@ public final class SealKeyFile implements SealKeySource {
     private SealKey read() throws IOException {
         PosixFileAttributes found = Files.readAttributes(file, PosixFileAttributes.class);
         if (!found.isRegularFile()) {
-            throw Fault.GENERAL_ERROR.because("the seal key " + file + " is not a regular file: check seal.key.file");
+            throw Fault.GENERAL_ERROR.because("the seal key " + file + " is not a regular file: check " + setting);
         }
         Set<PosixFilePermission> mode = found.permissions();
         if (mode.stream().anyMatch(OTHERS::contains)) {
@@ -107,7 +114,7 @@ public final class SealKeyFile implements SealKeySource {
         Path folder = file.getParent();
         if (folder == null) {
             throw Fault.GENERAL_ERROR.because(
-                    "the seal key cannot be " + file + ": set seal.key.file to the path of a file");
+                    "the seal key cannot be " + file + ": set " + setting + " to the path of a file");
         }
         Path temporary = folder.resolve("." + file.getFileName() + "." + Long.toHexString(random.nextLong()));
         try {
@@ -118,7 +125,7 @@ public final class SealKeyFile implements SealKeySource {
                 throw Fault.GENERAL_ERROR.because(
                         "other users can write to " + folder + " (" + PosixFilePermissions.toString(mode)
                                 + "), where the seal key would be created: run chmod go-w " + folder
-                                + ", or change seal.key.file");
+                                + ", or change " + setting);
             }
             try {
                 writeNew(temporary, random);
@@ -169,8 +176,8 @@ public final class SealKeyFile implements SealKeySource {
 
     private HsmException unwritable(Exception cause) {
         return Fault.GENERAL_ERROR.because(
-                "the seal key cannot be created at " + file + " (" + cause
-                        + "): set seal.key.file to a writable path on a local file system",
+                "the seal key cannot be created at " + file + " (" + cause + "): set " + setting
+                        + " to a writable path on a local file system",
                 cause);
     }
 }

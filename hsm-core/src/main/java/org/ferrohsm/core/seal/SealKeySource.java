@@ -3,6 +3,7 @@
 package org.ferrohsm.core.seal;
 
 import java.security.SecureRandom;
+import org.ferrohsm.core.fault.Fault;
 
 /** Where the seal key comes from. */
 public interface SealKeySource {
@@ -20,6 +21,21 @@ public interface SealKeySource {
      * @throws org.ferrohsm.core.fault.HsmException GENERAL_ERROR if there is no key and none can be made
      */
     SealKey loadOrCreate(SecureRandom random);
+
+    /**
+     * Opens the root key of a store or backup. Unless this is overridden, only the default seal is tried.
+     *
+     * @throws HsmException GENERAL_ERROR if no seal opens; DEVICE_ERROR if the entry is damaged
+     */
+    default RootKey open(RootEntry entry, String location) {
+        SealSlot slot = entry.hasOnlyDefaultSeal()
+                ? entry.slots().get(0)
+                : entry.slot(SealSlot.DEFAULT)
+                        .orElseThrow(() -> Fault.GENERAL_ERROR.because(location + " is not sealed with " + location()));
+        try (SealKey key = load()) {
+            return RootKey.unwrap(slot.wrappedRoot(), key, location).verifying(entry, location);
+        }
+    }
 
     /** The place, for messages. */
     String location();

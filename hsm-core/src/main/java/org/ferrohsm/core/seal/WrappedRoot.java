@@ -57,6 +57,10 @@ record WrappedRoot(UUID storeId, int version, byte[] fingerprint, byte[] header,
                 Arrays.copyOfRange(entry, HEADER_LENGTH, entry.length));
     }
 
+    boolean isSealedWith(SealKey seal) {
+        return Arrays.equals(fingerprint(seal, storeId), fingerprint);
+    }
+
     SecretBytes unwrap(SealKey seal, String store) {
         byte[] found = fingerprint(seal, storeId);
         if (!Arrays.equals(found, fingerprint)) {
@@ -84,7 +88,7 @@ record WrappedRoot(UUID storeId, int version, byte[] fingerprint, byte[] header,
         return HexFormat.of().formatHex(bytes);
     }
 
-    private static HsmException damaged(String store) {
+    static HsmException damaged(String store) {
         return Fault.DEVICE_ERROR.because(
                 "the root key of " + store + " has been changed or damaged: restore the store from a backup");
     }

@@ -28,7 +28,7 @@ import org.ferrohsm.core.backup.RowSink;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.governance.Asker;
-import org.ferrohsm.core.governance.BackupConsent;
+import org.ferrohsm.core.governance.StoreConsent;
 import org.ferrohsm.core.seal.RootKey;
 import org.ferrohsm.core.seal.SealKeySource;
 import org.ferrohsm.core.session.Application;
@@ -49,7 +49,7 @@ public final class BackupService {
     private final StateRoot stateRoot;
     private final SecureRandom random;
     private final Checkpoints checkpoints;
-    private final BackupConsent consent;
+    private final StoreConsent consent;
 
     public BackupService(
             TokenStore store,
@@ -57,7 +57,7 @@ public final class BackupService {
             StateRoot stateRoot,
             SecureRandom random,
             Checkpoints checkpoints,
-            BackupConsent consent) {
+            StoreConsent consent) {
         this.store = store;
         this.root = root;
         this.stateRoot = stateRoot;

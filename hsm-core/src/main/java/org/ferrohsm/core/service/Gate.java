@@ -169,7 +169,7 @@ public final class Gate {
     }
 
     /** Who asks for something outside a session. */
-    static Asker asker(Application application) {
+    public static Asker asker(Application application) {
         return new Asker(application.caller().actor(), application.purpose(), null);
     }
 

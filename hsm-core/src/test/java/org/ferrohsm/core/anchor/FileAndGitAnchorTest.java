@@ -21,6 +21,7 @@ import org.ferrohsm.core.audit.AuditAction;
 import org.ferrohsm.core.audit.AuditEvent;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.FaultAssertions;
+import org.ferrohsm.core.remote.Endpoint;
 import org.ferrohsm.core.tlog.SignedNote;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

@@ -19,13 +19,14 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.ferrohsm.core.remote.RequestSigner;
 import org.ferrohsm.core.secret.SecretBytes;
 import org.ferrohsm.core.tlog.SignedNote;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Against a store on this machine that demands what S3 demands; its signatures are pinned by {@link RequestSignerTest}. */
+/** Against a store on this machine that demands what S3 demands; its signatures are pinned by RequestSignerTest. */
 class ObjectStoreAnchorTest {
     private static final String SECRET = "wJalrXUtnFEMI";
 
@@ -96,7 +97,7 @@ class ObjectStoreAnchorTest {
         String date = String.valueOf(headers.remove("x-amz-date"));
         Instant at = Instant.parse(date.replaceFirst("(....)(..)(..)T(..)(..)(..)Z", "$1-$2-$3T$4:$5:$6Z"));
         Map<String, String> right = new RequestSigner(
-                        "KEYID", SecretBytes.adopt(("AWS4" + SECRET).getBytes(UTF_8)), "us-east-1")
+                        "KEYID", SecretBytes.adopt(("AWS4" + SECRET).getBytes(UTF_8)), "us-east-1", "s3")
                 .sign(
                         exchange.getRequestMethod(),
                         URI.create("http://" + host + exchange.getRequestURI().getRawPath()),

@@ -22,6 +22,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.ferrohsm.core.audit.AnchorException;
+import org.ferrohsm.core.remote.HttpAnswer;
+import org.ferrohsm.core.remote.RequestSigner;
 import org.ferrohsm.core.secret.SecretBytes;
 import org.ferrohsm.core.tlog.SignedNote;
 import org.junit.jupiter.api.AfterEach;
@@ -75,10 +77,10 @@ class ObjectStoreServerTest {
         }
     }
 
-    private HttpCall.Answer send(String method, String path, Map<String, String> headers) throws AnchorException {
+    private HttpAnswer send(String method, String path, Map<String, String> headers) throws AnchorException {
         URI uri = URI.create(url + path);
         Map<String, String> signed = new LinkedHashMap<>(
-                new RequestSigner(ID, SecretBytes.adopt(("AWS4" + SECRET).getBytes(UTF_8)), "us-east-1")
+                new RequestSigner(ID, SecretBytes.adopt(("AWS4" + SECRET).getBytes(UTF_8)), "us-east-1", "s3")
                         .sign(method, uri, new TreeMap<>(headers), new byte[0], Instant.now()));
         signed.remove("host");
         return http.send(method, uri, signed, new byte[0]);
@@ -111,7 +113,7 @@ class ObjectStoreServerTest {
                 assertArrayEquals(
                         note.format().getBytes(UTF_8),
                         send("GET", path, Map.of()).body());
-                HttpCall.Answer stored = send("HEAD", path, Map.of());
+                HttpAnswer stored = send("HEAD", path, Map.of());
                 assertEquals(Optional.of("COMPLIANCE"), stored.header("x-amz-object-lock-mode"));
                 Instant until = Instant.parse(
                         stored.header("x-amz-object-lock-retain-until-date").orElseThrow());

@@ -14,6 +14,7 @@ public record Administration(
         GovernanceOperations governance,
         AuditOperations audit,
         StoreOperations store,
+        SealOperations seals,
         ClientOperations clients,
         IssuerOperations issuers,
         ServiceOperations service) {}

@@ -10,6 +10,15 @@ public enum ConfigKey {
             "${config}/seal.key",
             "The key that encrypts the store, created on first use with mode 0600. Without it the store"
                     + " is lost: back it up, separately from the store."),
+    SEAL_FOLDER("seal.folder", "${config}/seals", "Has a file NAME.conf for each seal in a KMS, a TPM or another HSM."),
+    SEAL_ALLOW(
+            "seal.allow",
+            "",
+            "The only types of seal that the store may have, separated by spaces; shares:3 requires a threshold of at least 3. If not set, all are allowed."),
+    SEAL_CREDENTIALS_FOLDER(
+            "seal.credentials.folder",
+            "",
+            "Where seals of the type credential find their secret. systemd sets this through CREDENTIALS_DIRECTORY."),
     TOKEN_PROFILE(
             "token.profile",
             "default",

@@ -25,10 +25,16 @@ public final class ConfigValues {
     private static final int LONGEST_PURPOSE = 200;
     private static final List<String> MODES = List.of("auto", "embedded", "daemon");
     private static final Map<String, ConfigKey> VARIABLES = Map.of(
-            "FERROHSM_STORE", ConfigKey.STORE,
-            "FERROHSM_MODE", ConfigKey.MODE,
-            "FERROHSM_PURPOSE", ConfigKey.APPROVAL_PURPOSE,
-            "FERROHSM_SOCKET", ConfigKey.DAEMON_SOCKET);
+            "CREDENTIALS_DIRECTORY",
+            ConfigKey.SEAL_CREDENTIALS_FOLDER,
+            "FERROHSM_STORE",
+            ConfigKey.STORE,
+            "FERROHSM_MODE",
+            ConfigKey.MODE,
+            "FERROHSM_PURPOSE",
+            ConfigKey.APPROVAL_PURPOSE,
+            "FERROHSM_SOCKET",
+            ConfigKey.DAEMON_SOCKET);
 
     private final Folders folders;
     private final @Nullable Path file;

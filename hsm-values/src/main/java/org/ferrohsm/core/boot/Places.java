@@ -22,6 +22,8 @@ import org.ferrohsm.core.text.Setting;
 final class Places {
     private static final Set<ConfigKey> PATHS = EnumSet.of(
             ConfigKey.SEAL_KEY_FILE,
+            ConfigKey.SEAL_FOLDER,
+            ConfigKey.SEAL_CREDENTIALS_FOLDER,
             ConfigKey.AUDIT_KEY_FOLDER,
             ConfigKey.AUDIT_ANCHOR_FOLDER,
             ConfigKey.AUDIT_ANCHOR_S3_KEY_FILE,

@@ -15,7 +15,7 @@ final class AdminCalls {
             try {
                 AdminOperation.named(in.exactText()).answer(library::administration, in, out);
             } finally {
-                if (library.isOpen()) {
+                if (library.hasApplication()) {
                     library.application().measure();
                 }
             }

@@ -2,7 +2,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.bridge.handler;
 
+import java.util.Optional;
 import java.util.OptionalLong;
+import org.ferrohsm.core.admin.Administration;
 import org.ferrohsm.core.boot.HsmRuntime;
 import org.ferrohsm.core.session.Application;
 
@@ -16,6 +18,11 @@ public interface Attachment {
      * @throws org.ferrohsm.core.fault.HsmException CRYPTOKI_NOT_INITIALIZED if another caller has ended it
      */
     Application application();
+
+    /** The operations of a daemon that is still sealed, and has neither a runtime nor an application; otherwise empty. */
+    default Optional<Administration> whileSealed() {
+        return Optional.empty();
+    }
 
     /** The slot of something that has happened since the application asked last, or began (PKCS#11 3.2 section 5.5.4). */
     OptionalLong slotEvent();

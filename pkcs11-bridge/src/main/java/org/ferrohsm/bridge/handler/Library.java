@@ -147,7 +147,13 @@ public final class Library {
 
     Administration administration() {
         Attachment now = running();
-        return new LocalAdministration(now.runtime(), now.application()).operations();
+        return now.whileSealed()
+                .orElseGet(() -> new LocalAdministration(now.runtime(), now.application()).operations());
+    }
+
+    boolean hasApplication() {
+        Attachment now = running;
+        return now != null && now.whileSealed().isEmpty();
     }
 
     SlotService slots() {

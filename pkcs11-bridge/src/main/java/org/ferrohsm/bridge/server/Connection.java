@@ -15,7 +15,7 @@ import org.ferrohsm.bridge.limit.Users;
 import org.ferrohsm.bridge.platform.Peer;
 import org.ferrohsm.bridge.platform.UnixStream;
 import org.ferrohsm.core.boot.DaemonSettings;
-import org.ferrohsm.core.boot.HsmRuntime;
+import org.ferrohsm.core.boot.HsmHost;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.session.Caller;
 import org.ferrohsm.wire.Call;
@@ -36,9 +36,9 @@ final class Connection implements Runnable {
             DebugLog debug,
             ServerLog log,
             LongSupplier nanoTime) {
-        static Surroundings of(HsmRuntime runtime, Users users, DebugLog debug, ServerLog log, LongSupplier nanoTime) {
-            runtime.auditLog().onRecord(users::recorded);
-            return new Surroundings(new SharedApplications(runtime), users, new Handlers(), debug, log, nanoTime);
+        static Surroundings of(HsmHost host, Users users, DebugLog debug, ServerLog log, LongSupplier nanoTime) {
+            host.whenOpen(runtime -> runtime.auditLog().onRecord(users::recorded));
+            return new Surroundings(new SharedApplications(host), users, new Handlers(), debug, log, nanoTime);
         }
     }
 

@@ -22,7 +22,9 @@ import org.ferrohsm.bridge.platform.UnixListener;
 import org.ferrohsm.bridge.platform.UnixStream;
 import org.ferrohsm.core.boot.DaemonSettings;
 import org.ferrohsm.core.boot.HsmConfig;
+import org.ferrohsm.core.boot.HsmHost;
 import org.ferrohsm.core.boot.HsmRuntime;
+import org.ferrohsm.core.boot.SealMonitor;
 import org.ferrohsm.core.engine.Preload;
 import org.ferrohsm.core.fault.HsmException;
 import org.jspecify.annotations.Nullable;
@@ -117,7 +119,7 @@ public final class Daemon {
         HsmConfig config = HsmConfig.load(environment);
         CountDownLatch closed = new CountDownLatch(1);
         PrivateDaemon life = null;
-        try (HsmRuntime runtime = HsmRuntime.open(config);
+        try (HsmHost host = alone == null ? HsmHost.start(config, log::say, System::nanoTime) : HsmHost.open(config);
                 UnixListener listener = listener(config)) {
             Runtime.getRuntime().addShutdownHook(new Thread(() -> finish(listener, closed), "shutdown"));
             Users users = new Users(
@@ -125,11 +127,11 @@ public final class Daemon {
                     new SubordinateIds(Path.of("/etc/subuid"), new Accounts(libc))::owner,
                     System::nanoTime);
             Connection.Surroundings around = Connection.Surroundings.of(
-                    runtime, users, DebugLog.ofDaemon(environment, System.err), log, System::nanoTime);
+                    host, users, DebugLog.ofDaemon(environment, System.err), log, System::nanoTime);
             if (alone != null) {
                 String starter = environment.getOrDefault("FERROHSM_STARTED_BY", "its user");
                 life = new PrivateDaemon(alone, config, starter, log);
-                serveOne(life, config, runtime, listener, around);
+                serveOne(life, config, host.runtime(), listener, around);
                 return;
             }
             Server server = new Server(listener, new Accounts(libc), config.daemon(), around);
@@ -141,12 +143,31 @@ public final class Daemon {
                 log.say("this Java runtime cannot handle SIGHUP: restart the daemon to change its configuration");
             }
             manager.notify("READY=1");
+            watchSeals(host);
             server.run();
         } finally {
             if (life != null) {
                 life.leave();
             }
             closed.countDown();
+        }
+    }
+
+    /** A sealed daemon counts as started: systemd would otherwise kill it before people can unseal it. */
+    private void watchSeals(HsmHost host) {
+        if (host.isSealed()) {
+            announce("sealed");
+            host.whenOpen(runtime -> announce("unsealed"));
+        }
+        new SealMonitor(host, log::say).start();
+    }
+
+    private void announce(String state) {
+        log.say("the daemon is " + state);
+        try {
+            manager.notify("STATUS=" + state);
+        } catch (IOException e) {
+            log.detail(String.valueOf(e.getMessage()));
         }
     }
 

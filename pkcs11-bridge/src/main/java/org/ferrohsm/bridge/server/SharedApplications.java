@@ -4,31 +4,37 @@ package org.ferrohsm.bridge.server;
 
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
 import org.ferrohsm.bridge.handler.Applications;
 import org.ferrohsm.bridge.handler.Attachment;
 import org.ferrohsm.bridge.handler.Introduction;
 import org.ferrohsm.bridge.platform.Peer;
+import org.ferrohsm.core.admin.Administration;
+import org.ferrohsm.core.admin.local.SealedAdministration;
+import org.ferrohsm.core.boot.HsmHost;
 import org.ferrohsm.core.boot.HsmRuntime;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.quota.Quota;
 import org.ferrohsm.core.session.Application;
 import org.ferrohsm.core.session.Caller;
 import org.ferrohsm.core.session.SlotWatch;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The applications of one store. Connections of one process that name the same instance hold the same application, so that
  * its threads need not wait for each other; nobody else can hold it.
  */
 final class SharedApplications {
-    private record Key(long pid, long uid, String instance) {}
 
-    private final HsmRuntime runtime;
-    private final Map<Key, Shared> known = new HashMap<>();
+    private record Begun(Application application, SlotWatch watch) {}
 
-    SharedApplications(HsmRuntime runtime) {
-        this.runtime = runtime;
+    private final HsmHost host;
+    private final Map<String, Shared> known = new HashMap<>();
+
+    SharedApplications(HsmHost host) {
+        this.host = host;
     }
 
     /** Those of the process at the other end of a connection, which may be {@code gone}. */
@@ -38,23 +44,42 @@ final class SharedApplications {
 
     private synchronized Attachment attach(
             Peer peer, Caller.Privilege privilege, Quota quota, BooleanSupplier gone, Introduction who) {
-        Key key = new Key(peer.pid(), peer.uid(), who.instance());
+        // Not a record: linking its hashCode would delay a new daemon's first answer by tens of milliseconds.
+        String key = peer.pid() + " " + peer.uid() + " " + who.instance();
         Shared shared = who.instance().isEmpty() ? null : known.get(key);
         if (shared == null) {
 
             shared = new Shared(
                     key,
-                    runtime.newApplication(
-                            new Caller(Caller.accountOf(peer.uid()), peer.pid(), who.program(), privilege),
-                            quota,
-                            who.purpose()),
-                    runtime.slots().watch());
+                    new Caller(Caller.accountOf(peer.uid()), peer.pid(), who.program(), privilege),
+                    quota,
+                    who.purpose());
+            if (!host.isSealed()) {
+                begin(shared);
+            }
             if (!who.instance().isEmpty()) {
                 known.put(key, shared);
             }
         }
         shared.holders++;
         return new Hold(shared, gone);
+    }
+
+    private synchronized Begun begin(Shared shared) {
+        Begun begun = shared.begun;
+        if (begun == null) {
+            requireRunning(shared);
+            SlotWatch watch = host.runtime().slots().watch();
+            begun = new Begun(host.runtime().newApplication(shared.caller, shared.quota, shared.purpose), watch);
+            shared.begun = begun;
+        }
+        return begun;
+    }
+
+    private static void requireRunning(Shared shared) {
+        if (shared.ended) {
+            throw Fault.CRYPTOKI_NOT_INITIALIZED.because("another thread has called C_Finalize");
+        }
     }
 
     /** Forgets the application; true for the one caller that has to close it. */
@@ -71,18 +96,23 @@ final class SharedApplications {
     }
 
     private static final class Shared {
-        private final Key key;
-        private final Application application;
-        private final SlotWatch watch;
+        private final String key;
+        private final Caller caller;
+        private final Quota quota;
+        private final String purpose;
+
+        /** Null if the client connected to a sealed daemon and has not called since. */
+        private volatile @Nullable Begun begun;
         /** Guarded by the table of all. */
         private int holders;
 
         private volatile boolean ended;
 
-        Shared(Key key, Application application, SlotWatch watch) {
+        Shared(String key, Caller caller, Quota quota, String purpose) {
             this.key = key;
-            this.application = application;
-            this.watch = watch;
+            this.caller = caller;
+            this.quota = quota;
+            this.purpose = purpose;
         }
     }
 
@@ -97,8 +127,9 @@ final class SharedApplications {
 
         @Override
         public OptionalLong slotEvent() {
-            synchronized (shared.watch) {
-                return runtime.slots().event(shared.watch);
+            SlotWatch watch = begun().watch();
+            synchronized (watch) {
+                return runtime().slots().event(watch);
             }
         }
 
@@ -109,30 +140,47 @@ final class SharedApplications {
 
         @Override
         public HsmRuntime runtime() {
-            return runtime;
+            return host.runtime();
         }
 
         @Override
         public Application application() {
-            if (shared.ended) {
-                throw Fault.CRYPTOKI_NOT_INITIALIZED.because("another thread has called C_Finalize");
+            requireRunning(shared);
+            return begun().application();
+        }
+
+        @Override
+        public Optional<Administration> whileSealed() {
+            return host.isSealed()
+                    ? Optional.of(new SealedAdministration(host, shared.caller).operations())
+                    : Optional.empty();
+        }
+
+        private Begun begun() {
+            Begun begun = shared.begun;
+            return begun != null ? begun : begin(shared);
+        }
+
+        private void close() {
+            Begun begun = shared.begun;
+            if (begun != null) {
+                runtime().closeApplication(begun.application());
             }
-            return shared.application;
         }
 
         @Override
         public void end() {
-            application();
+            requireRunning(shared);
             leave();
             if (ends(shared)) {
-                runtime.closeApplication(shared.application);
+                close();
             }
         }
 
         @Override
         public void leave() {
             if (isLast(shared) && ends(shared)) {
-                runtime.closeApplication(shared.application);
+                close();
             }
         }
     }

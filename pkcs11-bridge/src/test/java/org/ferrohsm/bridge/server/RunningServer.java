@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.ferrohsm.bridge.DebugLog;
 import org.ferrohsm.bridge.limit.Users;
@@ -21,13 +22,13 @@ import org.ferrohsm.bridge.platform.Peer;
 import org.ferrohsm.bridge.platform.UnixListener;
 import org.ferrohsm.bridge.platform.UnixStream;
 import org.ferrohsm.core.boot.HsmConfig;
-import org.ferrohsm.core.boot.HsmRuntime;
+import org.ferrohsm.core.boot.HsmHost;
 import org.ferrohsm.core.secret.SecretBytes;
 
 /** A daemon in this JVM, in a folder of a test. */
 final class RunningServer implements AutoCloseable {
     final Path socket;
-    private final HsmRuntime runtime;
+    private final HsmHost host;
     private final Queue<Peer> nextPeers = new ConcurrentLinkedQueue<>();
     private final UnixListener listener;
     private final Server server;
@@ -40,6 +41,12 @@ final class RunningServer implements AutoCloseable {
 
     /** The same with another clock for what clients may take. */
     RunningServer(Path folder, LongSupplier nanoTime, String... settings) throws IOException {
+        this(folder, nanoTime, HsmHost::open, settings);
+    }
+
+    /** The same with another store, which may be sealed. */
+    RunningServer(Path folder, LongSupplier nanoTime, Function<HsmConfig, HsmHost> opener, String... settings)
+            throws IOException {
         socket = folder.resolve("run/daemon.sock");
         Path configuration = Files.writeString(
                 folder.resolve("ferrohsm.conf"),
@@ -54,9 +61,9 @@ final class RunningServer implements AutoCloseable {
         HsmConfig config = HsmConfig.load(environment);
         LibC libc = LibC.load();
         PrintStream stream = new PrintStream(said, true, StandardCharsets.UTF_8);
-        runtime = HsmRuntime.open(config);
+        host = opener.apply(config);
         SecretBytes pin = SecretBytes.adopt("so-1234".getBytes(StandardCharsets.UTF_8));
-        runtime.slots().initToken(runtime.newApplication("the test"), 0, pin, "served");
+        host.whenOpen(runtime -> runtime.slots().initToken(runtime.newApplication("the test"), 0, pin, "served"));
         listener = UnixListener.bind(libc, config.daemon().socket());
         Users users = new Users(config.daemon(), uid -> uid, nanoTime);
         server = new Server(
@@ -64,11 +71,7 @@ final class RunningServer implements AutoCloseable {
                 new Accounts(libc),
                 config.daemon(),
                 Connection.Surroundings.of(
-                        runtime,
-                        users,
-                        new DebugLog(environment, stream),
-                        new ServerLog(environment, stream),
-                        nanoTime),
+                        host, users, new DebugLog(environment, stream), new ServerLog(environment, stream), nanoTime),
                 () -> true,
                 this::peer);
         thread = new Thread(server::run, "server");
@@ -110,6 +113,6 @@ final class RunningServer implements AutoCloseable {
     public void close() throws IOException {
         stop();
         listener.close();
-        runtime.close();
+        host.close();
     }
 }

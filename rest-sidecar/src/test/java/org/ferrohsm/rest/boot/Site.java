@@ -99,6 +99,7 @@ final class Site implements AutoCloseable {
                 web.governance(),
                 web.audit(),
                 web.store(),
+                web.seals(),
                 web.clients(),
                 encoded(web, "issuers", IssuerOperations.class),
                 encoded(web, "service", ServiceOperations.class));

@@ -21,6 +21,7 @@ public record LocalAdministration(HsmRuntime runtime, Application application) {
                 new LocalGovernance(this),
                 new LocalAudit(this),
                 new LocalStore(this),
+                new LocalSeals(this),
                 new LocalClients(this),
                 new LocalIssuers(this),
                 new LocalService(this));

@@ -11,7 +11,10 @@ import org.ferrohsm.core.boot.HsmConfig;
 record LocalStore(LocalAdministration hsm) implements StoreOperations {
     @Override
     public Location location() {
-        HsmConfig config = hsm.runtime().config();
+        return location(hsm.runtime().config());
+    }
+
+    static Location location(HsmConfig config) {
         return new Location(
                 config.storeFile()
                         .map(file -> "sqlite:" + file.toAbsolutePath())

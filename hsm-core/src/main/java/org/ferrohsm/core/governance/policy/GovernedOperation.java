@@ -40,7 +40,9 @@ public enum GovernedOperation {
     /** The token is initialised anew, with another profile perhaps. Decided as {@link #PIN} is. */
     INITIALISE,
     /** The token is written to a backup. Decided as {@link #PIN} is. */
-    BACKUP;
+    BACKUP,
+    /** A seal of the store is added, rotated or removed. Always decided by the policy's own quorum. */
+    SEAL;
 
     private static final Map<Long, GovernedOperation> USES = Map.of(
             Cka.CKA_SIGN, SIGN,
@@ -68,7 +70,7 @@ public enum GovernedOperation {
 
     /** Whether the policy's own quorum decides, whatever the rules say. */
     public boolean isAdministration() {
-        return this == RETAG || this == POLICY || this == PEOPLE || this == REVIEW;
+        return this == RETAG || this == POLICY || this == PEOPLE || this == REVIEW || this == SEAL;
     }
 
     /** Whether the policy's own quorum decides where its administration names it. */

@@ -2,11 +2,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.governance;
 
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.ferrohsm.core.audit.AuditAction;
@@ -20,19 +22,48 @@ import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.StoreWriter;
 import org.ferrohsm.store.api.TokenRow;
 
-/**
- * What the policies of a store's tokens say of a backup, which holds them all: each that names backups has to have approved
- * it. Approved is that an account makes one backup, whatever the tokens hold by then.
- */
-public final class BackupConsent {
-    private static final byte[] DATA = CallBytes.digest(new byte[0]);
+/** The approvals for something that affects the whole store: every token whose policy covers it has to agree. */
+public final class StoreConsent {
+    private static final int LONGEST_DESCRIPTION = 400;
+
+    private record Action(AuditAction recordedAs, GovernedOperation operation, String description, byte[] data) {}
 
     private final Governance governance;
     private final AuditLog audit;
+    private final Action action;
 
-    public BackupConsent(Governance governance, AuditLog audit) {
+    private StoreConsent(Governance governance, AuditLog audit, Action action) {
         this.governance = governance;
         this.audit = audit;
+        this.action = action;
+    }
+
+    /** Approvers allow an account to make one backup, whatever the tokens hold by then. */
+    public static StoreConsent toBackup(Governance governance, AuditLog audit) {
+        return new StoreConsent(
+                governance,
+                audit,
+                new Action(
+                        AuditAction.BACKUP,
+                        GovernedOperation.BACKUP,
+                        "write a backup of everything in the token",
+                        CallBytes.digest(new byte[0])));
+    }
+
+    /** Approvers allow an account to make exactly the change that these words describe. */
+    public static StoreConsent toSealChange(Governance governance, AuditLog audit, String change) {
+        if (change.length() > LONGEST_DESCRIPTION) {
+            throw Fault.ARGUMENTS_BAD.because(
+                    "the seal's location is too long to show to approvers: use shorter paths and names");
+        }
+        return new StoreConsent(
+                governance,
+                audit,
+                new Action(
+                        AuditAction.SEAL_CHANGE,
+                        GovernedOperation.SEAL,
+                        change,
+                        CallBytes.digest(change.getBytes(StandardCharsets.UTF_8))));
     }
 
     /** A token that has a policy, in one transaction. */
@@ -47,7 +78,7 @@ public final class BackupConsent {
         List<HsmException> refusals = governance.store().write(tx -> {
             List<HsmException> found = new ArrayList<>();
             for (Governed token : governed(tx, asker)) {
-                if (!governance.isFree(tx, token.book, token.inForce, token.deed, DATA)) {
+                if (!governance.isFree(tx, token.book, token.inForce, token.deed, action.data)) {
                     perform(tx, token, UnaryOperator.identity()).ifPresent(found::add);
                 }
             }
@@ -71,30 +102,35 @@ public final class BackupConsent {
     }
 
     /**
-     * Spends the approvals and records the backup, all or nothing.
+     * Spends the approvals and records the action, all or nothing.
      *
      * @param about adds to each record what was written
      * @return the number of the last record, which is the store's
      * @throws HsmException FUNCTION_REJECTED if an approval is not good any more
      */
     public long record(Asker asker, UnaryOperator<AuditEvent.Builder> about) {
+        return record(asker, about, tx -> {});
+    }
+
+    /** The same, with a change in that transaction. */
+    public long record(Asker asker, UnaryOperator<AuditEvent.Builder> about, Consumer<StoreWriter> change) {
         return governance.store().write(tx -> {
+            change.accept(tx);
             for (Governed token : governed(tx, asker)) {
                 perform(tx, token, about).ifPresent(refusal -> {
-                    throw Fault.FUNCTION_REJECTED.because(
-                            "an approval expired while the backup was being written: start again");
+                    throw Fault.FUNCTION_REJECTED.because("an approval expired in the meantime: start again");
                 });
             }
             return audit.append(
                     tx,
-                    about.apply(AuditEvent.of(AuditAction.BACKUP).actor(asker.actor()))
+                    about.apply(AuditEvent.of(action.recordedAs).actor(asker.actor()))
                             .build());
         });
     }
 
     private Optional<HsmException> perform(StoreWriter tx, Governed token, UnaryOperator<AuditEvent.Builder> about) {
-        Governance.Work work = inside -> List.of(about.apply(token.deed.event(AuditAction.BACKUP)));
-        return governance.perform(tx, token.book, token.inForce, token.deed, DATA, work);
+        Governance.Work work = inside -> List.of(about.apply(token.deed.event(action.recordedAs)));
+        return governance.perform(tx, token.book, token.inForce, token.deed, action.data, work);
     }
 
     private List<Governed> governed(StoreReader tx, Asker asker) {
@@ -109,8 +145,7 @@ public final class BackupConsent {
         return all;
     }
 
-    private static Deed deed(UUID token, Asker asker) {
-        String what = "write a backup of everything in the token";
-        return new Deed(token, asker, AuditAction.BACKUP, GovernedOperation.BACKUP, null, null, null, null, what);
+    private Deed deed(UUID token, Asker asker) {
+        return new Deed(token, asker, action.recordedAs, action.operation, null, null, null, null, action.description);
     }
 }

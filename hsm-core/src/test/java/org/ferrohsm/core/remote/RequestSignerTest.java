@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: The FerroHSM authors
 // SPDX-License-Identifier: Apache-2.0
-package org.ferrohsm.core.anchor;
+package org.ferrohsm.core.remote;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -20,7 +20,8 @@ class RequestSignerTest {
         RequestSigner signer = new RequestSigner(
                 "AKIAIOSFODNN7EXAMPLE",
                 SecretBytes.adopt("AWS4wJalrXUtnFEMI/K7MDENG/bPxRfiCYEXAMPLEKEY".getBytes(UTF_8)),
-                "us-east-1");
+                "us-east-1",
+                "s3");
         Map<String, String> headers = signer.sign(
                 "PUT",
                 URI.create("https://examplebucket.s3.amazonaws.com/test%24file.text"),
@@ -40,7 +41,7 @@ class RequestSignerTest {
     @Test
     void paths_and_hosts_are_signed_as_the_server_sees_them() {
         assertEquals("/a%3Db/%2B%20%2A~%3A%C3%A9%252F", RequestSigner.encode("/a=b/+ *~:\u00e9%2F"));
-        RequestSigner any = new RequestSigner("id", SecretBytes.adopt(new byte[8]), "us-east-1");
+        RequestSigner any = new RequestSigner("id", SecretBytes.adopt(new byte[8]), "us-east-1", "s3");
         assertEquals(
                 any.sign("GET", URI.create("https://s3.example/a%3Db"), new TreeMap<>(), new byte[0], Instant.EPOCH),
                 any.sign("GET", URI.create("https://s3.example:443/a=b"), new TreeMap<>(), new byte[0], Instant.EPOCH));

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: The FerroHSM authors
 // SPDX-License-Identifier: Apache-2.0
-package org.ferrohsm.core.anchor;
+package org.ferrohsm.core.remote;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -18,8 +18,8 @@ import org.ferrohsm.core.seal.HmacSha256;
 import org.ferrohsm.core.seal.HostJce;
 import org.ferrohsm.core.secret.SecretBytes;
 
-/** AWS signature version 4 for requests without a query, to the service {@code s3}. */
-final class RequestSigner {
+/** AWS signature version 4 for requests without a query. */
+public final class RequestSigner {
     private static final String ALGORITHM = "AWS4-HMAC-SHA256";
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'").withZone(ZoneOffset.UTC);
@@ -27,16 +27,19 @@ final class RequestSigner {
     private final String keyId;
     private final SecretBytes secret;
     private final String region;
+    private final String service;
 
     /** {@code secret} is the secret access key after the four characters {@code AWS4}; takes it over. */
-    RequestSigner(String keyId, SecretBytes secret, String region) {
+    public RequestSigner(String keyId, SecretBytes secret, String region, String service) {
         this.keyId = keyId;
         this.secret = secret;
         this.region = region;
+        this.service = service;
     }
 
     /** All headers that the request is to have, names in lower case. */
-    Map<String, String> sign(String method, URI uri, SortedMap<String, String> headers, byte[] body, Instant now) {
+    public Map<String, String> sign(
+            String method, URI uri, SortedMap<String, String> headers, byte[] body, Instant now) {
         String time = TIME.format(now);
         String date = time.substring(0, 8);
         String bodyHash = hash(body);
@@ -50,10 +53,10 @@ final class RequestSigner {
                         .map(header -> header.getKey() + ":" + header.getValue() + "\n")
                         .collect(Collectors.joining())
                 + "\n" + names + "\n" + bodyHash;
-        String scope = date + "/" + region + "/s3/aws4_request";
+        String scope = date + "/" + region + "/" + service + "/aws4_request";
         String toSign = ALGORITHM + "\n" + time + "\n" + scope + "\n" + hash(canonical.getBytes(UTF_8));
         byte[] key = HmacSha256.of(secret, date.getBytes(UTF_8));
-        for (String part : new String[] {region, "s3", "aws4_request", toSign}) {
+        for (String part : new String[] {region, service, "aws4_request", toSign}) {
             try (SecretBytes step = SecretBytes.adopt(key)) {
                 key = HmacSha256.of(step, part.getBytes(UTF_8));
             }
@@ -71,7 +74,7 @@ final class RequestSigner {
     }
 
     /** AWS's UriEncode for a path: every byte except unreserved characters and slashes. */
-    static String encode(String path) {
+    public static String encode(String path) {
         return URLEncoder.encode(path, UTF_8)
                 .replace("+", "%20")
                 .replace("*", "%2A")

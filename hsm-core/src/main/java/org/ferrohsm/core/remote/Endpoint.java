@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: The FerroHSM authors
 // SPDX-License-Identifier: Apache-2.0
-package org.ferrohsm.core.anchor;
+package org.ferrohsm.core.remote;
 
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
@@ -14,10 +14,10 @@ import java.util.regex.Pattern;
  *
  * @param authorization the value of the HTTP header for Basic authentication (RFC 7617), if the URL had a user
  */
-record Endpoint(String url, Optional<String> authorization) {
+public record Endpoint(String url, Optional<String> authorization) {
     private static final Pattern USER = Pattern.compile("(?i)(https?://)([^/]*)@");
 
-    static Endpoint of(String text) {
+    public static Endpoint of(String text) {
         Matcher user = USER.matcher(text);
         if (!user.lookingAt()) {
             return new Endpoint(text, Optional.empty());
@@ -30,7 +30,7 @@ record Endpoint(String url, Optional<String> authorization) {
     }
 
     /** {@code text} without anything that could be a password, even in a URL that is not valid. */
-    static String redact(String text) {
+    public static String redact(String text) {
         return text.replaceAll("://\\S*@", "://");
     }
 

@@ -1,0 +1,131 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.cli;
+
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Arrays;
+import java.util.Map;
+import org.ferrohsm.core.boot.HsmConfig;
+import org.ferrohsm.core.boot.HsmSeals;
+import org.junit.jupiter.api.Test;
+
+class SealTest extends CliTest {
+    private static final String SHARES = " --threshold 2 --share @a --share @b --share @c";
+
+    @Test
+    void a_store_that_is_back_to_its_key_file_has_its_first_entry_again() {
+        operator.makesToken("demo");
+        byte[] first = entry();
+        assertEquals(1, first[0]);
+        run(0, "seal add spare --type file");
+        assertEquals(2, entry()[0]);
+        assertTrue(run(2, "seal rotate spare").contains("is never overwritten"));
+        run(0, "seal remove spare --yes");
+        assertArrayEquals(first, entry());
+        assertTrue(run(8, "seal remove default --yes").contains("the last seal"));
+        assertEquals(2, operator.records("--operation", "SEAL_CHANGE").size());
+    }
+
+    @Test
+    void the_key_file_can_only_go_once_the_shares_have_been_shown_to_work() throws IOException {
+        run(0, "seal add paper" + SHARES);
+        assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(folder.resolve("a"))));
+        assertTrue(operator.runs("doctor").out().contains("a key file still opens the store"));
+        run(8, "seal remove default --yes");
+        run(8, "seal remove default --yes --secret file:@a");
+        operator.types(Files.readString(folder.resolve("c")).strip());
+        run(0, "seal remove default --yes --secret file:@a --secret ask");
+        assertTrue(run(13, "seal status").contains("needs 2 of 3 shares"));
+        assertTrue(run(13, "token list").contains("ferrohsm seal unseal"));
+    }
+
+    @Test
+    void a_backup_opens_with_any_seal_that_the_store_had() throws IOException {
+        operator.makesToken("demo");
+        operator.environment().putAll(Map.of("OLD", "the first passphrase", "NEW", "the second passphrase"));
+        run(2, "seal add words --passphrase env:PIN");
+        run(0, "seal add words --passphrase env:OLD");
+        run(0, "seal rotate words --passphrase env:NEW");
+        run(0, "seal add paper" + SHARES);
+        assertTrue(run(0, "backup create @backup").contains("default, words, paper"));
+        Files.move(folder.resolve("seal.key"), folder.resolve("away"));
+
+        assertTrue(run(0, "backup verify @backup").contains("cannot be restored here"));
+        assertTrue(run(10, "backup verify @backup --secret env:OLD").contains("the passphrase is wrong"));
+        assertFalse(run(0, "backup verify @backup --secret env:NEW").contains("cannot be restored here"));
+        assertTrue(run(13, "backup restore @backup --store sqlite:@new.db --secret file:@b")
+                .contains("needs more shares"));
+        run(0, "backup restore @backup --store sqlite:@new.db --secret file:@b --secret file:@c");
+        Files.move(folder.resolve("away"), folder.resolve("seal.key"));
+        assertTrue(run(0, "token list --store sqlite:@new.db").contains("demo"));
+    }
+
+    @Test
+    void a_minimum_holds_for_every_seal_from_the_start() throws IOException {
+        Files.writeString(folder.resolve("ferrohsm.seal"), "thirty-two bytes, as if by systemd");
+        operator.environment().put("CREDENTIALS_DIRECTORY", folder.toString());
+        String plain = Files.readString(operator.configuration());
+        Files.writeString(operator.configuration(), plain + "seal.allow = credential shares:3\n");
+        assertTrue(run(13, "token list").contains("ferrohsm seal init"));
+        run(0, "seal init unit --type credential");
+        run(2, "seal init again --type credential");
+        String findings = operator.runs("doctor").out();
+        assertTrue(findings.contains("if the only seal is lost") && !findings.contains("seal.key"), findings);
+        run(8, "seal add default");
+        run(8, "seal add paper" + SHARES);
+        assertFalse(Files.exists(folder.resolve("a")) || Files.exists(folder.resolve("seal.key")));
+        run(0, "audit verify");
+
+        Files.writeString(operator.configuration(), plain + "seal.allow = shares\n");
+        assertTrue(run(13, "token list").contains("has the credential seal unit"));
+    }
+
+    @Test
+    void an_approval_allows_exactly_one_change() throws IOException {
+        operator.makesToken("demo");
+        Files.writeString(folder.resolve("policy"), """
+                {"ferrohsm-policy": 1, "version": 1, "default": "allow",
+                 "administration": {"approvals": [{"group": "board", "count": 1}]}}
+                """);
+        run(0, "approver keygen @olga --passphrase env:NEXT");
+        run(0, "approver enroll olga --group board --public @olga.pub --so-pin env:SO_PIN");
+        approve(run(17, "policy apply @policy --so-pin env:SO_PIN"), " --file @policy");
+        run(0, "policy apply @policy --so-pin env:SO_PIN");
+
+        String refusal = run(17, "seal add paper" + SHARES);
+        assertTrue(run(0, "approval list --output json").contains("add the shares seal paper (2 of 3 shares)"));
+        approve(refusal, "");
+        run(17, "seal add paper --type file");
+        run(0, "seal add paper" + SHARES);
+        run(17, "seal remove paper --yes");
+        run(0, "audit verify");
+    }
+
+    private void approve(String refusal, String options) {
+        String request = refusal.replaceFirst("(?s).*?request ([0-9a-f-]{36}).*", "$1");
+        run(0, "approval approve " + request + " --key @olga --passphrase env:NEXT --yes" + options);
+    }
+
+    /** Returns everything that the command printed; an at sign stands for the test's folder. */
+    private String run(int expected, String line) {
+        Operator.Outcome outcome = operator.runs(Arrays.stream(line.split(" ", -1))
+                .map(word -> word.replace("@", folder + "/"))
+                .toArray(String[]::new));
+        assertEquals(expected, outcome.code(), line + ": " + outcome.out() + outcome.err());
+        return outcome.out() + outcome.err();
+    }
+
+    private byte[] entry() {
+        return new HsmSeals(HsmConfig.load(operator.environment()))
+                .peek()
+                .orElseThrow()
+                .bytes();
+    }
+}

@@ -1,0 +1,41 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.core.admin.local;
+
+import java.util.List;
+import java.util.Optional;
+import org.ferrohsm.core.admin.SealOperations;
+import org.ferrohsm.core.secret.SecretBytes;
+
+/** The seals of a store that is open. */
+record LocalSeals(LocalAdministration hsm) implements SealOperations {
+    @Override
+    public SealOperations.Status status() {
+        return hsm.runtime().seals().status();
+    }
+
+    @Override
+    public List<SealOperations.Check> check() {
+        return hsm.asOfficer("check the seals").seals().check();
+    }
+
+    @Override
+    public SealOperations.Status unseal(SecretBytes secret) {
+        return status();
+    }
+
+    @Override
+    public void add(String name, Optional<String> type, SecretBytes secret) {
+        hsm.runtime().seals().add(hsm.application(), name, type, secret);
+    }
+
+    @Override
+    public void rotate(String name, SecretBytes secret) {
+        hsm.runtime().seals().rotate(hsm.application(), name, secret);
+    }
+
+    @Override
+    public void remove(String name, SecretBytes secret) {
+        hsm.runtime().seals().remove(hsm.application(), name, secret);
+    }
+}

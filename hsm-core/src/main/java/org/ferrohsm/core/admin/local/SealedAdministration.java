@@ -1,0 +1,48 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.core.admin.local;
+
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+import java.lang.reflect.RecordComponent;
+import java.util.Arrays;
+import org.ferrohsm.core.admin.Administration;
+import org.ferrohsm.core.boot.HsmHost;
+import org.ferrohsm.core.secret.SecretBytes;
+import org.ferrohsm.core.session.Caller;
+
+/** The few operations that a sealed daemon answers. All others, including any added later, say that it is sealed. */
+public record SealedAdministration(HsmHost host, Caller caller) {
+    public Administration operations() {
+        Class<?>[] groups = Arrays.stream(Administration.class.getRecordComponents())
+                .map(RecordComponent::getType)
+                .toArray(Class<?>[]::new);
+        try {
+            return Administration.class
+                    .getConstructor(groups)
+                    .newInstance(Arrays.stream(groups).map(this::proxy).toArray());
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException("cannot create the operations", e);
+        }
+    }
+
+    private Object proxy(Class<?> group) {
+        return Proxy.newProxyInstance(
+                group.getClassLoader(),
+                new Class<?>[] {group},
+                (proxy, method, arguments) -> answer(method, arguments));
+    }
+
+    private Object answer(Method method, Object[] arguments) {
+        return switch (method.getDeclaringClass().getSimpleName() + "." + method.getName()) {
+            case "StoreOperations.location" -> LocalStore.location(host.config());
+            case "SealOperations.status" -> host.status();
+            case "SealOperations.unseal" -> host.unseal(caller, (SecretBytes) arguments[0]);
+            case "SealOperations.check" -> {
+                caller.requireOfficer("check the seals");
+                yield host.check();
+            }
+            default -> throw HsmHost.sealed();
+        };
+    }
+}

@@ -1,0 +1,205 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.core.boot;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import org.ferrohsm.core.admin.SealOperations;
+import org.ferrohsm.core.audit.AuditAction;
+import org.ferrohsm.core.audit.AuditEvent;
+import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.core.policy.Policy;
+import org.ferrohsm.core.seal.RootEntry;
+import org.ferrohsm.core.seal.SealKeySource;
+import org.ferrohsm.core.seal.provider.Ceremony;
+import org.ferrohsm.core.seal.provider.Unsealer;
+import org.ferrohsm.core.secret.SecretBytes;
+import org.ferrohsm.core.session.Caller;
+import org.ferrohsm.core.token.Transactions;
+import org.jspecify.annotations.Nullable;
+
+/** A store that may still be sealed, and its runtime once one of the seals has opened. For many threads. */
+public final class HsmHost implements AutoCloseable {
+    private final HsmConfig config;
+    private final Consumer<String> log;
+    private final Ceremony ceremony;
+    private final LongSupplier nanos;
+    private final List<Consumer<HsmRuntime>> listeners = new ArrayList<>();
+
+    private volatile @Nullable HsmRuntime runtime;
+
+    /** The seals as the last attempt found them. */
+    private volatile @Nullable RootEntry seals;
+
+    private boolean closed;
+    private long quietUntil;
+
+    private HsmHost(HsmConfig config, Consumer<String> log, LongSupplier nanos) {
+        this.config = config;
+        this.log = log;
+        this.nanos = nanos;
+        this.quietUntil = nanos.getAsLong();
+        this.ceremony = new Ceremony(config.seals(), nanos);
+    }
+
+    /**
+     * Opens the store if one of its automatic seals works, and otherwise logs why not.
+     *
+     * @throws HsmException for any other problem, and if a store with only the default seal lacks its key
+     */
+    public static HsmHost start(HsmConfig config, Consumer<String> log, LongSupplier nanos) {
+        HsmHost host = new HsmHost(config, log, nanos);
+        host.attempt(config.unsealer(), log).ifPresent(host::publish);
+        return host;
+    }
+
+    /** Opens the store or fails, for a process that nobody could unseal. */
+    public static HsmHost open(HsmConfig config) {
+        HsmHost host = new HsmHost(config, line -> {}, System::nanoTime);
+        host.publish(HsmRuntime.open(config));
+        return host;
+    }
+
+    /** What calls fail with until the store is open. */
+    public static HsmException sealed() {
+        return Fault.DEVICE_ERROR.because(
+                "the daemon is sealed: see `ferrohsm seal status`, and open it with `ferrohsm seal unseal`");
+    }
+
+    public HsmConfig config() {
+        return config;
+    }
+
+    public boolean isSealed() {
+        return runtime == null;
+    }
+
+    /** The runtime, or the failure {@link #sealed}. */
+    public HsmRuntime runtime() {
+        HsmRuntime open = runtime;
+        if (open == null) {
+            throw sealed();
+        }
+        return open;
+    }
+
+    /** Calls {@code listener} now if the store is open, and otherwise just before clients get to use it. */
+    public synchronized void whenOpen(Consumer<HsmRuntime> listener) {
+        if (isSealed()) {
+            listeners.add(listener);
+        } else {
+            listener.accept(runtime());
+        }
+    }
+
+    public SealOperations.Status status() {
+        return isSealed()
+                ? new SealOperations.Status(true, ceremony.progress(Objects.requireNonNull(seals)))
+                : runtime().seals().status();
+    }
+
+    /** See {@link SealOperations#check}. */
+    public List<SealOperations.Check> check() {
+        return isSealed()
+                ? Objects.requireNonNull(seals).slots().stream()
+                        .map(config.seals()::check)
+                        .toList()
+                : runtime().seals().check();
+    }
+
+    /** See {@link SealOperations#unseal}. */
+    public SealOperations.Status unseal(Caller caller, SecretBytes secret) {
+        if (secret.length() == 0) {
+            throw Fault.ARGUMENTS_BAD.because("enter a passphrase or a share");
+        }
+        synchronized (ceremony) {
+            try {
+                if (isSealed()) {
+                    attempt(
+                                    ceremony.with(secret, caller.account()),
+                                    reason -> log.accept("accepted a share from " + caller.account()))
+                            .ifPresent(opened -> recordAndPublish(opened, caller));
+                }
+            } catch (HsmException e) {
+                logRefusal(caller.account() + " could not unseal: " + e.getMessage());
+                throw e;
+            }
+        }
+        return status();
+    }
+
+    /** At most one line a second, since clients can cause as many refusals as they like. */
+    private void logRefusal(String line) {
+        long now = nanos.getAsLong();
+        if (now - quietUntil >= 0) {
+            quietUntil = now + TimeUnit.SECONDS.toNanos(1);
+            log.accept(line);
+        }
+    }
+
+    private void recordAndPublish(HsmRuntime opened, Caller caller) {
+        AuditEvent event = AuditEvent.of(AuditAction.UNSEAL)
+                .actor(caller.actor())
+                .detail("seal", ceremony.outcome())
+                .build();
+        try {
+            new Transactions(opened.store()).write(tx -> opened.auditLog().append(tx, event));
+        } catch (HsmException e) {
+            opened.close();
+            throw e;
+        }
+        publish(opened);
+        ceremony.close();
+    }
+
+    /** Tries the automatic seals again. Holds no lock meanwhile, so a server that hangs does not keep people waiting. */
+    void retry() {
+        ceremony.forgetExpired();
+        attempt(config.unsealer(), reason -> {}).ifPresent(opened -> {
+            publish(opened);
+            ceremony.close();
+        });
+    }
+
+    private Optional<HsmRuntime> attempt(SealKeySource source, Consumer<String> whySealed) {
+        if (seals != null && new HsmSeals(config).peek().isEmpty()) {
+            // Opening it would create an empty store with a key file, and serve that.
+            throw Fault.DEVICE_ERROR.because("the store has disappeared while the daemon was sealed: restore it");
+        }
+        try {
+            return Optional.of(HsmRuntime.open(config, source, Machine.clock(), System::nanoTime, Policy::of));
+        } catch (HsmException e) {
+            seals = Unsealer.stillSealed(e).orElseThrow(() -> e);
+            whySealed.accept(String.valueOf(e.getMessage()));
+            return Optional.empty();
+        }
+    }
+
+    private synchronized void publish(HsmRuntime opened) {
+        if (closed || !isSealed()) {
+            opened.close();
+            return;
+        }
+        for (Consumer<HsmRuntime> listener : listeners) {
+            listener.accept(opened);
+        }
+        runtime = opened;
+    }
+
+    @Override
+    public void close() {
+        ceremony.close();
+        synchronized (this) {
+            closed = true;
+            if (!isSealed()) {
+                runtime().close();
+            }
+        }
+    }
+}

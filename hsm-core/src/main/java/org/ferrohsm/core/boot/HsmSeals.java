@@ -1,0 +1,80 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.core.boot;
+
+import java.nio.file.Files;
+import java.security.SecureRandom;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.ferrohsm.core.audit.Actor;
+import org.ferrohsm.core.audit.AuditAction;
+import org.ferrohsm.core.audit.AuditEvent;
+import org.ferrohsm.core.audit.AuditLog;
+import org.ferrohsm.core.audit.AuditSettings;
+import org.ferrohsm.core.engine.Engines;
+import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.core.seal.RootEntry;
+import org.ferrohsm.core.seal.RootKey;
+import org.ferrohsm.core.seal.SealType;
+import org.ferrohsm.core.seal.admin.SealService;
+import org.ferrohsm.core.seal.provider.SealProviders;
+import org.ferrohsm.core.secret.SecretBytes;
+import org.ferrohsm.core.token.Transactions;
+import org.ferrohsm.store.api.TokenStore;
+
+/** The seals of a store that is not open. */
+public record HsmSeals(HsmConfig config) {
+    /** The seals that the store claims to have; empty if it is new. */
+    public Optional<RootEntry> peek() {
+        if (config.storeFile().filter(Files::notExists).isPresent()) {
+            return Optional.empty();
+        }
+        try (TokenStore store = config.openStore()) {
+            return new Transactions(store).read(RootKey::find).map(entry -> RootEntry.parse(entry, store.location()));
+        }
+    }
+
+    /** Creates a store with this seal instead of the default one, so that no key file has ever protected its root key. */
+    public void initialize(String name, Optional<String> askedType, SecretBytes secret, String program) {
+        SealType type = config.seals().typeOf(name, askedType);
+        if (type == SealType.TPM) {
+            throw Fault.ACTION_PROHIBITED.because(
+                    "a TPM cannot be the only seal: start with another, and add the TPM afterwards");
+        }
+        if (peek().isPresent()) {
+            throw alreadyExists();
+        }
+        SecureRandom random = new Engines().random();
+        try (RootKey root = RootKey.generate(random)) {
+            SealProviders.NewSeal first = config.seals().create(name, type, secret, root);
+            RootEntry entry = RootEntry.of(List.of(first.slot()), root);
+            Actor actor = new Actor(Machine.account(), ProcessHandle.current().pid(), "", program);
+            AuditEvent event = SealService.describe(
+                            AuditEvent.of(AuditAction.SEAL_CHANGE).actor(actor),
+                            "create the store with " + first.describe(),
+                            entry)
+                    .build();
+            write(entry, event, HsmRuntime.auditSettings(config, root, Machine.clock(), System::nanoTime, random));
+        }
+    }
+
+    private void write(RootEntry entry, AuditEvent event, AuditSettings settings) {
+        try (TokenStore store = config.openStore()) {
+            new Transactions(store).write(tx -> {
+                if (!entry.replace(tx, null)) {
+                    throw alreadyExists();
+                }
+                try (AuditLog audit = AuditLog.begin(tx, store, settings, new ArrayList<>())) {
+                    return audit.append(tx, event);
+                }
+            });
+        }
+    }
+
+    private static HsmException alreadyExists() {
+        return Fault.ARGUMENTS_BAD.because(
+                "the store already exists: use `ferrohsm seal add`, or name a new store with --store");
+    }
+}

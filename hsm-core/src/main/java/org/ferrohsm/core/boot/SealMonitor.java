@@ -1,0 +1,75 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.core.boot;
+
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.ferrohsm.core.admin.SealOperations;
+
+/** Keeps trying to open a sealed store. Afterwards it tests the seals, so that a lost one is noticed before a restart. */
+public final class SealMonitor implements Runnable {
+    private static final Duration WHILE_SEALED = Duration.ofSeconds(10);
+    private static final Duration AFTER_FAILURE = Duration.ofMinutes(1);
+    private static final Duration WHILE_HEALTHY = Duration.ofMinutes(10);
+
+    private final HsmHost host;
+    private final Consumer<String> log;
+    private Set<String> failing = Set.of();
+
+    public SealMonitor(HsmHost host, Consumer<String> log) {
+        this.host = host;
+        this.log = log;
+    }
+
+    /** Runs in the background until the process ends. */
+    public void start() {
+        Thread thread = new Thread(this, "seals");
+        thread.setDaemon(true);
+        thread.start();
+    }
+
+    @Override
+    public void run() {
+        try {
+            Thread.sleep((host.isSealed() ? WHILE_SEALED : AFTER_FAILURE).toMillis());
+            while (true) {
+                Thread.sleep(poll().toMillis());
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Tries once, and returns how long to wait. */
+    Duration poll() {
+        try {
+            if (host.isSealed()) {
+                host.retry();
+                return WHILE_SEALED;
+            }
+            report(host.check());
+            return failing.isEmpty() ? WHILE_HEALTHY : AFTER_FAILURE;
+        } catch (RuntimeException e) {
+            log.accept("cannot check the seals: " + e.getMessage());
+            return AFTER_FAILURE;
+        }
+    }
+
+    private void report(List<SealOperations.Check> checks) {
+        Set<String> failingNow = new HashSet<>();
+        for (SealOperations.Check check : checks) {
+            if (check.health() == SealOperations.Health.FAILED) {
+                failingNow.add(check.name());
+                if (!failing.contains(check.name())) {
+                    log.accept("the seal " + check.name() + " does not work: " + check.detail());
+                }
+            } else if (check.health() == SealOperations.Health.OK && failing.contains(check.name())) {
+                log.accept("the seal " + check.name() + " works again");
+            }
+        }
+        failing = failingNow;
+    }
+}

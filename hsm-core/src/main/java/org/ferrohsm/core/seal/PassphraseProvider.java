@@ -1,0 +1,65 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.core.seal;
+
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.security.SecureRandom;
+import java.util.Arrays;
+import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.core.secret.SecretBytes;
+
+/** Wraps the seal key under Argon2id of a passphrase, which stays the caller's. {@code cost} applies to new seals. */
+public record PassphraseProvider(SecretBytes passphrase, PinCost cost, SecureRandom random) implements SealProvider {
+    private static final int SALT_LENGTH = 16;
+    private static final int HEADER_LENGTH = 4 + 1 + 1 + SALT_LENGTH;
+
+    @Override
+    public String location() {
+        return "a passphrase";
+    }
+
+    @Override
+    public byte[] wrap(SecretBytes key, String context) {
+        byte[] salt = new byte[SALT_LENGTH];
+        random.nextBytes(salt);
+        byte[] header = ByteBuffer.allocate(HEADER_LENGTH)
+                .putInt(cost.memoryKib())
+                .put((byte) cost.passes())
+                .put((byte) cost.lanes())
+                .put(salt)
+                .array();
+        try (SecretBytes wrapping = hash(header)) {
+            byte[] envelope = key.use(bytes -> Envelope.seal(wrapping, associated(context), bytes, random));
+            return SealFields.join(header, envelope);
+        }
+    }
+
+    @Override
+    public SecretBytes unwrap(byte[] wrapped, String context) {
+        ByteBuffer in = ByteBuffer.wrap(wrapped);
+        try (SecretBytes wrapping = hash(SealFields.take(in))) {
+            return SecretBytes.adopt(Envelope.tryOpen(wrapping, associated(context), SealFields.take(in))
+                    .orElseThrow(() -> Fault.DATA_INVALID.because("the passphrase is wrong")));
+        }
+    }
+
+    private SecretBytes hash(byte[] header) {
+        if (header.length != HEADER_LENGTH) {
+            throw SealFields.damaged();
+        }
+        ByteBuffer in = ByteBuffer.wrap(header);
+        PinCost stored = new PinCost(in.getInt(), in.get(), in.get()).stored();
+        return passphrase.use(bytes -> {
+            byte[] hash = new byte[SealKey.LENGTH];
+            Argon2id.hash(bytes, Arrays.copyOfRange(header, in.position(), HEADER_LENGTH), stored, hash);
+            return SecretBytes.adopt(hash);
+        });
+    }
+
+    private static byte[] associated(String context) {
+        return Binding.of("ferrohsm seal passphrase")
+                .with(context.getBytes(StandardCharsets.US_ASCII))
+                .bytes();
+    }
+}

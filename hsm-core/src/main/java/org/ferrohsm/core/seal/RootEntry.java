@@ -1,0 +1,128 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.core.seal;
+
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.store.api.Scopes;
+import org.ferrohsm.store.api.StoreWriter;
+import org.jspecify.annotations.Nullable;
+
+/** The store's entry {@code root}: the seals, any one of which gives the root key (docs/spec/seal.md). */
+public final class RootEntry {
+    public static final int MAX_SEALS = 8;
+
+    /** An upper bound for the encoded entry. */
+    public static final int MAX_LENGTH = MAX_SEALS * (SealSlot.MAX_WRAPPED_KEY + 256);
+
+    private static final byte WITH_SLOTS = 2;
+
+    private final byte[] bytes;
+    private final List<SealSlot> slots;
+
+    private RootEntry(byte[] bytes, List<SealSlot> slots) {
+        this.bytes = bytes;
+        this.slots = List.copyOf(slots);
+    }
+
+    /** An entry with these seals. The default seal alone keeps format 1, which every release can read. */
+    public static RootEntry of(List<SealSlot> slots, RootKey root) {
+        if (slots.size() == 1 && slots.get(0).name().equals(SealSlot.DEFAULT)) {
+            return new RootEntry(slots.get(0).wrappedRoot(), slots);
+        }
+        ByteBuffer out = ByteBuffer.allocate(MAX_LENGTH).put(WITH_SLOTS).put((byte) slots.size());
+        for (SealSlot slot : slots) {
+            SealFields.put(out, slot.name().getBytes(StandardCharsets.US_ASCII));
+            SealFields.put(out, slot.type().toString().getBytes(StandardCharsets.US_ASCII));
+            SealFields.put(out, slot.wrappedKey());
+            SealFields.put(out, slot.wrappedRoot());
+        }
+        out.put(HmacSha256.of(
+                root.key(RootLabel.STATE),
+                Binding.of("ferrohsm seals").with(SealFields.written(out)).bytes()));
+        return new RootEntry(SealFields.written(out), slots);
+    }
+
+    /**
+     * Reads an entry, which is not authentic until it has been {@linkplain #verify verified}.
+     *
+     * @param location the store or backup, for messages
+     * @throws HsmException DEVICE_ERROR
+     */
+    public static RootEntry parse(byte[] bytes, String location) {
+        if (bytes.length < 2 || bytes[0] != WITH_SLOTS) {
+            WrappedRoot.parse(bytes, location);
+            return new RootEntry(bytes, List.of(new SealSlot(SealSlot.DEFAULT, SealType.FILE, new byte[0], bytes)));
+        }
+        ByteBuffer in = ByteBuffer.wrap(bytes).position(2);
+        int count = bytes[1];
+        Map<String, SealSlot> slots = new LinkedHashMap<>();
+        for (int i = 0; i < Math.min(count, MAX_SEALS); i++) {
+            SealSlot slot = slot(in, location);
+            slots.put(slot.name(), slot);
+        }
+        if (count < 1 || slots.size() != count || in.remaining() != HmacSha256.LENGTH) {
+            throw WrappedRoot.damaged(location);
+        }
+        return new RootEntry(bytes, List.copyOf(slots.values()));
+    }
+
+    private static SealSlot slot(ByteBuffer in, String location) {
+        try {
+            SealSlot slot = new SealSlot(
+                    SealSlot.requireName(new String(SealFields.take(in), StandardCharsets.US_ASCII)),
+                    SealType.named(new String(SealFields.take(in), StandardCharsets.US_ASCII)),
+                    SealFields.take(in),
+                    SealFields.take(in));
+            slot.root();
+            return slot;
+        } catch (HsmException e) {
+            throw WrappedRoot.damaged(location);
+        }
+    }
+
+    /**
+     * Checks that the seals were written by somebody who had {@code root}. In format 1 only the seal key can show that.
+     *
+     * @throws HsmException DEVICE_ERROR
+     */
+    public void verify(RootKey root, String location) {
+        if (!slots.get(0).root().storeId().equals(root.storeId())
+                || !MessageDigest.isEqual(bytes, of(slots, root).bytes)) {
+            throw WrappedRoot.damaged(location);
+        }
+    }
+
+    /** Stores this entry in place of {@code expected}, or in an empty store if that is null; false if the store has another. */
+    public boolean replace(StoreWriter tx, @Nullable RootEntry expected) {
+        if (!Arrays.equals(RootKey.find(tx).orElse(null), expected == null ? null : expected.bytes)) {
+            return false;
+        }
+        tx.putEntry(Scopes.STORE, RootKey.ENTRY, bytes);
+        return true;
+    }
+
+    /** Whether this is format 1. */
+    public boolean hasOnlyDefaultSeal() {
+        return bytes[0] != WITH_SLOTS;
+    }
+
+    public List<SealSlot> slots() {
+        return slots;
+    }
+
+    public Optional<SealSlot> slot(String name) {
+        return slots.stream().filter(slot -> slot.name().equals(name)).findFirst();
+    }
+
+    public byte[] bytes() {
+        return bytes.clone();
+    }
+}

@@ -1,0 +1,27 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.core.seal;
+
+import java.security.SecureRandom;
+import org.ferrohsm.core.secret.SecretBytes;
+
+/**
+ * Protects the key of one seal. A failure is an {@link org.ferrohsm.core.fault.HsmException} that says what to do.
+ *
+ * <p>{@code context} names the store and the seal, for providers that support associated data.
+ */
+public interface SealProvider {
+    /** Where the protecting key is, for people. Contains no secret. */
+    String location();
+
+    /** The key for a new seal. */
+    default SecretBytes newKey(SecureRandom random) {
+        return SecretBytes.random(SealKey.LENGTH, random);
+    }
+
+    /** Returns what {@link #unwrap} needs to recover {@code key}. */
+    byte[] wrap(SecretBytes key, String context);
+
+    /** Recovers a key. {@code wrapped} is not authenticated yet, so it must never select an address or a file. */
+    SecretBytes unwrap(byte[] wrapped, String context);
+}

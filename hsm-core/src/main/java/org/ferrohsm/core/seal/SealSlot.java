@@ -1,0 +1,70 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.core.seal;
+
+import java.security.SecureRandom;
+import java.util.HexFormat;
+import java.util.UUID;
+import org.ferrohsm.core.fault.Fault;
+
+/**
+ * One seal as it is stored.
+ *
+ * @param wrappedKey the seal key, as its provider wrapped it
+ * @param wrappedRoot the root key under the seal key: a {@link WrappedRoot}
+ */
+public record SealSlot(String name, SealType type, byte[] wrappedKey, byte[] wrappedRoot) {
+    /** The seal whose key is in {@code seal.key.file}. */
+    public static final String DEFAULT = "default";
+
+    static final int MAX_WRAPPED_KEY = 4096;
+
+    /** Names become file names, so they can contain neither dots nor slashes. */
+    public static String requireName(String name) {
+        if (!name.matches("[a-z0-9][a-z0-9-]{0,31}")) {
+            throw Fault.ARGUMENTS_BAD.because(
+                    "a seal's name must have 1 to 32 lower-case letters, digits and hyphens, and cannot start with a hyphen");
+        }
+        return name;
+    }
+
+    /** Makes a seal for {@code root}, and checks that the provider can open it again. */
+    public static SealSlot create(
+            String name, SealType type, SealProvider provider, RootKey root, SecureRandom random) {
+        try (SealKey key = new SealKey(provider.newKey(random), provider.location())) {
+            byte[] wrapped = provider.wrap(key.bytes(), context(root.storeId(), name));
+            if (wrapped.length > MAX_WRAPPED_KEY) {
+                throw Fault.DEVICE_ERROR.because(provider.location() + " returned a ciphertext of more than 4 KiB");
+            }
+            SealSlot slot = new SealSlot(name, type, wrapped, root.wrap(key, random));
+            slot.open(provider).close();
+            return slot;
+        }
+    }
+
+    /** The root key in this seal, with which the caller still has to {@linkplain RootEntry#verify verify} the entry. */
+    public RootKey open(SealProvider provider) {
+        WrappedRoot root = root();
+        try (SealKey key =
+                new SealKey(provider.unwrap(wrappedKey, context(root.storeId(), name)), provider.location())) {
+            if (!root.isSealedWith(key)) {
+                throw Fault.DEVICE_ERROR.because(
+                        "the key from " + provider.location() + " is not the one that the seal was made with");
+            }
+            return RootKey.unwrap(wrappedRoot, key, "the seal " + name);
+        }
+    }
+
+    /** Identifies the seal key without revealing it. */
+    public String fingerprint() {
+        return HexFormat.of().formatHex(root().fingerprint());
+    }
+
+    WrappedRoot root() {
+        return WrappedRoot.parse(wrappedRoot, "the seal " + name);
+    }
+
+    private static String context(UUID store, String name) {
+        return store + "/" + name;
+    }
+}

@@ -1,0 +1,153 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.core.seal.provider;
+
+import java.io.IOException;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.core.text.Setting;
+import org.ferrohsm.core.text.SmallText;
+
+/** The file NAME.conf of one seal. Addresses and credentials come from here, never from the store. */
+final class SealConfig {
+    private static final Pattern LOOPBACK = Pattern.compile("localhost|127(\\.\\d{1,3}){3}|\\[::1]");
+
+    private final Path file;
+    private final Map<String, String> values = new TreeMap<>();
+
+    /** Reads {@code file}; one that does not exist has no settings. */
+    SealConfig(Path file) {
+        this.file = file.toAbsolutePath();
+        try {
+            if (Files.getPosixFilePermissions(file).contains(PosixFilePermission.OTHERS_WRITE)) {
+                throw wrong("can be changed by other users: check its content, and run chmod o-w on it");
+            }
+            parse(SmallText.read(file).lines().map(String::strip).toList());
+        } catch (NoSuchFileException e) {
+            // The caller knows whether this type of seal needs the file.
+        } catch (IOException e) {
+            throw wrong("cannot be read: check its owner and permissions");
+        }
+    }
+
+    private void parse(List<String> lines) {
+        for (int i = 0; i < lines.size(); i++) {
+            String line = lines.get(i);
+            if (line.isEmpty() || line.startsWith("#")) {
+                continue;
+            }
+            Setting setting = Setting.of(line);
+            if (setting.key().isEmpty() || setting.value().isEmpty() || line.indexOf(0) >= 0) {
+                throw wrong("line " + (i + 1) + " is not \"key = value\"");
+            }
+            if (values.put(setting.key(), setting.value()) != null) {
+                throw wrong("sets " + setting.key() + " twice");
+            }
+        }
+    }
+
+    boolean isEmpty() {
+        return values.isEmpty();
+    }
+
+    boolean has(String key) {
+        return values.containsKey(key);
+    }
+
+    /** Refuses all other keys, except for {@code type}. */
+    void allowOnly(String... keys) {
+        for (String key : values.keySet()) {
+            if (!key.equals("type") && !List.of(keys).contains(key)) {
+                throw wrong("has the unknown key \"" + key + "\"; this type has " + String.join(", ", keys));
+            }
+        }
+    }
+
+    String text(String key) {
+        String value = values.get(key);
+        if (value == null) {
+            throw wrong((isEmpty() ? "is missing or empty" : "must set " + key) + ": see docs/seals.md");
+        }
+        return value;
+    }
+
+    String text(String key, String byDefault) {
+        return values.getOrDefault(key, byDefault);
+    }
+
+    /** A value that must match {@code pattern}, which {@code form} describes. */
+    String matching(String key, String pattern, String form) {
+        if (!text(key).matches(pattern)) {
+            throw wrong("has an invalid " + key + ": it must be " + form);
+        }
+        return text(key);
+    }
+
+    Path path(String key) {
+        return beside(text(key));
+    }
+
+    /** Relative paths start in the folder of this file. */
+    Path beside(String path) {
+        try {
+            return file.resolveSibling(path);
+        } catch (InvalidPathException e) {
+            throw wrong("has the invalid path " + path);
+        }
+    }
+
+    /** The content of the file that {@code key} names, read every time because credentials get replaced. */
+    byte[] content(String key) {
+        try {
+            return SmallText.bytes(path(key));
+        } catch (IOException e) {
+            throw wrong("has " + key + " = " + path(key) + ", which cannot be read: check its path and permissions");
+        }
+    }
+
+    /** The token or password in the file that {@code key} names. */
+    String token(String key) {
+        String token = SmallText.decode(content(key), path(key).toString()).strip();
+        if (!token.matches("[!-~]+")) {
+            throw Fault.ARGUMENTS_BAD.because(path(key) + " must contain one line of ASCII without spaces");
+        }
+        return token;
+    }
+
+    /** A URL without a final slash. Keys travel to it, so it needs TLS unless it is on this machine. */
+    String url(String key, String byDefault) {
+        String text = text(key, byDefault);
+        try {
+            URI url = new URI(text);
+            if (url.getHost() != null
+                    && url.getPort() <= 0xffff
+                    && url.getUserInfo() == null
+                    && url.getQuery() == null
+                    && url.getFragment() == null
+                    && (text.startsWith("https://")
+                            || (text.startsWith("http://")
+                                    && LOOPBACK.matcher(url.getHost()).matches()))) {
+                return text.replaceFirst("/+$", "");
+            }
+        } catch (URISyntaxException e) {
+            // Its message could quote a password.
+        }
+        throw wrong("must set " + key
+                + " to an https:// URL without a user or a query; http:// works on loopback addresses only");
+    }
+
+    HsmException wrong(String what) {
+        return Fault.ARGUMENTS_BAD.because(file + " " + what);
+    }
+}

@@ -1,0 +1,150 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.core.seal.provider;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.ferrohsm.core.admin.SealOperations;
+import org.ferrohsm.core.engine.Engines;
+import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.core.remote.HttpSender;
+import org.ferrohsm.core.seal.PassphraseProvider;
+import org.ferrohsm.core.seal.RootKey;
+import org.ferrohsm.core.seal.SealProvider;
+import org.ferrohsm.core.seal.SealSlot;
+import org.ferrohsm.core.seal.SealType;
+import org.ferrohsm.core.seal.SecretLines;
+import org.ferrohsm.core.seal.slip39.Share;
+import org.ferrohsm.core.secret.SecretBytes;
+
+/** Finds the provider of a seal in this machine's configuration. For many threads. */
+public final class SealProviders {
+    private static final int SHORTEST_PASSPHRASE = 12;
+
+    private final SealSettings settings;
+    private final Engines engines = new Engines();
+    private final Map<String, HttpSender> senders = new ConcurrentHashMap<>();
+    private final Set<String> refusedPins = new HashSet<>();
+
+    public SealProviders(SealSettings settings) {
+        this.settings = settings;
+    }
+
+    /** A seal that is not stored yet, and what protects it. */
+    public record NewSeal(SealSlot slot, String location) {
+        /** For approvers and the audit log. */
+        public String describe() {
+            return "the " + slot.type() + " seal " + slot.name() + " (" + location + ")";
+        }
+    }
+
+    /** The type of a new seal: the one that is asked for, or else the one in its file. */
+    public SealType typeOf(String name, Optional<String> asked) {
+        return SealType.named(asked.orElseGet(
+                () -> name.equals(SealSlot.DEFAULT) ? "file" : config(name).text("type")));
+    }
+
+    /** Makes a seal and checks that it opens. {@code secret} is its passphrase, all its shares, or empty. */
+    public NewSeal create(String name, SealType type, SecretBytes secret, RootKey root) {
+        if (SealSlot.requireName(name).equals(SealSlot.DEFAULT) && type != SealType.FILE) {
+            throw Fault.ARGUMENTS_BAD.because("the name default is reserved for seal.key.file: choose another");
+        }
+        if (!settings.allowed().allows(type)) {
+            throw Fault.ACTION_PROHIBITED.because(settings.allowed() + " does not allow the type " + type);
+        }
+        List<Share> shares = new ArrayList<>();
+        try (SecretLines given = SecretLines.of(secret)) {
+            SealProvider provider = switch (type) {
+                case PASSPHRASE -> passphrase(newPassphrase(given.lines()));
+                case SHARES -> {
+                    given.lines().forEach(line -> shares.add(Share.parse(line)));
+                    yield new SharesProvider(shares);
+                }
+                default -> automatic(name, type);
+            };
+            SealSlot slot = SealSlot.create(name, type, provider, root, engines.random());
+            if (!settings.allowed().allows(slot)) {
+                throw Fault.ACTION_PROHIBITED.because(settings.allowed() + " does not allow " + provider.location());
+            }
+            return new NewSeal(slot, provider.location());
+        } finally {
+            shares.forEach(Share::close);
+        }
+    }
+
+    private static SecretBytes newPassphrase(List<SecretBytes> lines) {
+        if (lines.size() != 1 || lines.get(0).length() < SHORTEST_PASSPHRASE) {
+            throw Fault.ARGUMENTS_BAD.because("a passphrase must be one line of at least " + SHORTEST_PASSPHRASE
+                    + " characters, because anybody with a copy of the store can try to guess it");
+        }
+        if (Share.resembles(lines.get(0))) {
+            throw Fault.ARGUMENTS_BAD.because("this passphrase would be mistaken for a share: choose another");
+        }
+        return lines.get(0);
+    }
+
+    /** Tests a seal by opening it: a service can be healthy and still refuse to decrypt. */
+    public SealOperations.Check check(SealSlot slot) {
+        try {
+            if (slot.type().isManual()) {
+                return new SealOperations.Check(slot.name(), SealOperations.Health.MANUAL, needs(slot));
+            }
+            if (slot.type() == SealType.TPM && config(slot.name()).isEmpty()) {
+                return new SealOperations.Check(
+                        slot.name(), SealOperations.Health.ELSEWHERE, "not configured on this machine");
+            }
+            SealProvider provider = automatic(slot.name(), slot.type());
+            slot.open(provider).close();
+            return new SealOperations.Check(slot.name(), SealOperations.Health.OK, provider.location());
+        } catch (HsmException e) {
+            return new SealOperations.Check(slot.name(), SealOperations.Health.FAILED, String.valueOf(e.getMessage()));
+        }
+    }
+
+    /** What people have to enter for a manual seal. */
+    static String needs(SealSlot slot) {
+        return "needs "
+                + (slot.type() == SealType.SHARES ? ShareDigests.of(slot).describe() : "its passphrase");
+    }
+
+    SealSettings settings() {
+        return settings;
+    }
+
+    SealProvider passphrase(SecretBytes passphrase) {
+        return new PassphraseProvider(passphrase, settings.cost(), engines.random());
+    }
+
+    SealProvider automatic(String name, SealType type) {
+        if (name.equals(SealSlot.DEFAULT)) {
+            return new FileProvider(settings.keyFile());
+        }
+        SealConfig config = config(name);
+        boolean usesDefaults = config.isEmpty() && (type == SealType.FILE || type == SealType.CREDENTIAL);
+        // Otherwise a changed store could send one service's credentials to another.
+        if (!usesDefaults && !config.text("type").equals(type.toString())) {
+            throw config.wrong("has type = " + config.text("type") + ", but the seal's type is " + type);
+        }
+        return switch (type) {
+            case FILE -> FileProvider.of(config, name);
+            case CREDENTIAL -> new CredentialProvider(config, settings.credentials(), engines.random());
+            case TPM -> new TpmProvider(config);
+            case PKCS11 -> new Pkcs11Provider(config, name, refusedPins, engines.random());
+            case TRANSIT -> new TransitProvider(config, new KmsClient(config, senders));
+            case AWS -> new AwsProvider(config, new KmsClient(config, senders), settings.clock());
+            case GCP -> new GcpProvider(config, new KmsClient(config, senders), engines, settings.clock());
+            case AZURE -> new AzureProvider(config, new KmsClient(config, senders));
+            case PASSPHRASE, SHARES -> throw new IllegalArgumentException(type + " needs a secret");
+        };
+    }
+
+    private SealConfig config(String name) {
+        return new SealConfig(settings.folder().get().resolve(SealSlot.requireName(name) + ".conf"));
+    }
+}

@@ -1,0 +1,19 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.core.seal.provider;
+
+import java.nio.file.Path;
+import java.time.Clock;
+import java.util.function.Supplier;
+import org.ferrohsm.core.seal.PinCost;
+
+/**
+ * What the configuration says about seals.
+ *
+ * @param keyFile the key of the default seal
+ * @param folder has a file NAME.conf for each seal that needs one; looked up late, since an account may have no home
+ * @param credentials systemd's folder of credentials, empty if there is none
+ * @param cost of hashing a new passphrase
+ */
+public record SealSettings(
+        Path keyFile, Supplier<Path> folder, String credentials, AllowedSeals allowed, PinCost cost, Clock clock) {}

@@ -1,0 +1,56 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.core.admin;
+
+import java.util.List;
+import java.util.Optional;
+import org.ferrohsm.core.secret.SecretBytes;
+
+/**
+ * The seals of the store, any one of which opens it. A sealed daemon answers {@link #status}, {@link #check} and {@link
+ * #unseal}. Only the store's owner can change seals, with the approval of every token that has a policy.
+ *
+ * <p>A {@code secret} is a passphrase, SLIP-39 shares on a line each, or empty.
+ */
+public interface SealOperations {
+    /** One seal. It needs {@code threshold} of its {@code shares}, of which some are {@code entered}; all 0 for other types. */
+    record Seal(String name, String type, String fingerprint, long threshold, long shares, long entered) {}
+
+    /** Whether the store is still waiting for one of its seals. */
+    record Status(boolean sealed, List<Seal> seals) {
+        /** Whether the only seal is the key in {@code seal.key.file}. */
+        public boolean hasOnlyDefaultSeal() {
+            return seals.size() == 1 && seals.get(0).name().equals("default");
+        }
+    }
+
+    /** Whether a seal would open the store now. */
+    enum Health {
+        OK,
+        FAILED,
+        /** It needs people, so it was not tried. */
+        MANUAL,
+        /** It belongs to another machine's TPM. */
+        ELSEWHERE
+    }
+
+    /** The result of trying a seal; {@code detail} is its location or its problem. */
+    record Check(String name, Health health, String detail) {}
+
+    Status status();
+
+    /** Tries every seal that needs no people. For officers. */
+    List<Check> check();
+
+    /** Enters a passphrase or shares. Does nothing if the store is open. */
+    Status unseal(SecretBytes secret);
+
+    /** Adds a seal. Without a {@code type}, the seal's configuration file has it. */
+    void add(String name, Optional<String> type, SecretBytes secret);
+
+    /** Gives a seal a new key, protected by the provider's current key or by a new {@code secret}. */
+    void rotate(String name, SecretBytes secret);
+
+    /** Removes a seal, provided that another one opens: by itself, or with {@code secret}. */
+    void remove(String name, SecretBytes secret);
+}

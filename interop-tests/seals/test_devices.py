@@ -1,0 +1,84 @@
+# SPDX-FileCopyrightText: The FerroHSM authors
+# SPDX-License-Identifier: Apache-2.0
+"""Seals in a TPM and in another HSM."""
+import re
+import unittest
+
+import specification
+from machine import MODULE, Machine, stop
+
+SOFTHSM = "/usr/lib/softhsm/libsofthsm2.so"
+SIGN_PCRS = """tpm2_createpolicy --policy-pcr -l sha256:7,11 -L policy && tpm2_flushcontext -l &&
+    openssl dgst -sha256 -sign pcr.key -out "$(od -An -v -tx1 policy | tr -d ' \\n').sig" policy"""
+
+
+class Tpm(unittest.TestCase):
+    def setUp(self):
+        self.machine = Machine(self)
+        self.tcti = self.machine.environment["TPM2TOOLS_TCTI"] = f"swtpm:path={self.machine.home}/tpm"
+        self.tpm = self.boot()
+
+    def boot(self):
+        return self.machine.start(
+            "swtpm socket --tpm2 --tpmstate dir=. --server type=unixio,path=tpm --ctrl type=unixio,path=tpm.ctrl"
+            " --flags not-need-init,startup-clear --log file=bus.log,level=20",
+            lambda: all((self.machine.home / name).exists() for name in ("tpm", "tpm.ctrl")))
+
+    def assert_key_never_crossed_the_bus(self):
+        self.machine.run("ferrohsm backup create backup")
+        _, wrapped_key, wrapped_root = specification.seals(specification.entry_in(self.machine.home / "backup"))["chip"]
+        bus = bytes.fromhex("".join(re.findall(r"(?m)^ *((?:[0-9A-F]{2} )+)$", self.machine.read("bus.log"))))
+        self.assertTrue(wrapped_key[-64:] in bus)
+        self.assertFalse(any(specification.is_key_of(wrapped_root, bus[at:at + 32]) for at in range(len(bus))))
+
+    def test_a_tpm_opens_the_store_after_a_reboot_but_not_after_it_is_cleared(self):
+        run = self.machine.run
+        self.machine.configure("chip", type="tpm", tcti=self.tcti)
+        run("ferrohsm seal add chip")
+        run("ferrohsm seal remove default --yes", 8, "with only a TPM")
+        run("rm .config/ferrohsm/seal.key")
+        stop(self.tpm)
+        self.boot()
+        self.assert_key_never_crossed_the_bus()
+        run("tpm2_clear && ferrohsm seal status", 13, "has been cleared")
+
+    def test_after_an_update_a_tpm_needs_a_signature_for_the_new_pcr_values(self):
+        run = self.machine.run
+        run("openssl genrsa -out pcr.key 2048 && openssl rsa -in pcr.key -pubout -out pcr.pem && " + SIGN_PCRS)
+        self.machine.configure("chip", type="tpm", tcti=self.tcti, pcrs="sha256:7,11", policy_key_file="pcr.pem", signature_folder=".")
+        run("ferrohsm seal add chip && rm .config/ferrohsm/seal.key")
+        run(f"tpm2_pcrextend 11:sha256={'1' * 64} && ferrohsm seal status", 13, "are not signed")
+        run(SIGN_PCRS)
+        self.assert_key_never_crossed_the_bus()
+        run("openssl genrsa -out pcr.key 2048 && openssl rsa -in pcr.key -pubout -out pcr.pem && " + SIGN_PCRS)
+        run("ferrohsm seal status", 13, "tpm2_unseal failed")
+        self.machine.configure("chip", type="tpm", tcti=self.tcti)
+        run("ferrohsm seal status", 13, "tpm2_unseal failed")
+        self.assertEqual("", run("tpm2_getcap handles-saved-session; tpm2_getcap handles-loaded-session"))
+
+
+class OtherHsm(unittest.TestCase):
+    def test_softhsm_opens_the_store_and_sees_a_wrong_pin_only_once(self):
+        machine = Machine(self)
+        run = machine.run
+        machine.write("softhsm", f"directories.tokendir = {machine.home}/tokens\n")
+        variable = f"SOFTHSM2_CONF={machine.home}/softhsm"
+        tool = f"{variable} pkcs11-tool --module {SOFTHSM} --token-label root"
+        run(f"mkdir tokens && {variable} softhsm2-util --init-token --free --label root --pin 1234 --so-pin 4321")
+        run(f"{tool} --pin 1234 --keygen --key-type aes:32 --sensitive --label seal && echo 1234 >pin")
+        hsm = dict(type="pkcs11", token="root", key="seal", pin_file="pin", environment=variable)
+        machine.configure("hsm", **hsm, module="renamed.so")
+        run(f"cp '{MODULE}' renamed.so && ferrohsm seal init hsm", 13, "FerroHSM's own library")
+        machine.configure("hsm", **hsm, module=SOFTHSM)
+        run("ferrohsm seal init hsm")
+        self.addCleanup(run, "ferrohsm daemon --stop")
+        for mode in ("embedded", "auto"):
+            run(f"FERROHSM_MODE={mode} pkcs11-tool --module '{MODULE}' -L", says="uninitialized")
+        run("ferrohsm daemon --stop", says="Stopped")
+
+        run("echo 9999 >pin; ferrohsm seal status", 13, "refused the PIN")
+        run(f"{tool} -L", says="PIN count low")
+        run(f"{tool} --pin 1234 -O && ferrohsm seal status", 13, "refused the PIN")
+        self.assertNotIn("PIN count low", run(f"{tool} -L"))
+        run("echo 1234 >pin; ferrohsm seal rotate hsm")
+        run(f"{tool} --pin 1234 --delete-object --type secrkey --label seal && ferrohsm seal status", 13, "no AES key has this label")
