@@ -15,10 +15,12 @@ static const char *const others[] = {
     "gcm.iv", "slots.free", "pin.tries", "pin.argon2.memory-kib", "pin.argon2.passes", "pin.argon2.lanes", "node", "daemon.allow",
     "daemon.officers", "daemon.require-login", "daemon.user.connections", "daemon.user.memory-mib", "daemon.user.storage-mib",
     "daemon.user.records-per-day", "seal.allow",
-    "daemon.connections", "daemon.idle-seconds", "daemon.linger-seconds"};
+    "daemon.connections", "daemon.idle-seconds", "daemon.linger-seconds",
+    "serve.listen", "serve.listen-mtls", "serve.url", "serve.rate", "serve.connections", "serve.otlp", "serve.kms.key"};
 
 static const char *const paths[] = {
-    "seal.key.file", "seal.folder", "seal.credentials.folder", "audit.key.folder", "audit.anchor.folder", "audit.anchor.s3.key.file"};
+    "seal.key.file", "seal.folder", "seal.credentials.folder", "audit.key.folder", "audit.anchor.folder", "audit.anchor.s3.key.file",
+    "serve.folder", "serve.kms.socket"};
 
 /* In every locale of the host: isspace() may take a part of a letter for one. */
 static bool is_blank(char character)
