@@ -106,7 +106,25 @@ public final class FerroHsm {
                         new KeyVerify(run),
                         new KeyEncrypt(run),
                         new KeyDecrypt(run),
+                        new KeyRotate(run),
+                        new KeyTransition.Suspend(run),
+                        new KeyTransition.Resume(run),
+                        new KeyTransition.Retire(run),
+                        new KeyTransition.Compromise(run),
+                        new KeyTransition.Archive(run),
+                        new KeyTransition.Recall(run),
+                        new KeyTransition.Trash(run),
+                        new KeyTransition.Restore(run),
+                        new KeyTransition.Purge(run),
                         new KeyDestroy(run)));
+        nouns.put(
+                JobCommand.class,
+                run -> List.of(
+                        new JobVerb.Start(run),
+                        new JobVerb.Listing(run),
+                        new JobVerb.Pause(run),
+                        new JobVerb.Resume(run),
+                        new JobVerb.Cancel(run)));
         nouns.put(
                 CertCommand.class,
                 run -> List.of(

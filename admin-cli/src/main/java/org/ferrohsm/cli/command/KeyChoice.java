@@ -13,6 +13,8 @@ import org.ferrohsm.client.Session;
 import org.ferrohsm.core.attribute.Template;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Cko;
+import org.ferrohsm.core.object.KeyState;
+import org.ferrohsm.core.object.KeyStatus;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -35,6 +37,14 @@ class KeyChoice {
     @Nullable
     String uniqueId;
 
+    /** Where keys are looked for: ARCHIVED, TRASHED, or any other state for the keys that programs see. */
+    private List<KeyState> places = List.of(KeyState.ACTIVE);
+
+    final KeyChoice among(KeyState... states) {
+        places = List.of(states);
+        return this;
+    }
+
     /** The stored keys that fit and that the session may see: private and secret ones first, then by label. */
     final List<StoredKey> all(Session session) {
         return all(session, CLASSES);
@@ -43,8 +53,10 @@ class KeyChoice {
     final List<StoredKey> all(Session session, long... classes) {
         List<StoredKey> keys = new ArrayList<>();
         for (long keyClass : classes) {
-            for (long handle : session.search(template(keyClass))) {
-                keys.add(StoredKey.read(session, handle));
+            for (KeyState place : places) {
+                for (long handle : session.search(template(keyClass, place))) {
+                    keys.add(StoredKey.read(session, handle));
+                }
             }
         }
         keys.sort(Comparator.comparing(StoredKey::label).thenComparing(StoredKey::id));
@@ -77,7 +89,12 @@ class KeyChoice {
         }
         List<StoredKey> keys = all(session, classes);
         if (keys.isEmpty()) {
-            throw new CliException(ExitCode.NOT_FOUND, "the token has no such key; `ferrohsm key list` shows its keys");
+            throw new CliException(
+                    ExitCode.NOT_FOUND,
+                    places.get(0).isHidden()
+                            ? "no such key is " + places.get(0) + "; see `ferrohsm key list --state " + places.get(0)
+                                    + "`"
+                            : "the token has no such key; `ferrohsm key list` shows its keys");
         }
         if (!isOne(keys)) {
             throw new CliException(
@@ -107,7 +124,7 @@ class KeyChoice {
                 && keys.stream().map(StoredKey::keyClass).distinct().count() == keys.size();
     }
 
-    private Template template(long keyClass) {
+    private Template template(long keyClass, KeyState place) {
         Template.Builder template =
                 Template.builder().put(Cka.CKA_CLASS, keyClass).put(Cka.CKA_TOKEN, true);
         if (label != null) {
@@ -118,6 +135,9 @@ class KeyChoice {
         }
         if (uniqueId != null) {
             template.put(Cka.CKA_UNIQUE_ID, uniqueId);
+        }
+        if (place.isHidden()) {
+            template.put(KeyStatus.HIDDEN, place.toString());
         }
         return template.build();
     }

@@ -9,11 +9,16 @@ import org.ferrohsm.cli.input.Confirmation;
 import org.ferrohsm.cli.input.Token;
 import org.ferrohsm.cli.output.ExitCode;
 import org.ferrohsm.client.Session;
+import org.ferrohsm.core.admin.KeyOperations.Transition;
+import org.ferrohsm.core.ck.Cko;
+import org.ferrohsm.core.object.KeyState;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /** {@code key destroy}. */
-@Command(name = "destroy", description = "permanently destroys a key or a key pair")
+@Command(
+        name = "destroy",
+        description = "permanently destroys a key or a key pair, unless the policy keeps it in the trash")
 public final class KeyDestroy extends Verb {
     @Mixin
     TokenOption choice = new TokenOption();
@@ -39,13 +44,25 @@ public final class KeyDestroy extends Verb {
             List<StoredKey> halves = key.one(session);
             String what = halves.stream().map(StoredKey::described).collect(Collectors.joining(" and "));
             confirmation.require(invocation.terminal(), "destroy " + what + " in the token with " + token.described());
-            halves.forEach(half -> session.destroy(half.handle()));
+            StoredKey first = halves.get(0);
+            session.destroy(first.handle());
+            boolean trashed = key.among(KeyState.TRASHED).all(session).stream()
+                    .anyMatch(each -> each.uniqueId().equals(first.uniqueId()));
+            for (StoredKey half : halves.subList(1, halves.size())) {
+                if (trashed && half.keyClass() == Cko.CKO_PUBLIC_KEY) {
+                    hsm.admin().keys().changeState(session.handle(), half.handle(), Transition.TRASH, "");
+                } else {
+                    session.destroy(half.handle());
+                }
+            }
             invocation
                     .output()
                     .statement(
-                            "Destroyed " + what + ".",
+                            trashed
+                                    ? "Moved " + what + " to the trash, as the policy requires."
+                                    : "Destroyed " + what + ".",
                             Map.of(
-                                    "destroyed",
+                                    trashed ? "trashed" : "destroyed",
                                     halves.stream().map(StoredKey::fields).toList()));
         }
         return ExitCode.OK;

@@ -6,6 +6,8 @@ import java.util.List;
 import org.ferrohsm.cli.input.Token;
 import org.ferrohsm.cli.output.ExitCode;
 import org.ferrohsm.client.Session;
+import org.ferrohsm.core.object.KeyState;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -25,6 +27,13 @@ public final class KeyList extends Verb {
     @Option(names = "--public", description = "list public keys only, without a PIN")
     boolean publicOnly;
 
+    @Option(
+            names = "--state",
+            paramLabel = "STATE",
+            description = "only keys in this state: ${COMPLETION-CANDIDATES} (default: all but the last two)")
+    @Nullable
+    KeyState state;
+
     KeyList(Invocation invocation) {
         super(invocation);
     }
@@ -34,11 +43,15 @@ public final class KeyList extends Verb {
         try (Hsm hsm = invocation.open()) {
             Token token = choice.in(hsm);
             Session session = publicOnly ? hsm.session(token) : pin.login(invocation, hsm, token);
-            List<StoredKey> found = keys.all(session);
+            List<StoredKey> found = state == null
+                    ? keys.all(session)
+                    : keys.among(state).all(session).stream()
+                            .filter(key -> key.state().equals(String.valueOf(state)))
+                            .toList();
             invocation
                     .output()
                     .table(
-                            List.of("class", "type", "label", "id", "usage"),
+                            List.of("class", "type", "label", "id", "usage", "state"),
                             found.stream().map(StoredKey::fields).toList());
             if (found.isEmpty()) {
                 invocation.remark("The token with " + token.described() + " has no such key.");

@@ -133,6 +133,7 @@ final class RequestText {
         }
         return switch (operation) {
             case DESTROY -> "destroy " + key;
+            case STATE -> "change the state of " + key;
             case RETAG -> "give " + key + " other policy tags";
             default -> operation + " once with " + key;
         };

@@ -21,6 +21,7 @@ import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Ckc;
 import org.ferrohsm.core.ck.Ckk;
 import org.ferrohsm.core.ck.Cko;
+import org.ferrohsm.core.object.KeyState;
 import org.ferrohsm.core.object.PolicyTags;
 
 /** A key in a token as operators see it. */
@@ -52,7 +53,8 @@ record StoredKey(long handle, Template attributes) {
         Cka.CKA_EC_PARAMS,
         Cka.CKA_VALUE_LEN,
         Cka.CKA_PUBLIC_KEY_INFO,
-        PolicyTags.ATTRIBUTE
+        PolicyTags.ATTRIBUTE,
+        KeyState.ATTRIBUTE
     };
 
     private static final List<Map.Entry<String, Long>> FLAGS = List.of(
@@ -78,6 +80,10 @@ record StoredKey(long handle, Template attributes) {
     /** CKA_UNIQUE_ID. */
     String uniqueId() {
         return value(Cka.CKA_UNIQUE_ID).map(AttributeValue::asText).orElse("");
+    }
+
+    String state() {
+        return value(KeyState.ATTRIBUTE).map(AttributeValue::asText).orElse("");
     }
 
     boolean isPrivate() {
@@ -146,6 +152,7 @@ record StoredKey(long handle, Template attributes) {
         fields.put("label", label());
         fields.put("id", id());
         fields.put("usage", usage());
+        value(KeyState.ATTRIBUTE).ifPresent(state -> fields.put("state", state.asText()));
         value(PolicyTags.ATTRIBUTE).ifPresent(tags -> fields.put("policyTags", tags.asText()));
         return fields;
     }
@@ -180,7 +187,7 @@ record StoredKey(long handle, Template attributes) {
                 .toList();
     }
 
-    private boolean flag(long type) {
+    boolean flag(long type) {
         return value(type).map(AttributeValue::asBoolean).orElse(false);
     }
 

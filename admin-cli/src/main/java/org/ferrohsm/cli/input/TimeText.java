@@ -11,6 +11,7 @@ import java.time.OffsetDateTime;
 import java.time.ZoneId;
 import java.time.format.DateTimeParseException;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -59,6 +60,14 @@ public final class TimeText {
         } catch (DateTimeParseException e) {
             throw new IllegalArgumentException("\"" + text + "\" is not a time: " + EXAMPLES, e);
         }
+    }
+
+    /** A length of time, such as {@code 90d} or, as in policies, {@code P90D}; empty if the text is none. */
+    public static Optional<Duration> duration(String text) {
+        Matcher amount = AGO.matcher(text.strip().toLowerCase(Locale.ROOT).replaceFirst("^(?:p(?=.*[dw]$)|pt)", ""));
+        return amount.matches()
+                ? Optional.of(unit(amount.group(2)).multipliedBy(Long.parseLong(amount.group(1))))
+                : Optional.empty();
     }
 
     private static Duration unit(String letter) {

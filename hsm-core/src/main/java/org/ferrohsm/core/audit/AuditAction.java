@@ -35,6 +35,10 @@ public enum AuditAction {
     /** A stored object was refused because it is not as it was written. */
     OBJECT_DAMAGED,
     KEY_GENERATE,
+    /** A key has another state. */
+    KEY_STATE,
+    /** A job over the keys of a token was started, paused, resumed, cancelled or finished. */
+    KEY_JOB,
     KEY_DERIVE,
     KEY_WRAP,
     KEY_UNWRAP,

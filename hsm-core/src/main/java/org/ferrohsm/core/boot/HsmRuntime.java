@@ -22,6 +22,8 @@ import org.ferrohsm.core.governance.StoreConsent;
 import org.ferrohsm.core.governance.approval.Ballot;
 import org.ferrohsm.core.governance.ledger.GovernanceTime;
 import org.ferrohsm.core.governance.ledger.Ledger;
+import org.ferrohsm.core.lifecycle.Lifecycle;
+import org.ferrohsm.core.lifecycle.Successors;
 import org.ferrohsm.core.mechanism.MechanismTable;
 import org.ferrohsm.core.mechanism.family.Families;
 import org.ferrohsm.core.object.ObjectResolver;
@@ -57,6 +59,7 @@ import org.ferrohsm.core.session.Caller;
 import org.ferrohsm.core.session.UsedIvs;
 import org.ferrohsm.core.token.Identities;
 import org.ferrohsm.core.token.KeyBindings;
+import org.ferrohsm.core.token.KeyStates;
 import org.ferrohsm.core.token.LastRows;
 import org.ferrohsm.core.token.ObjectSealer;
 import org.ferrohsm.core.token.ObjectWriter;
@@ -85,6 +88,7 @@ public final class HsmRuntime implements AutoCloseable {
     private final KeyImport imports;
     private final OfficerService officer;
     private final KeyService keys;
+    private final Lifecycle lifecycle;
     private final CryptoService crypto;
     private final OperationStateService states;
     private final MessageService messages;
@@ -130,8 +134,9 @@ public final class HsmRuntime implements AutoCloseable {
         Transactions transactions = new Transactions(store);
         ObjectSealer sealer = new ObjectSealer(random);
         Slots directory = new Slots(transactions, root, random);
-        ObjectWriter writer = new ObjectWriter(
-                transactions, directory, sealer, stateRoot, new KeyBindings(root, random), audit, Quota.NONE);
+        KeyBindings bindings = new KeyBindings(root, random);
+        KeyStates keyStates = new KeyStates(transactions, bindings, random);
+        ObjectWriter writer = new ObjectWriter(transactions, directory, sealer, stateRoot, bindings, audit, Quota.NONE);
         LastRows rows = new LastRows(transactions, directory, stateRoot, audit);
         PinGuard pins = new PinGuard(store, root, new PinKdf(root, config.pinCost(), random), config.pinTries(), clock);
         TokenAdmin admin = new TokenAdmin(transactions, directory, pins, stateRoot, audit, random);
@@ -143,9 +148,9 @@ public final class HsmRuntime implements AutoCloseable {
         Governance governed = new Governance(transactions, directory, ledger, audit, ballot, random, clock);
         governance = new GovernanceService(governed, mechanisms);
         awaited = new AwaitedCalls(governed, System::nanoTime, config.approvalWait());
-        saved = new SavedCalls(governed, mechanisms, random);
-        gate = new Gate(audit, leases, mechanisms, governed, clock);
-        ObjectKeeper keeper = new ObjectKeeper(gate, mechanisms, engines);
+        gate = new Gate(audit, leases, mechanisms, governed, keyStates, clock);
+        saved = new SavedCalls(governed, mechanisms, gate, random);
+        ObjectKeeper keeper = new ObjectKeeper(gate, mechanisms, engines, keyStates, clock);
         slots = new SlotService(
                 directory, admin, gate, mechanisms, config.tokenProfile(), config.showsFreeSlot(), clock);
         sessions = new SessionService(
@@ -169,6 +174,8 @@ public final class HsmRuntime implements AutoCloseable {
         officer = new OfficerService(resolver, keeper);
         Nonces nonces = new Nonces(new UsedIvs(transactions, root.key(RootLabel.NONCE)), random);
         keys = new KeyService(resolver, mechanisms, keeper, gate, nonces);
+        lifecycle = new Lifecycle(
+                gate, governed, audit, keyStates, new Successors(keys, resolver, mechanisms), clock, random);
         crypto = new CryptoService(engines, gate, nonces);
         states = new OperationStateService(random);
         messages = new MessageService(gate, nonces);
@@ -339,6 +346,10 @@ public final class HsmRuntime implements AutoCloseable {
 
     public KeyService keys() {
         return keys;
+    }
+
+    public Lifecycle lifecycle() {
+        return lifecycle;
     }
 
     public CryptoService crypto() {

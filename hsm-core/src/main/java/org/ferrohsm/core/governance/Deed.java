@@ -5,6 +5,7 @@ package org.ferrohsm.core.governance;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
@@ -17,7 +18,10 @@ import org.ferrohsm.core.governance.policy.Ask;
 import org.ferrohsm.core.governance.policy.GovernedOperation;
 import org.ferrohsm.core.governance.policy.KeyFacts;
 import org.ferrohsm.core.object.HsmObject;
+import org.ferrohsm.core.object.KeyState;
 import org.ferrohsm.core.object.PolicyTags;
+import org.ferrohsm.core.object.VersionId;
+import org.ferrohsm.core.seal.Binding;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,6 +37,7 @@ import org.jspecify.annotations.Nullable;
  * @param parameters digest of the mechanism's parameters, null where there are none
  * @param description what it is, where the other fields do not tell approvers
  * @param given what its answer gives beside what it is called
+ * @param recovery whether the key's state allows it only with the approval of the policy's administration
  */
 public record Deed(
         UUID token,
@@ -44,8 +49,8 @@ public record Deed(
         @Nullable Long mechanism,
         byte @Nullable [] parameters,
         @Nullable String description,
-        Given given) {
-
+        Given given,
+        boolean recovery) {
     /** A deed that gives nothing else. */
     public Deed(
             UUID token,
@@ -57,7 +62,7 @@ public record Deed(
             @Nullable Long mechanism,
             byte @Nullable [] parameters,
             @Nullable String description) {
-        this(token, asker, action, operation, key, other, mechanism, parameters, description, Given.NOTHING);
+        this(token, asker, action, operation, key, other, mechanism, parameters, description, Given.NOTHING, false);
     }
 
     private static final int LONGEST_LABEL = 64;
@@ -78,12 +83,34 @@ public record Deed(
                         mechanism,
                         parameters,
                         description,
-                        given.withoutData());
+                        given.withoutData(),
+                        recovery);
+    }
+
+    /** The same with a key that is out of use. Its parameters include the state, so that no earlier approval fits. */
+    public Deed asRecovery(KeyState state) {
+        byte[] bound = CallBytes.digest(Binding.of("ferrohsm recovery " + state)
+                .with(parameters == null ? new byte[0] : parameters)
+                .bytes());
+        String use = Objects.requireNonNullElse(
+                words(false), operation + " once with the key " + quoted(Objects.requireNonNull(key)));
+        return new Deed(
+                token,
+                asker,
+                action,
+                operation,
+                key,
+                other,
+                mechanism,
+                bound,
+                use + ", although the key is " + state,
+                given,
+                true);
     }
 
     /** What rules look at in a key. */
     public static KeyFacts facts(HsmObject key) {
-        return new KeyFacts(PolicyTags.of(key.attributes()), key.objectClass(), label(key));
+        return new KeyFacts(PolicyTags.of(key.attributes()), key.objectClass(), VersionId.family(key.attributes()));
     }
 
     List<Ask> asks() {
@@ -149,7 +176,7 @@ public record Deed(
     }
 
     /** A label that ends where its quotes do. */
-    private static String quoted(HsmObject key) {
+    public static String quoted(HsmObject key) {
         return '"' + cut(label(key).replace('"', '\''), LONGEST_LABEL) + '"';
     }
 

@@ -82,18 +82,23 @@ public final class Governance {
         }
         Seen known = seen.get(token);
         if (known == null || !Arrays.equals(known.book, book)) {
-            InForce present = store.read(tx ->
-                    ledger.read(tx, token).flatMap(each -> policy(tx, each)).orElse(null));
+            InForce present = store.read(tx -> inForce(tx, token)).orElse(null);
             known = new Seen(book, present);
             seen.put(token, known);
         }
         return known.inForce;
     }
 
+    /** What governs a token in the caller's transaction. */
+    public Optional<InForce> inForce(StoreReader tx, UUID token) {
+        return ledger.read(tx, token).flatMap(book -> policy(tx, book));
+    }
+
     /** What is said of an operation now, without doing or recording anything. */
     public Decision decide(InForce inForce, Deed deed) {
-        return inForce.policy()
+        Decision decision = inForce.policy()
                 .decide(deed.asks(), deed.mechanism(), deed.asker().account(), clock.instant());
+        return deed.recovery() ? inForce.policy().forRecovery(decision) : decision;
     }
 
     /** See {@link #perform(Deed, byte[], Work)}, where there is nothing to do in the transaction. */

@@ -23,6 +23,7 @@ public final class GovernedUse implements Lease {
     private Deed deed;
     private final MessageDigest data = Digests.begin(DATA);
     private byte @Nullable [] bound;
+    private Runnable guard = () -> {};
 
     public GovernedUse(Governance governance, Deed deed) {
         this.governance = governance;
@@ -43,6 +44,12 @@ public final class GovernedUse implements Lease {
     public @Nullable SavedUse saved(String function, byte[] result) {
         byte[] digest = bound;
         return digest == null ? null : SavedUse.of(function, deed, digest, result);
+    }
+
+    /** Runs {@code check} before the approval is spent, which may be long after the use began. */
+    public GovernedUse guardedBy(Runnable check) {
+        guard = check;
+        return this;
     }
 
     @Override
@@ -71,6 +78,7 @@ public final class GovernedUse implements Lease {
      * @throws org.ferrohsm.core.fault.HsmException FUNCTION_REJECTED if it is not allowed, or not approved
      */
     public void used(Governance.Work work) {
+        guard.run();
         byte[] digest = bound;
         if (digest == null) {
             digest = data.digest();

@@ -43,7 +43,7 @@ public record SavedUse(
     /** The use as its own process has it; {@code null} where it cannot go on elsewhere, since the key cannot. */
     static @Nullable SavedUse of(String function, Deed deed, byte[] data, byte[] result) {
         HsmObject key = deed.key();
-        return key == null || !key.onToken()
+        return key == null || !key.onToken() || deed.recovery()
                 ? null
                 : new SavedUse(
                         function,
@@ -60,7 +60,7 @@ public record SavedUse(
 
     /** The same use by {@code asker}, with the key that has been opened anew. */
     public GovernedUse by(Governance governance, UUID token, Asker asker, HsmObject opened, Given given) {
-        Deed deed = new Deed(token, asker, action, operation, opened, null, mechanism, parameters, null, given);
+        Deed deed = new Deed(token, asker, action, operation, opened, null, mechanism, parameters, null, given, false);
         return new GovernedUse(governance, deed, data);
     }
 

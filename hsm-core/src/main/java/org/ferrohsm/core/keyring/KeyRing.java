@@ -20,6 +20,7 @@ import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.object.PolicyTags;
+import org.ferrohsm.core.object.VersionId;
 import org.ferrohsm.core.token.TokenAccess;
 
 /** The versions of a key by number. There is at least one. */
@@ -90,10 +91,13 @@ record KeyRing(NavigableMap<Long, RingKey> versions, boolean ambiguous) {
     private static Optional<KeyRing> read(TokenAccess access, String label) {
         NavigableMap<Long, RingKey> versions = new TreeMap<>();
         boolean ambiguous = false;
-        for (long handle :
-                search(access, Template.builder().put(Cka.CKA_LABEL, label).build())) {
+        long[] handles = LongStream.of(VersionId.FAMILY, Cka.CKA_LABEL)
+                .flatMap(name -> Arrays.stream(
+                        search(access, Template.builder().put(name, label).build())))
+                .toArray();
+        for (long handle : handles) {
             RingKey key = open(access, handle).orElse(null);
-            if (key != null) {
+            if (key != null && key.label().equals(label)) {
                 // If two processes make the same version at once, the one that was stored first counts.
                 RingKey rival = versions.putIfAbsent(key.number(), key);
                 ambiguous |= rival != null

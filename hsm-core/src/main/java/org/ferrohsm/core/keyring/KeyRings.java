@@ -20,6 +20,7 @@ import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.mechanism.MechanismCall;
 import org.ferrohsm.core.object.PolicyTags;
+import org.ferrohsm.core.object.VersionId;
 import org.ferrohsm.core.service.KeyPairHandles;
 import org.ferrohsm.core.service.KeyService;
 import org.ferrohsm.core.service.ObjectService;
@@ -148,7 +149,7 @@ public final class KeyRings {
     private boolean generate(ClientCall caller, KeyInfo like, long number, Template.Builder secret) {
         RingType type = RingType.named(like.type());
         Template.Builder open = type.isSecret() ? secret : Template.builder();
-        byte[] id = RingKey.newId(number, clock, random);
+        byte[] id = VersionId.next(number, clock, random);
         Stream.of(secret, open)
                 .distinct()
                 .forEach(half -> half.put(Cka.CKA_TOKEN, true)

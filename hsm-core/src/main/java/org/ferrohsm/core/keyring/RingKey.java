@@ -2,10 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.keyring;
 
-import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
-import java.security.SecureRandom;
-import java.time.Clock;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -17,6 +13,7 @@ import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.object.HsmObject;
+import org.ferrohsm.core.object.VersionId;
 import org.ferrohsm.core.token.TokenAccess;
 
 /**
@@ -24,34 +21,13 @@ import org.ferrohsm.core.token.TokenAccess;
  * version 1.
  */
 record RingKey(long handle, UUID id, RingType type, AttributeSet attributes, long number, Optional<Long> created) {
-    /** "fhsm" in ASCII. */
-    private static final int MARK = 0x6668736d;
-
-    private static final int ID_LENGTH = 24;
-
     static RingKey of(long handle, HsmObject key) {
-        ByteBuffer id = ByteBuffer.wrap(key.attributes().bytes(Cka.CKA_ID));
-        boolean numbered = id.remaining() == ID_LENGTH && id.getInt() == MARK;
-        return new RingKey(
-                handle,
-                key.id(),
-                RingType.of(key),
-                key.attributes(),
-                numbered ? Integer.toUnsignedLong(id.getInt()) : 1,
-                numbered ? Optional.of(id.getLong()) : Optional.empty());
-    }
-
-    static byte[] newId(long number, Clock clock, SecureRandom random) {
-        return ByteBuffer.allocate(ID_LENGTH)
-                .putInt(MARK)
-                .putInt(Math.toIntExact(number))
-                .putLong(clock.millis())
-                .putLong(random.nextLong())
-                .array();
+        VersionId version = VersionId.of(key.attributes());
+        return new RingKey(handle, key.id(), RingType.of(key), key.attributes(), version.number(), version.created());
     }
 
     String label() {
-        return new String(attributes.bytes(Cka.CKA_LABEL), StandardCharsets.UTF_8);
+        return VersionId.family(attributes);
     }
 
     byte[] publicKey() {

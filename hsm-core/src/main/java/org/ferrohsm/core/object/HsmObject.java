@@ -10,6 +10,7 @@ import org.ferrohsm.core.attribute.AttributeSet;
 import org.ferrohsm.core.attribute.AttributeValue;
 import org.ferrohsm.core.attribute.SecretAttributes;
 import org.ferrohsm.core.ck.Cka;
+import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.mechanism.parameter.OpenedKey;
 import org.ferrohsm.core.secret.SecretBytes;
@@ -110,6 +111,16 @@ public final class HsmObject implements OpenedKey, AutoCloseable {
     /** CKA_KEY_TYPE, or -1 if this is no key. */
     public long keyType() {
         return attributes.number(Cka.CKA_KEY_TYPE, -1);
+    }
+
+    /** Whether this is a private or secret key. */
+    public boolean holdsSecret() {
+        return objectClass() == Cko.CKO_PRIVATE_KEY || objectClass() == Cko.CKO_SECRET_KEY;
+    }
+
+    /** Whether this is a public, private or secret key. */
+    public boolean isKey() {
+        return holdsSecret() || objectClass() == Cko.CKO_PUBLIC_KEY;
     }
 
     /** What a secret key is for. */

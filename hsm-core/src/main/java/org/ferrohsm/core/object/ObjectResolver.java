@@ -223,6 +223,9 @@ public final class ObjectResolver {
     }
 
     private AttributeSet apply(AttributeSet before, Template template, boolean bySo, boolean copying) {
+        if (before.contains(KeyStatus.HIDDEN)) {
+            throw Fault.ACTION_PROHIBITED.because("the key is in the archive or the trash: recall or restore it first");
+        }
         ObjectSchema schema = schema(before);
         AttributeSet.Builder after = before.toBuilder();
         for (long type : template.types()) {
@@ -239,7 +242,7 @@ public final class ObjectResolver {
             }
             after.put(type, value);
         }
-        return after.build();
+        return VersionId.changed(before, after.build());
     }
 
     /** Whether a change would move a value that stays where it is. */

@@ -3,13 +3,8 @@
 package org.ferrohsm.core.policy;
 
 import java.math.BigInteger;
-import java.time.Clock;
-import java.time.LocalDate;
-import java.time.ZoneOffset;
-import java.util.Optional;
 import java.util.Set;
 import org.ferrohsm.core.attribute.AttributeSet;
-import org.ferrohsm.core.attribute.CkDate;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Ckk;
 import org.ferrohsm.core.ck.Cko;
@@ -24,15 +19,6 @@ final class KeyRules {
     /** Uses by which plaintext or other keys leave or enter. */
     private static final Set<Long> MOVING =
             Set.of(Cka.CKA_ENCRYPT, Cka.CKA_DECRYPT, Cka.CKA_WRAP, Cka.CKA_UNWRAP, Cka.CKA_DERIVE);
-
-    /** Uses that open what was protected before. */
-    private static final Set<Long> OPENING =
-            Set.of(Cka.CKA_VERIFY, Cka.CKA_VERIFY_RECOVER, Cka.CKA_DECRYPT, Cka.CKA_UNWRAP, Cka.CKA_DECAPSULATE);
-
-    /** A day is today as long as it is that day anywhere: whose day a date means, nobody tells the token. */
-    private static final ZoneOffset FIRST_ZONE = ZoneOffset.ofHours(14);
-
-    private static final ZoneOffset LAST_ZONE = ZoneOffset.ofHours(-12);
 
     private KeyRules() {}
 
@@ -102,27 +88,6 @@ final class KeyRules {
         PurposeRules.changed(policy, before, after);
         if (policy.has(Rule.ONE_ROLE) && KeyRole.of(after).size() > 1) {
             throw Fault.ATTRIBUTE_READ_ONLY.because("a key can have only one role");
-        }
-    }
-
-    /** A key's dates bind who protects something; what was protected in time can be opened after them. */
-    static void use(Policy policy, AttributeSet key, long usage, Clock clock) {
-        if (!policy.has(Rule.DATES)) {
-            return;
-        }
-        if (key.bytes(Cka.CKA_START_DATE).length == 0 && key.bytes(Cka.CKA_END_DATE).length == 0) {
-            return;
-        }
-        Optional<LocalDate> start = CkDate.of(key.bytes(Cka.CKA_START_DATE));
-        Optional<LocalDate> end = CkDate.of(key.bytes(Cka.CKA_END_DATE));
-        if (start.isPresent()
-                && LocalDate.ofInstant(clock.instant(), FIRST_ZONE).isBefore(start.get())) {
-            throw Fault.KEY_FUNCTION_NOT_PERMITTED.because("the key's CKA_START_DATE is in the future");
-        }
-        if (end.isPresent()
-                && LocalDate.ofInstant(clock.instant(), LAST_ZONE).isAfter(end.get())
-                && !OPENING.contains(usage)) {
-            throw Fault.KEY_FUNCTION_NOT_PERMITTED.because("the key's CKA_END_DATE has passed");
         }
     }
 

@@ -204,7 +204,7 @@ public final class Policy {
      */
     public void use(HsmObject key, MechanismCall call, long usage, Clock clock) {
         MechanismRules.use(this, call, usage);
-        KeyRules.use(this, key.attributes(), usage, clock);
+        StateRules.requireDates(this, key.attributes(), usage, clock);
         PurposeRules.use(this, key, call.type(), usage);
         OpeningRules.use(this, key, call.type(), usage);
     }

@@ -22,6 +22,7 @@ import org.ferrohsm.core.mechanism.MechanismCall;
 import org.ferrohsm.core.mechanism.MechanismTable;
 import org.ferrohsm.core.mechanism.parameter.MessageParameters;
 import org.ferrohsm.core.object.HsmObject;
+import org.ferrohsm.core.object.KeyState;
 import org.ferrohsm.core.object.PolicyTags;
 import org.ferrohsm.core.policy.Rule;
 import org.ferrohsm.core.session.Session;
@@ -58,6 +59,10 @@ final class Consent {
      * @param usage the attribute that permits it
      */
     record Use(AuditAction action, HsmObject key, @Nullable HsmObject other, MechanismCall call, long usage) {
+        Use withKey(HsmObject newer) {
+            return new Use(action, newer, other, call, usage);
+        }
+
         boolean isTagged() {
             return PolicyTags.has(key.attributes()) || (other != null && PolicyTags.has(other.attributes()));
         }
@@ -70,11 +75,11 @@ final class Consent {
 
     /** The right to use a key of which the policy has something to say; null if it lets it go. */
     @Nullable
-    GovernedUse governed(Session session, Use use, @Nullable InForce inForce) {
+    GovernedUse governed(Session session, Use use, @Nullable InForce inForce, @Nullable KeyState recovery) {
         if (inForce == null && !use.isTagged()) {
             return null;
         }
-        Deed deed = deed(session, use);
+        Deed deed = recovery == null ? deed(session, use) : deed(session, use).asRecovery(recovery);
         return isFree(session, inForce, deed, use.key) ? null : new GovernedUse(governance, deed);
     }
 
@@ -89,8 +94,7 @@ final class Consent {
             return;
         }
         HsmObject key = session.access().newest(use.key);
-        Use present = new Use(use.action, key, use.other, use.call, use.usage);
-        if (governed(session, present, now) != null) {
+        if (governed(session, use.withKey(key), now, null) != null) {
             throw gate.refuse(
                     session,
                     use.action,
@@ -134,7 +138,8 @@ final class Consent {
                 use.call.type(),
                 CallBytes.parameters(use.call.parameters()),
                 null,
-                given);
+                given,
+                false);
     }
 
     /** Whether the caller knows the nonce beforehand: a counter is known where the token's profile begins it at zero. */
@@ -242,6 +247,23 @@ final class Consent {
         return inForce == null || governance.decide(inForce, deed) instanceof Decision.Allow
                 ? alone
                 : change -> governance.perform(deed, data, tx -> List.of(change.make(tx)));
+    }
+
+    /** Does {@code work} if the policy in force lets the key be destroyed. */
+    void destroyUnderPolicy(Session session, HsmObject key, Governance.Work work) {
+        governance.perform(
+                new Deed(
+                        session.access().token(),
+                        Gate.asker(session),
+                        AuditAction.OBJECT_DESTROY,
+                        GovernedOperation.DESTROY,
+                        key,
+                        null,
+                        null,
+                        null,
+                        null),
+                CallBytes.digest(CallBytes.key(key)),
+                work);
     }
 
     /** Refuses a change or a copy that would take a key away from a rule of the policy. */

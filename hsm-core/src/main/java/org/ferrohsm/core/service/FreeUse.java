@@ -15,15 +15,17 @@ import org.jspecify.annotations.Nullable;
  */
 final class FreeUse implements Lease {
     private final Lease lease;
-    private final Consent consent;
+    private final Gate gate;
     private final Session session;
     private final Consent.Use use;
     private final @Nullable InForce inForce;
+    private final long stamp;
 
-    /** {@code inForce} is the policy that let it go. */
-    FreeUse(Lease lease, Consent consent, Session session, Consent.Use use, @Nullable InForce inForce) {
+    /** {@code inForce} is the policy that allowed it, and {@code stamp} stands for the states of keys at that time. */
+    FreeUse(Lease lease, Gate gate, Session session, Consent.Use use, @Nullable InForce inForce, long stamp) {
         this.lease = lease;
-        this.consent = consent;
+        this.gate = gate;
+        this.stamp = stamp;
         this.session = session;
         this.use = use;
         this.inForce = inForce;
@@ -31,12 +33,13 @@ final class FreeUse implements Lease {
 
     @Override
     public void goOn() {
-        consent.requireFree(session, use, inForce);
+        gate.states().requireStill(session, use, stamp, false);
+        gate.consent().requireFree(session, use, inForce);
     }
 
     @Override
     public void ofNothing() {
-        consent.requireFreeOfData(session, use);
+        gate.consent().requireFreeOfData(session, use);
     }
 
     @Override

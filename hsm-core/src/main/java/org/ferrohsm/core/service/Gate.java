@@ -19,13 +19,16 @@ import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.governance.Asker;
 import org.ferrohsm.core.governance.Governance;
+import org.ferrohsm.core.governance.GovernedUse;
 import org.ferrohsm.core.governance.InForce;
 import org.ferrohsm.core.mechanism.Mechanism;
 import org.ferrohsm.core.mechanism.MechanismCall;
 import org.ferrohsm.core.mechanism.MechanismTable;
 import org.ferrohsm.core.object.HsmObject;
+import org.ferrohsm.core.object.KeyState;
 import org.ferrohsm.core.session.Application;
 import org.ferrohsm.core.session.Session;
+import org.ferrohsm.core.token.KeyStates;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,13 +40,21 @@ public final class Gate {
     private final UsageLeases leases;
     private final MechanismTable mechanisms;
     private final Consent consent;
+    private final StateGuard states;
     private final Clock clock;
 
-    public Gate(AuditLog audit, UsageLeases leases, MechanismTable mechanisms, Governance governance, Clock clock) {
+    public Gate(
+            AuditLog audit,
+            UsageLeases leases,
+            MechanismTable mechanisms,
+            Governance governance,
+            KeyStates states,
+            Clock clock) {
         this.audit = audit;
         this.leases = leases;
         this.mechanisms = mechanisms;
         this.consent = new Consent(this, governance, mechanisms);
+        this.states = new StateGuard(this, states, clock);
         this.clock = clock;
     }
 
@@ -130,8 +141,12 @@ public final class Gate {
         LeaseKey lease = leaseKey(session, action, key, call.type());
         Consent.Use use = new Consent.Use(action, key, other, call, usage);
         InForce inForce = consent.inForce(session);
-        Lease governed = consent.governed(session, use, inForce);
-        return governed != null ? governed : new FreeUse(leases.acquire(lease), consent, session, use, inForce);
+        long stamp = states.stamp(session);
+        KeyState recovery = states.admit(session, use, stamp, inForce != null);
+        GovernedUse governed = consent.governed(session, use, inForce, recovery);
+        return governed == null
+                ? new FreeUse(leases.acquire(lease), this, session, use, inForce, stamp)
+                : governed.guardedBy(() -> states.requireStill(session, use, stamp, recovery != null));
     }
 
     private static LeaseKey leaseKey(Session session, AuditAction action, HsmObject key, long mechanism) {
@@ -157,6 +172,10 @@ public final class Gate {
     /** What the policy of a session's token says of what is done in it. */
     Consent consent() {
         return consent;
+    }
+
+    StateGuard states() {
+        return states;
     }
 
     /** Who a session's requests are from. */

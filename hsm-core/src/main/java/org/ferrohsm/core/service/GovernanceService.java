@@ -156,6 +156,7 @@ public final class GovernanceService {
                         mechanism,
                         null,
                         null,
-                        given(operation, mechanism, choosesNonce)));
+                        given(operation, mechanism, choosesNonce),
+                        false));
     }
 }

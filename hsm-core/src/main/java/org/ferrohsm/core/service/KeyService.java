@@ -4,6 +4,7 @@ package org.ferrohsm.core.service;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import org.ferrohsm.core.attribute.AttributeSet;
 import org.ferrohsm.core.attribute.AttributeValue;
 import org.ferrohsm.core.attribute.Template;
@@ -68,6 +69,13 @@ public final class KeyService {
 
     /** Generates a secret key, with what the mechanism gives beside it. */
     public MadeKeys generateAll(Session session, MechanismCall call, Template template) {
+        List<byte[]> outputs = new ArrayList<>();
+        HsmObject key = newKey(session, call, template, outputs::addAll);
+        return new MadeKeys(keeper.keepAll(session, AuditAction.KEY_GENERATE, call.type(), key), true, outputs);
+    }
+
+    /** Generates a secret key for the caller to store and close. */
+    public HsmObject newKey(Session session, MechanismCall call, Template template, Consumer<List<byte[]>> outputs) {
         Mechanism mechanism = gate.mechanism(session, call.type());
         Mechanism.KeyMaker maker = able(mechanism, mechanism.keyMaker());
         mechanism.checkParameters(call.parameters());
@@ -76,14 +84,20 @@ public final class KeyService {
                 : mechanism.keyType();
         ObjectDraft draft = draft(session, Cko.CKO_SECRET_KEY, keyType, Origin.GENERATE, call.type(), template);
         requireWritable(session, draft);
-        List<byte[]> outputs = maker.outputs(call.parameters());
-        HsmObject key = key(draft, maker.make(template, call.parameters()), call.type(), true, true);
-        long[] handles = keeper.keepAll(session, AuditAction.KEY_GENERATE, call.type(), key);
-        return new MadeKeys(handles, true, outputs);
+        outputs.accept(maker.outputs(call.parameters()));
+        return key(draft, maker.make(template, call.parameters()), call.type(), true, true);
     }
 
     /** Generates a key pair. */
     public KeyPairHandles generatePair(
+            Session session, MechanismCall call, Template publicTemplate, Template privateTemplate) {
+        List<HsmObject> pair = newPair(session, call, publicTemplate, privateTemplate);
+        long[] handles = keeper.keepAll(session, AuditAction.KEY_GENERATE, call.type(), pair.get(0), pair.get(1));
+        return new KeyPairHandles(handles[0], handles[1]);
+    }
+
+    /** Generates a public and a private key, in that order, for the caller to store and close. */
+    public List<HsmObject> newPair(
             Session session, MechanismCall call, Template publicTemplate, Template privateTemplate) {
         Mechanism mechanism = gate.mechanism(session, call.type());
         Mechanism.KeyPairMaker maker = able(mechanism, mechanism.keyPairMaker());
@@ -95,13 +109,9 @@ public final class KeyService {
         requireWritable(session, publicDraft);
         requireWritable(session, privateDraft);
         NewKeyPair pair = maker.make(publicTemplate, privateTemplate, call.parameters());
-        long[] handles = keeper.keepAll(
-                session,
-                AuditAction.KEY_GENERATE,
-                call.type(),
+        return List.of(
                 key(publicDraft, pair.publicKey(), call.type(), true, true),
                 key(privateDraft, pair.privateKey(), call.type(), true, true));
-        return new KeyPairHandles(handles[0], handles[1]);
     }
 
     /** Derives a key from another. */

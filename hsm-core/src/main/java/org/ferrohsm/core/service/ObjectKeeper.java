@@ -3,6 +3,7 @@
 package org.ferrohsm.core.service;
 
 import java.security.SecureRandom;
+import java.time.Clock;
 import java.util.List;
 import java.util.UUID;
 import org.ferrohsm.core.attribute.AttributeSet;
@@ -22,9 +23,11 @@ import org.ferrohsm.core.governance.policy.GovernedOperation;
 import org.ferrohsm.core.mechanism.MechanismTable;
 import org.ferrohsm.core.mechanism.NewKey;
 import org.ferrohsm.core.object.HsmObject;
+import org.ferrohsm.core.object.KeyState;
 import org.ferrohsm.core.object.PolicyTags;
 import org.ferrohsm.core.session.Session;
 import org.ferrohsm.core.token.Identities;
+import org.ferrohsm.core.token.KeyStates;
 import org.ferrohsm.core.token.ObjectRef;
 import org.ferrohsm.core.token.Role;
 import org.ferrohsm.core.token.TokenAccess;
@@ -35,9 +38,11 @@ public final class ObjectKeeper {
     private final Gate gate;
     private final SecureRandom random;
     private final Completion completion;
+    private final Disposal disposal;
 
-    public ObjectKeeper(Gate gate, MechanismTable mechanisms, Engines engines) {
+    public ObjectKeeper(Gate gate, MechanismTable mechanisms, Engines engines, KeyStates states, Clock clock) {
         this.gate = gate;
+        this.disposal = new Disposal(gate, states, clock);
         this.random = engines.random();
         this.completion = new Completion(mechanisms, engines);
     }
@@ -160,7 +165,11 @@ public final class ObjectKeeper {
 
     /** Whether the value of a key that is not sensitive may be read under the token's policy. */
     boolean showsValue(Session session, HsmObject key) {
-        return gate.consent().showsValue(session, key);
+        return state(session, key).allowsExport() && gate.consent().showsValue(session, key);
+    }
+
+    KeyState state(Session session, HsmObject key) {
+        return gate.states().state(session, key);
     }
 
     /** Records that the secret value of a key is about to be handed out. */
@@ -189,21 +198,14 @@ public final class ObjectKeeper {
             access.dropSessionObject(object.id());
             return;
         }
-        AuditEvent.Builder event =
-                gate.event(session, AuditAction.OBJECT_DESTROY).object(object.id(), 0);
         if (opened == null) {
-            access.writer().delete(access.keys(), event, object);
+            access.writer()
+                    .delete(
+                            access.keys(),
+                            gate.event(session, AuditAction.OBJECT_DESTROY).object(object.id(), 0),
+                            object);
         } else {
-            gate.consent()
-                    .administer(
-                            session,
-                            AuditAction.OBJECT_DESTROY,
-                            GovernedOperation.DESTROY,
-                            opened,
-                            null,
-                            CallBytes.digest(CallBytes.key(opened)),
-                            tx -> List.of(access.writer().delete(tx, access.keys(), event, object)),
-                            () -> access.writer().delete(access.keys(), event, object));
+            disposal.destroy(session, object, opened);
         }
         access.changed(object, true);
     }

@@ -18,6 +18,7 @@ import org.ferrohsm.core.mechanism.MechanismTable;
 import org.ferrohsm.core.mechanism.NewKey;
 import org.ferrohsm.core.object.HsmObject;
 import org.ferrohsm.core.object.KeyPurpose;
+import org.ferrohsm.core.object.KeyState;
 import org.ferrohsm.core.object.ObjectDraft;
 import org.ferrohsm.core.object.ObjectResolver;
 import org.ferrohsm.core.object.ObjectSchema;
@@ -153,7 +154,9 @@ public final class ObjectService {
         boolean recorded = false;
         long room = object.footprint() + MOST_REPEATED;
         for (long type : types) {
-            AttributeValue value = shown(object.attributes(), type);
+            AttributeValue value = type == KeyState.ATTRIBUTE && object.isKey()
+                    ? AttributeValue.of(keeper.state(session, object).toString())
+                    : shown(object.attributes(), type);
             SecretBytes secret = object.secrets().get(type);
             room -= value != null ? value.footprint() : secret != null ? secret.length() : 0;
             if (room < 0) {

@@ -3,6 +3,7 @@
 package org.ferrohsm.core.service;
 
 import java.security.SecureRandom;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import org.ferrohsm.core.attribute.Template;
@@ -14,6 +15,7 @@ import org.ferrohsm.core.governance.Governance;
 import org.ferrohsm.core.governance.Governance.Kept;
 import org.ferrohsm.core.governance.GovernedUse;
 import org.ferrohsm.core.governance.SavedUse;
+import org.ferrohsm.core.mechanism.MechanismCall;
 import org.ferrohsm.core.mechanism.MechanismTable;
 import org.ferrohsm.core.object.HsmObject;
 import org.ferrohsm.core.operation.Operation;
@@ -34,9 +36,11 @@ import org.ferrohsm.core.session.Session;
 public final class SavedCalls {
     private final Governance governance;
     private final MechanismTable mechanisms;
+    private final Gate gate;
     private final SecureRandom random;
 
-    public SavedCalls(Governance governance, MechanismTable mechanisms, SecureRandom random) {
+    public SavedCalls(Governance governance, MechanismTable mechanisms, Gate gate, SecureRandom random) {
+        this.gate = gate;
         this.governance = governance;
         this.mechanisms = mechanisms;
         this.random = random;
@@ -104,7 +108,8 @@ public final class SavedCalls {
             if (Math.max(0, room) < result.length) {
                 return Output.lengthOnly(result.length);
             }
-            GovernedUse lease = use.by(governance, token, Gate.asker(session), key, given(use));
+            GovernedUse lease = use.by(governance, token, Gate.asker(session), key, given(use))
+                    .guardedBy(() -> requireState(session, use, key));
             session.await(new AwaitedCall(
                     function,
                     0,
@@ -116,6 +121,16 @@ public final class SavedCalls {
                     null));
             return Output.of(new byte[0]);
         }
+    }
+
+    private void requireState(Session session, SavedUse saved, HsmObject key) {
+        Consent.Use use = new Consent.Use(
+                saved.action(),
+                session.access().newest(key),
+                null,
+                MechanismCall.of(Objects.requireNonNull(saved.mechanism())),
+                saved.operation().use().orElseThrow());
+        gate.states().admit(session, use, gate.states().stamp(session), false);
     }
 
     /** Whether the caller chose the nonce is not known any more: it counts as chosen. */

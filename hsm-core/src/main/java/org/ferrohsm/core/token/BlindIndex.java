@@ -9,6 +9,8 @@ import java.util.UUID;
 import java.util.function.LongFunction;
 import org.ferrohsm.core.attribute.AttributeValue;
 import org.ferrohsm.core.ck.Cka;
+import org.ferrohsm.core.object.KeyStatus;
+import org.ferrohsm.core.object.VersionId;
 import org.ferrohsm.core.seal.Binding;
 import org.ferrohsm.core.seal.HmacSha256;
 import org.ferrohsm.store.api.IndexColumn;
@@ -36,22 +38,35 @@ public final class BlindIndex {
      */
     public static Map<IndexColumn, byte[]> columns(TokenKeys keys, LongFunction<@Nullable AttributeValue> attributes) {
         Map<IndexColumn, byte[]> columns = new EnumMap<>(IndexColumn.class);
+        boolean hidden = attributes.apply(KeyStatus.HIDDEN) != null;
+        AttributeValue family = attributes.apply(VersionId.FAMILY);
+        // Hidden keys have columns of their own, so other searches never come across them.
+        String prefix = hidden ? "ferrohsm hidden column " : "ferrohsm column ";
         try (HmacSha256 mac = HmacSha256.keyed(keys.forIndexes())) {
             ATTRIBUTES.forEach((column, type) -> {
                 AttributeValue value = attributes.apply(type);
                 if (value != null) {
-                    columns.put(column, of(mac, keys.token(), column, value));
+                    columns.put(column, of(mac, keys.token(), prefix + column, value));
                 }
             });
+            if (family != null) {
+                columns.put(IndexColumn.SUBJECT, of(mac, keys.token(), prefix + "FAMILY", family));
+            }
+            if (hidden) {
+                columns.put(IndexColumn.KEY_TYPE, of(mac, keys.token(), prefix + "ALL", AttributeValue.empty()));
+            }
         }
         return columns;
     }
 
-    private static byte[] of(HmacSha256 mac, UUID token, IndexColumn column, AttributeValue value) {
-        byte[] code = mac.of(Binding.of("ferrohsm column " + column)
-                .with(token)
-                .with(value.asBytes())
-                .bytes());
+    /** The columns that all keys in the archive and the trash have in common. */
+    static Map<IndexColumn, byte[]> ofHidden(TokenKeys keys) {
+        return columns(keys, type -> type == KeyStatus.HIDDEN ? AttributeValue.empty() : null);
+    }
+
+    private static byte[] of(HmacSha256 mac, UUID token, String purpose, AttributeValue value) {
+        byte[] code =
+                mac.of(Binding.of(purpose).with(token).with(value.asBytes()).bytes());
         return Arrays.copyOf(code, LENGTH);
     }
 }

@@ -3,16 +3,21 @@
 package org.ferrohsm.core.token;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import org.ferrohsm.core.attribute.AttributeValue;
 import org.ferrohsm.core.attribute.Template;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.object.HsmObject;
+import org.ferrohsm.core.object.KeyStatus;
+import org.ferrohsm.core.object.VersionId;
 import org.ferrohsm.store.api.IndexColumn;
 import org.ferrohsm.store.api.ObjectPosition;
 import org.ferrohsm.store.api.ObjectRow;
@@ -99,25 +104,33 @@ final class Search {
                 rest.put(type, value);
             }
         }
-        Template uncovered = rest.build();
+        // These two take the place of other attributes in the index.
+        Template uncovered =
+                template.contains(KeyStatus.HIDDEN) || template.contains(VersionId.FAMILY) ? template : rest.build();
+        Set<UUID> hidden = new HashSet<>();
+        if (columns.isEmpty()) {
+            scan(keys, BlindIndex.ofHidden(keys), position -> hidden.add(position.id()));
+        }
         AttributeValue wanted = template.get(Cka.CKA_PRIVATE);
         List<ObjectRef> found = new ArrayList<>();
-        long after = 0;
-        while (true) {
-            long start = after;
-            List<ObjectPosition> page = store.read(reader -> reader.findObjects(keys.token(), columns, start, PAGE));
-            for (ObjectPosition position : page) {
-                after = position.position();
-                boolean visible = (privatesToo || !position.isPrivate())
-                        && (wanted == null || wanted.asBoolean() == position.isPrivate());
-                if (visible && (uncovered.size() == 0 || opens(position, uncovered, keys))) {
-                    found.add(new ObjectRef(position.id(), true, position.isPrivate()));
-                }
+        scan(keys, columns, position -> {
+            boolean visible = (privatesToo || !position.isPrivate())
+                    && (wanted == null || wanted.asBoolean() == position.isPrivate())
+                    && !hidden.contains(position.id());
+            if (visible && (uncovered.size() == 0 || opens(position, uncovered, keys))) {
+                found.add(new ObjectRef(position.id(), true, position.isPrivate()));
             }
-            if (page.size() < PAGE) {
-                return List.copyOf(found);
-            }
-        }
+        });
+        return List.copyOf(found);
+    }
+
+    private void scan(TokenKeys keys, Map<IndexColumn, byte[]> columns, Consumer<ObjectPosition> visitor) {
+        List<ObjectPosition> page = List.of();
+        do {
+            long after = page.isEmpty() ? 0 : page.get(PAGE - 1).position();
+            page = store.read(reader -> reader.findObjects(keys.token(), columns, after, PAGE));
+            page.forEach(visitor);
+        } while (page.size() == PAGE);
     }
 
     private boolean opens(ObjectPosition position, Template uncovered, TokenKeys keys) {

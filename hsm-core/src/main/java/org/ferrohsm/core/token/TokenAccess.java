@@ -271,6 +271,11 @@ public final class TokenAccess implements AutoCloseable {
         if (role() != Role.SO) {
             throw Fault.USER_NOT_LOGGED_IN.because("the SO must be logged in");
         }
+        return loadAll(template);
+    }
+
+    /** The stored objects that match, without giving them handles. Needs a login. */
+    public List<HsmObject> loadAll(Template template) {
         List<HsmObject> found = new ArrayList<>();
         for (ObjectRef ref : search.look(template, keys(), true)) {
             HsmObject object = load(ref.id());
@@ -287,7 +292,8 @@ public final class TokenAccess implements AutoCloseable {
         return now == null ? object : now;
     }
 
-    private @Nullable HsmObject load(UUID id) {
+    /** A stored object, or null if it is gone. */
+    public @Nullable HsmObject load(UUID id) {
         Optional<HsmObject> builtIn = provided.find(id);
         if (builtIn.isPresent()) {
             return builtIn.get();

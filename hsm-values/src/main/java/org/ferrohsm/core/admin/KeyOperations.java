@@ -3,6 +3,7 @@
 package org.ferrohsm.core.admin;
 
 import java.util.List;
+import java.util.Optional;
 import org.ferrohsm.core.attribute.Template;
 import org.ferrohsm.core.secret.SecretBytes;
 import org.ferrohsm.core.service.KeyPairHandles;
@@ -11,6 +12,57 @@ import org.ferrohsm.core.service.KeyPairHandles;
 public interface KeyOperations {
     /** A key that was created under older rules; {@code kind} names what its owner should know. */
     record Concern(Template key, String kind) {}
+
+    /** The ways in which a key's state can be changed (docs/key-lifecycle.md). */
+    enum Transition {
+        SUSPEND,
+        RESUME,
+        RETIRE,
+        COMPROMISE,
+        ARCHIVE,
+        RECALL,
+        TRASH,
+        RESTORE,
+        PURGE
+    }
+
+    /** What a job does to the keys that are due. */
+    enum JobKind {
+        ROTATE,
+        ARCHIVE,
+        TRASH,
+        PURGE
+    }
+
+    /** A job that is open advances whenever somebody calls {@link #stepJob}. */
+    enum JobState {
+        OPEN,
+        PAUSED,
+        CANCELLED,
+        DONE
+    }
+
+    /**
+     * What a job is to do.
+     *
+     * @param labels a pattern in which {@code *} matches any characters
+     * @param olderThan in milliseconds; empty if the token's policy says when keys are due
+     */
+    record JobOrder(JobKind kind, String labels, Optional<Long> olderThan) {}
+
+    /** A job and its progress. {@code examined} and {@code total} count objects, {@code changed} and {@code skipped} keys. */
+    record Job(
+            long id,
+            JobOrder order,
+            JobState state,
+            long started,
+            long examined,
+            long total,
+            long changed,
+            long skipped) {}
+
+    /** A job after one step, and a sentence for each key that the step had to skip. */
+    record JobStep(Job job, List<String> skipped) {}
 
     /** Stores a private key, given as unencrypted PKCS#8, and its public key. */
     KeyPairHandles importPair(long session, SecretBytes pkcs8, Template publicKey, Template privateKey);
@@ -29,4 +81,22 @@ public interface KeyOperations {
 
     /** Reviews the stored keys that the session can see. */
     List<Concern> review(long session);
+
+    /** Changes the state of a key and its public key. {@code reason} goes into the audit log. */
+    void changeState(long session, long key, Transition transition, String reason);
+
+    /** Creates the next version of the key with this label, retires the others, and returns the new key's handle. */
+    long rotate(long session, String label, String reason);
+
+    /** Creates a job, or returns the unfinished one with the same order. */
+    Job startJob(long session, JobOrder order);
+
+    /** Examines the next objects, and commits their changes together with the job's progress. */
+    JobStep stepJob(long session, long id);
+
+    /** Pauses, reopens or cancels a job. */
+    Job setJobState(long session, long id, JobState state);
+
+    /** The token's unfinished jobs and its latest finished ones. */
+    List<Job> jobs(long session);
 }

@@ -35,6 +35,17 @@ public final class AttributeSet {
         return new Builder(this);
     }
 
+    /** The same attributes except one. */
+    public AttributeSet without(long type) {
+        Builder rest = builder();
+        asMap().forEach((each, value) -> {
+            if (each != type) {
+                rest.put(each, value);
+            }
+        });
+        return rest.build();
+    }
+
     public @Nullable AttributeValue get(long type) {
         int at = find(types, size, type);
         return at < 0 ? null : values[at];

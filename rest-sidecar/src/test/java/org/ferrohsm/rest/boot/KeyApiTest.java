@@ -57,6 +57,25 @@ class KeyApiTest extends SiteTest {
         assertEquals("false", verify(key, "AQ==", new byte[0]));
     }
 
+    @Test
+    void a_rotation_by_a_user_continues_the_versions_and_retires_the_older_ones() {
+        all.create("mixed", "ed25519");
+        byte[] signature = all.post("keys/mixed/sign", "{'data':'AQ=='}").bytes("signature");
+        all.post("keys/mixed/rotate", "{}");
+        site.runtime.lifecycle().rotate(site.user("rita"), "mixed", "");
+        assertEquals("3", all.post("keys/mixed/sign", "{'data':'AQ=='}").text("version"));
+        assertTrue(all.post("keys/mixed/sign", "{'data':'AQ==','version':2}")
+                .body()
+                .contains("retired"));
+        assertEquals(
+                "true",
+                all.post(
+                                "keys/mixed/verify",
+                                "{'data':'AQ==','version':1,'signature':'"
+                                        + Base64.getEncoder().encodeToString(signature) + "'}")
+                        .text("valid"));
+    }
+
     private String verify(String key, String data, byte[] signature) {
         return all.post(key + "/verify", "{'data':'%s','signature':'%s'}", data, Web.base64(signature))
                 .text("valid");

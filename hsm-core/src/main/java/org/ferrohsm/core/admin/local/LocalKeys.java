@@ -51,6 +51,36 @@ record LocalKeys(LocalAdministration hsm) implements KeyOperations {
                 .toList();
     }
 
+    @Override
+    public void changeState(long session, long key, Transition transition, String reason) {
+        hsm.runtime().lifecycle().change(hsm.session(session), key, transition, reason);
+    }
+
+    @Override
+    public long rotate(long session, String label, String reason) {
+        return hsm.runtime().lifecycle().rotate(hsm.session(session), label, reason);
+    }
+
+    @Override
+    public Job startJob(long session, JobOrder order) {
+        return hsm.runtime().lifecycle().jobs(hsm.session(session)).start(order);
+    }
+
+    @Override
+    public JobStep stepJob(long session, long id) {
+        return hsm.runtime().lifecycle().jobs(hsm.session(session)).step(id);
+    }
+
+    @Override
+    public Job setJobState(long session, long id, JobState state) {
+        return hsm.runtime().lifecycle().jobs(hsm.session(session)).set(id, state);
+    }
+
+    @Override
+    public List<Job> jobs(long session) {
+        return hsm.runtime().lifecycle().jobs(hsm.session(session)).list();
+    }
+
     private static Template template(AttributeSet attributes) {
         Template.Builder template = Template.builder();
         attributes.asMap().forEach(template::put);

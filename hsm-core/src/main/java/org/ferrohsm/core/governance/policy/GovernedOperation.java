@@ -42,7 +42,9 @@ public enum GovernedOperation {
     /** The token is written to a backup. Decided as {@link #PIN} is. */
     BACKUP,
     /** A seal of the store is added, rotated or removed. Always decided by the policy's own quorum. */
-    SEAL;
+    SEAL,
+    /** The key gets another state, or a new version. Always decided by the policy's own quorum. */
+    STATE;
 
     private static final Map<Long, GovernedOperation> USES = Map.of(
             Cka.CKA_SIGN, SIGN,
@@ -70,7 +72,7 @@ public enum GovernedOperation {
 
     /** Whether the policy's own quorum decides, whatever the rules say. */
     public boolean isAdministration() {
-        return this == RETAG || this == POLICY || this == PEOPLE || this == REVIEW || this == SEAL;
+        return this == RETAG || this == POLICY || this == PEOPLE || this == REVIEW || this == SEAL || this == STATE;
     }
 
     /** Whether the policy's own quorum decides where its administration names it. */

@@ -11,6 +11,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.ferrohsm.core.attribute.AttributeSet;
+import org.ferrohsm.core.object.PolicyTags;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,13 +23,15 @@ import org.jspecify.annotations.Nullable;
  * @param administration by whom it is approved that policy, approvers or tags change
  * @param administered what of the token itself takes that approval too
  * @param rules in the order of the document
+ * @param lifecycle how long keys stay in each state
  */
 public record PolicyDocument(
         long version,
         boolean allowsByDefault,
         ApprovalTerms administration,
         Set<GovernedOperation> administered,
-        List<PolicyRule> rules) {
+        List<PolicyRule> rules,
+        List<LifecycleRule> lifecycle) {
 
     /**
      * What is said of a call. Every rule that covers something that it does must be satisfied: the strictest wins.
@@ -53,10 +57,31 @@ public record PolicyDocument(
         return new Judgement(this, mechanism, account, now).of(asks);
     }
 
+    /** The decision for a key that is out of use: the administration must approve as well. */
+    public Decision forRecovery(Decision ordinary) {
+        String reason = "the key is out of use, so the policy's own quorum decides";
+        if (ordinary instanceof Decision.NeedsApproval needs) {
+            return new Decision.NeedsApproval(
+                    reason + ", and " + needs.reason(),
+                    needs.limits(),
+                    needs.terms().and(administration));
+        }
+        return ordinary instanceof Decision.Allow allow
+                ? new Decision.NeedsApproval(reason, allow.limits(), administration)
+                : ordinary;
+    }
+
+    /** All lifecycle rules that cover a key, combined. */
+    public LifecycleRule lifecycleOf(AttributeSet key) {
+        Set<String> tags = PolicyTags.of(key);
+        return lifecycle.stream().filter(rule -> rule.covers(tags)).reduce(LifecycleRule.NONE, LifecycleRule::and);
+    }
+
     /** Tags that no rule names: a policy that has lost a tag must not let go of its keys. */
     private Set<String> unknownTags(KeyFacts key) {
         Set<String> unknown = new HashSet<>(key.tags());
         rules.forEach(rule -> unknown.removeAll(rule.keys().tags()));
+        lifecycle.forEach(rule -> unknown.removeAll(rule.tags()));
         return unknown;
     }
 
@@ -85,6 +110,9 @@ public record PolicyDocument(
         }
         if (!administration.equals(after.administration) || !administered.equals(after.administered)) {
             differences.add(new Difference("changed", "administration", 0));
+        }
+        if (!lifecycle.equals(after.lifecycle)) {
+            differences.add(new Difference("changed", "lifecycle", 0));
         }
         Map<String, PolicyRule> theirs = new HashMap<>();
         after.rules.forEach(rule -> theirs.put(rule.name(), rule));

@@ -8,10 +8,13 @@ import java.time.Duration;
 import java.time.LocalTime;
 import java.time.ZoneId;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -74,8 +77,32 @@ public final class PolicyReader {
             }
             rules.add(rule);
         }
+        List<LifecycleRule> lifecycle = document.objects("lifecycle").stream()
+                .map(PolicyReader::lifecycle)
+                .toList();
         document.requireNoMore();
-        return new PolicyDocument(version, allows, administration, administered, List.copyOf(rules));
+        return new PolicyDocument(version, allows, administration, administered, List.copyOf(rules), lifecycle);
+    }
+
+    private static LifecycleRule lifecycle(JsonFields fields) {
+        Map<LifecycleRule.Term, Duration> terms = new EnumMap<>(LifecycleRule.Term.class);
+        for (LifecycleRule.Term term : LifecycleRule.Term.values()) {
+            String text = fields.optionalText(term.toString());
+            if (text != null) {
+                terms.put(term, duration(fields, text));
+            }
+        }
+        LifecycleRule rule =
+                new LifecycleRule(names(fields, "tags"), terms, Optional.ofNullable(fields.optionalText("hold")));
+        fields.requireNoMore();
+        if (terms.isEmpty() && rule.hold().isEmpty()) {
+            throw fields.wrong("a lifecycle rule needs a duration or \"hold\"");
+        }
+        Duration least = rule.term(LifecycleRule.Term.TRASH).orElse(Duration.ZERO);
+        if (rule.term(LifecycleRule.Term.PURGE_AFTER).orElse(least).compareTo(least) < 0) {
+            throw fields.wrong("\"purge-after\" cannot be shorter than \"trash\"");
+        }
+        return rule;
     }
 
     private static PolicyRule rule(JsonFields fields) {

@@ -1,0 +1,12 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.cli.command;
+
+import picocli.CommandLine.Command;
+
+/** The noun. */
+@Command(
+        name = "job",
+        description = "rotates, archives and purges all keys that are due",
+        synopsisSubcommandLabel = "VERB")
+public final class JobCommand {}

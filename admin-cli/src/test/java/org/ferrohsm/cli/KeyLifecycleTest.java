@@ -1,0 +1,42 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.List;
+import org.ferrohsm.cli.output.ExitCode;
+import org.junit.jupiter.api.Test;
+
+class KeyLifecycleTest extends CliTest {
+    private JsonNode run(String line) {
+        return operator.succeeds((line + " --pin env:PIN --json").split(" ")).json();
+    }
+
+    @Test
+    void a_key_goes_from_rotation_to_purge_and_every_step_is_on_record() {
+        operator.makesToken("t");
+        operator.makesKey("ed25519", "k");
+        assertEquals(
+                "k@1",
+                run("key rotate k --reason yearly").at("/replaced/0/label").asText());
+        run("key archive k@1");
+        assertEquals(List.of("k", "k"), run("key list").findValuesAsText("label"));
+        assertEquals("retired", run("key recall k@1").get("state").asText());
+        run("key trash k@1");
+        assertEquals(2, run("key list --state trashed").size());
+        assertEquals(
+                ExitCode.CANCELLED.code(),
+                operator.runs("key", "purge", "k@1", "--pin", "env:PIN").code());
+        assertEquals(
+                1, run("job start purge --older-than 0s --yes").get("changed").asInt());
+        assertEquals(2, operator.records("--operation", "OBJECT_DESTROY").size());
+        JsonNode records = operator.records("--operation", "KEY_STATE");
+        assertEquals(
+                "retired retired archived archived retired retired trashed trashed",
+                String.join(" ", records.findValuesAsText("to")));
+        assertEquals("yearly", records.findValue("reason").asText());
+        operator.succeeds("audit", "verify");
+    }
+}

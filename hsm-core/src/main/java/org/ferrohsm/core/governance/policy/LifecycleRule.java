@@ -1,0 +1,77 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.core.governance.policy;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BinaryOperator;
+import org.ferrohsm.core.attribute.AttributeSet;
+import org.ferrohsm.core.object.KeyState;
+import org.ferrohsm.core.object.KeyStatus;
+
+/**
+ * How long keys stay in each state.
+ *
+ * @param tags the keys with one of these tags, or all keys if it is empty. Not labels, which anybody can change
+ * @param hold why the keys must not be destroyed
+ */
+public record LifecycleRule(Set<String> tags, Map<Term, Duration> terms, Optional<String> hold) {
+    /** Applies where no rule does. */
+    public static final LifecycleRule NONE = new LifecycleRule(Set.of(), Map.of(), Optional.empty());
+
+    /** The durations that a rule can have. */
+    public enum Term {
+        ROTATE_AFTER,
+        ARCHIVE_AFTER,
+        TRASH_AFTER,
+        /** The shortest stay in the trash. */
+        TRASH,
+        PURGE_AFTER;
+
+        @Override
+        public String toString() {
+            return name().toLowerCase(Locale.ROOT).replace('_', '-');
+        }
+    }
+
+    boolean covers(Set<String> keyTags) {
+        return tags.isEmpty() || !Collections.disjoint(tags, keyTags);
+    }
+
+    /** Both rules together: the key is rotated at the earlier time, and kept until the later one. */
+    LifecycleRule and(LifecycleRule other) {
+        Map<Term, Duration> both = new HashMap<>(terms);
+        other.terms.forEach((term, duration) -> both.merge(
+                term,
+                duration,
+                term == Term.ROTATE_AFTER
+                        ? BinaryOperator.minBy(Duration::compareTo)
+                        : BinaryOperator.maxBy(Duration::compareTo)));
+        return new LifecycleRule(Set.of(), both, hold.or(other::hold));
+    }
+
+    public Optional<Duration> term(Term term) {
+        return Optional.ofNullable(terms.get(term));
+    }
+
+    /** Why a key may not go to the trash or, if it is there, be purged; empty if it may. */
+    public Optional<String> objection(AttributeSet key, Instant now) {
+        if (hold.isPresent()) {
+            return Optional.of("the policy has put the key on hold: " + hold.get());
+        }
+        KeyStatus hidden = KeyStatus.ofHidden(key);
+        if (hidden == null || hidden.state() != KeyState.TRASHED) {
+            return Optional.empty();
+        }
+        return term(Term.TRASH)
+                .map(Instant.ofEpochMilli(hidden.since())::plus)
+                .filter(now::isBefore)
+                .map(until -> "the policy keeps the key in the trash until " + until);
+    }
+}

@@ -1,0 +1,219 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.core.lifecycle;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import org.ferrohsm.core.admin.KeyOperations.Job;
+import org.ferrohsm.core.admin.KeyOperations.JobKind;
+import org.ferrohsm.core.admin.KeyOperations.JobState;
+import org.ferrohsm.core.admin.KeyOperations.Transition;
+import org.ferrohsm.core.attribute.AttributeSet;
+import org.ferrohsm.core.attribute.CkDate;
+import org.ferrohsm.core.attribute.Template;
+import org.ferrohsm.core.ck.Cka;
+import org.ferrohsm.core.ck.Cko;
+import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.core.governance.Deed;
+import org.ferrohsm.core.governance.InForce;
+import org.ferrohsm.core.governance.policy.Glob;
+import org.ferrohsm.core.governance.policy.LifecycleRule;
+import org.ferrohsm.core.object.HsmObject;
+import org.ferrohsm.core.object.KeyState;
+import org.ferrohsm.core.object.KeyStatus;
+import org.ferrohsm.core.object.PolicyTags;
+import org.ferrohsm.core.object.VersionId;
+import org.ferrohsm.core.policy.StateRules;
+import org.ferrohsm.core.session.Session;
+import org.ferrohsm.core.token.TokenAccess;
+import org.ferrohsm.store.api.ObjectPosition;
+import org.ferrohsm.store.api.StoreException;
+
+/** The changes of one step of a job. */
+final class JobBatch implements AutoCloseable {
+    private static final int MAX_OBJECTS = 256;
+
+    /** An RSA key can take seconds to generate. */
+    private static final int MAX_ROTATIONS = 8;
+
+    private final Lifecycle lifecycle;
+    private final Session session;
+    private final Job job;
+    private final JobKind kind;
+    private final Optional<InForce> policy;
+    private final List<KeyChange> changes = new ArrayList<>();
+    private final List<String> skipped = new ArrayList<>();
+
+    JobBatch(Lifecycle lifecycle, Session session, Job job, Optional<InForce> policy) {
+        this.lifecycle = lifecycle;
+        this.session = session;
+        this.job = job;
+        this.kind = job.order().kind();
+        this.policy = policy;
+    }
+
+    /** Plans the changes, and returns the job as it will be after them. */
+    JobRow plan(JobRow row) {
+        TokenAccess access = session.access();
+        List<ObjectPosition> page =
+                access.store().read(tx -> tx.findObjects(access.token(), Map.of(), row.cursor(), MAX_OBJECTS));
+        int examined = 0;
+        while (examined < page.size()
+                && (kind != JobKind.ROTATE || changes.size() < MAX_ROTATIONS)
+                && examine(page.get(examined).id())) {
+            examined++;
+        }
+        boolean done = examined == page.size() && examined < MAX_OBJECTS;
+        return row.advanced(
+                done ? JobState.DONE : JobState.OPEN,
+                examined == 0 ? row.cursor() : page.get(examined - 1).position(),
+                examined,
+                changes.size(),
+                skipped.size());
+    }
+
+    /** Returns false if the object must wait for the next step, because this one already changes a part of it. */
+    private boolean examine(UUID id) {
+        String name = "object " + id;
+        KeyChange change = new KeyChange(lifecycle, session, "job " + job.id());
+        try {
+            HsmObject key = session.access().load(id);
+            if (key == null || !isDue(key)) {
+                return true;
+            }
+            name = Deed.quoted(key);
+            if (!add(change, key)) {
+                return true;
+            }
+            return changes.stream().noneMatch(change::overlaps) && changes.add(change);
+        } catch (HsmException e) {
+            if (e.getCause() instanceof StoreException
+                    || e.fault() == Fault.USER_NOT_LOGGED_IN
+                    || e.fault() == Fault.FUNCTION_CANCELED) {
+                throw e;
+            }
+            skipped.add(name + ": " + e.getMessage());
+            return true;
+        } finally {
+            if (!changes.contains(change)) {
+                change.close();
+            }
+        }
+    }
+
+    private boolean isDue(HsmObject key) {
+        if (!key.isKey() || !Glob.matchesAny(List.of(job.order().labels()), VersionId.family(key.attributes()))) {
+            return false;
+        }
+        Optional<Long> age = job.order()
+                .olderThan()
+                .or(() -> policy.flatMap(inForce -> term(inForce.policy().lifecycleOf(key.attributes())))
+                        .map(Duration::toMillis));
+        if (age.isEmpty()) {
+            return false;
+        }
+        KeyStatus status = lifecycle.states().of(session.access().token(), key);
+        boolean fits = switch (kind) {
+            case ROTATE ->
+                status.state() == KeyState.ACTIVE
+                        && StateRules.withDates(
+                                        KeyState.ACTIVE, session.access().policy(), key.attributes(), lifecycle.clock())
+                                != KeyState.PLANNED;
+            case ARCHIVE -> status.state() == KeyState.RETIRED;
+            case TRASH -> status.state() == KeyState.ARCHIVED;
+            case PURGE -> status.state() == KeyState.TRASHED;
+        };
+        // Measured from the job's start, so that it does not rotate the versions that it has made.
+        long since = kind == JobKind.ROTATE ? created(key.attributes()) : status.since();
+        return fits
+                && since < job.started() - age.get()
+                && (key.holdsSecret() || (kind == JobKind.PURGE && isAlone(key)));
+    }
+
+    /** Whether a public key is in the trash without a private key to take it along. */
+    private boolean isAlone(HsmObject publicKey) {
+        return session.access()
+                .loadAll(Template.builder()
+                        .put(Cka.CKA_CLASS, Cko.CKO_PRIVATE_KEY)
+                        .put(KeyStatus.HIDDEN, KeyState.TRASHED.toString())
+                        .put(Cka.CKA_ID, publicKey.attributes().bytes(Cka.CKA_ID))
+                        .put(Cka.CKA_LABEL, publicKey.attributes().bytes(Cka.CKA_LABEL))
+                        .build())
+                .isEmpty();
+    }
+
+    private Optional<Duration> term(LifecycleRule rule) {
+        return rule.term(
+                switch (kind) {
+                    case ROTATE -> LifecycleRule.Term.ROTATE_AFTER;
+                    case ARCHIVE -> LifecycleRule.Term.ARCHIVE_AFTER;
+                    case TRASH -> LifecycleRule.Term.TRASH_AFTER;
+                    case PURGE -> LifecycleRule.Term.PURGE_AFTER;
+                });
+    }
+
+    /** A key of unknown age counts as old. */
+    private static long created(AttributeSet key) {
+        return VersionId.of(key)
+                .created()
+                .or(() -> CkDate.of(key.bytes(Cka.CKA_START_DATE)).map(day -> TimeUnit.DAYS.toMillis(day.toEpochDay())))
+                .orElse(0L);
+    }
+
+    /** Returns false if there is nothing to do for this object. */
+    private boolean add(KeyChange change, HsmObject key) {
+        if (policy.isEmpty() && PolicyTags.has(key.attributes())) {
+            throw Fault.FUNCTION_REJECTED.because("the key has policy tags, and no policy is in force");
+        }
+        if (kind == JobKind.ROTATE) {
+            return addRotation(change, key);
+        }
+        Transition transition = Transition.valueOf(kind.name());
+        Transitions transitions = new Transitions(lifecycle, session);
+        if (Transitions.destroys(transition) && !transitions.isFreeToDestroy(key)) {
+            throw Fault.FUNCTION_REJECTED.because(
+                    "the policy restricts destroying the key: use `ferrohsm key " + Lifecycle.name(transition) + "`");
+        }
+        transitions.plan(change, key, transition);
+        return true;
+    }
+
+    private boolean addRotation(KeyChange change, HsmObject key) {
+        Rotation rotation = new Rotation(lifecycle, session, VersionId.family(key.attributes()));
+        if (!rotation.newest().id().equals(key.id())) {
+            return false;
+        }
+        // Whoever brings a value in chooses its tags, and could use them to retire another key with the same value.
+        if (policy.isPresent()
+                && !rotation.versions().stream()
+                        .allMatch(each -> each.attributes().flag(Cka.CKA_LOCAL))) {
+            throw Fault.FUNCTION_REJECTED.because(
+                    "the key was not generated in this token, so its first rotation needs approval: use `ferrohsm key rotate`");
+        }
+        if (rotation.versions().stream().anyMatch(each -> each.attributes().flag(Cka.CKA_DERIVE))) {
+            throw Fault.ACTION_PROHIBITED.because(
+                    "a retired key cannot derive: use `ferrohsm key rotate` if no data depends on that");
+        }
+        rotation.plan(change);
+        return true;
+    }
+
+    List<KeyChange> changes() {
+        return changes;
+    }
+
+    List<String> skipped() {
+        return skipped;
+    }
+
+    @Override
+    public void close() {
+        changes.forEach(KeyChange::close);
+    }
+}

@@ -1,0 +1,83 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.core.lifecycle;
+
+import java.util.List;
+import java.util.Optional;
+import org.ferrohsm.core.access.RowFields;
+import org.ferrohsm.core.admin.KeyOperations.Job;
+import org.ferrohsm.core.admin.KeyOperations.JobKind;
+import org.ferrohsm.core.admin.KeyOperations.JobOrder;
+import org.ferrohsm.core.admin.KeyOperations.JobState;
+import org.ferrohsm.core.audit.RecordFields;
+import org.ferrohsm.core.audit.cbor.CborWriter;
+
+/** A job as it is stored. {@code cursor} is the position of the last object that it has examined. */
+record JobRow(Job job, long cursor) {
+    boolean isFinished() {
+        return job.state() == JobState.DONE || job.state() == JobState.CANCELLED;
+    }
+
+    JobRow in(JobState state) {
+        return advanced(state, cursor, 0, 0, 0);
+    }
+
+    JobRow advanced(JobState state, long position, long examined, long changed, long skipped) {
+        long seen = job.examined() + examined;
+        // Objects come and go while a job runs.
+        long total = state == JobState.DONE ? seen : Math.max(seen, job.total());
+        return new JobRow(
+                new Job(
+                        job.id(),
+                        job.order(),
+                        state,
+                        job.started(),
+                        seen,
+                        total,
+                        job.changed() + changed,
+                        job.skipped() + skipped),
+                position);
+    }
+
+    static byte[] encode(List<JobRow> rows) {
+        RecordFields fields = RowFields.begin();
+        RowFields.putList(fields, 2, rows, JobRow::fields);
+        return CborWriter.encode(fields.dictionary());
+    }
+
+    static List<JobRow> decode(byte[] bytes) {
+        return RowFields.decode(bytes, fields -> RowFields.list(fields, 2, JobRow::of));
+    }
+
+    private RecordFields fields() {
+        RecordFields fields = new RecordFields();
+        fields.put(1, job.id());
+        fields.put(2, job.order().kind().name());
+        fields.put(3, job.order().labels());
+        job.order().olderThan().ifPresent(age -> fields.put(4, age.longValue()));
+        fields.put(5, job.state().name());
+        fields.put(6, job.started());
+        fields.put(7, job.examined());
+        fields.put(8, job.total());
+        fields.put(9, job.changed());
+        fields.put(10, job.skipped());
+        fields.put(11, cursor);
+        return fields;
+    }
+
+    private static JobRow of(RecordFields fields) {
+        JobOrder order = new JobOrder(
+                JobKind.valueOf(fields.text(2)), fields.text(3), Optional.ofNullable(fields.optionalNumber(4)));
+        return new JobRow(
+                new Job(
+                        fields.number(1),
+                        order,
+                        JobState.valueOf(fields.text(5)),
+                        fields.number(6),
+                        fields.number(7),
+                        fields.number(8),
+                        fields.number(9),
+                        fields.number(10)),
+                fields.number(11));
+    }
+}

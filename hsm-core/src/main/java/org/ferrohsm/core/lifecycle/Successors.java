@@ -1,0 +1,98 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.core.lifecycle;
+
+import java.math.BigInteger;
+import java.util.List;
+import java.util.Set;
+import org.ferrohsm.core.attribute.AttributeSet;
+import org.ferrohsm.core.attribute.AttributeValue;
+import org.ferrohsm.core.attribute.Template;
+import org.ferrohsm.core.ck.Cka;
+import org.ferrohsm.core.ck.Ckk;
+import org.ferrohsm.core.ck.Cko;
+import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.core.mechanism.Mechanism;
+import org.ferrohsm.core.mechanism.MechanismCall;
+import org.ferrohsm.core.mechanism.MechanismTable;
+import org.ferrohsm.core.object.AttributeRule;
+import org.ferrohsm.core.object.HsmObject;
+import org.ferrohsm.core.object.Note;
+import org.ferrohsm.core.object.ObjectResolver;
+import org.ferrohsm.core.object.ObjectSchema;
+import org.ferrohsm.core.service.KeyService;
+import org.ferrohsm.core.session.Session;
+
+/** Generates a key like an existing one: same type, size, uses and restrictions. */
+public final class Successors {
+    /** What belongs to one version, although a template may set it. */
+    private static final Set<Long> OWN = Set.of(
+            Cka.CKA_ID, Cka.CKA_START_DATE, Cka.CKA_END_DATE, Cka.CKA_CHECK_VALUE, Cka.CKA_TRUSTED, Cka.CKA_VALUE_BITS);
+
+    /** Taken from the private key, because anybody can create a public key. */
+    private static final List<Long> DOMAIN = List.of(
+            Cka.CKA_EC_PARAMS,
+            Cka.CKA_PARAMETER_SET,
+            Cka.CKA_PRIME,
+            Cka.CKA_SUBPRIME,
+            Cka.CKA_BASE,
+            Cka.CKA_TOKEN,
+            Cka.CKA_LABEL);
+
+    private final KeyService keys;
+    private final ObjectResolver resolver;
+    private final MechanismTable mechanisms;
+
+    public Successors(KeyService keys, ObjectResolver resolver, MechanismTable mechanisms) {
+        this.keys = keys;
+        this.resolver = resolver;
+        this.mechanisms = mechanisms;
+    }
+
+    /** The new objects, for the caller to close. The private or secret key is the last. */
+    List<HsmObject> generate(Session session, HsmObject key, AttributeSet publicKey, byte[] id) {
+        MechanismCall call = MechanismCall.of(generator(key));
+        Template secret = template(resolver.schema(key.attributes()), key.attributes(), id);
+        if (key.objectClass() == Cko.CKO_SECRET_KEY) {
+            return List.of(keys.newKey(session, call, secret, outputs -> {}));
+        }
+        AttributeSet.Builder open = publicKey.without(Cka.CKA_PUBLIC_EXPONENT).toBuilder();
+        key.attributes().asMap().forEach((type, value) -> {
+            if (DOMAIN.contains(type)) {
+                open.put(type, value);
+            }
+        });
+        if (key.keyType() == Ckk.CKK_RSA) {
+            open.put(Cka.CKA_MODULUS_BITS, new BigInteger(1, key.attributes().bytes(Cka.CKA_MODULUS)).bitLength());
+        }
+        return keys.newPair(
+                session, call, template(resolver.schema(Cko.CKO_PUBLIC_KEY, key.keyType()), open.build(), id), secret);
+    }
+
+    /** A key type's plain generator has the lowest number. */
+    private long generator(HsmObject key) {
+        return mechanisms.types().stream()
+                .filter(type -> {
+                    Mechanism mechanism = mechanisms.require(type);
+                    return mechanism.keyType() == key.keyType()
+                            && (mechanism.keyMaker() != null || mechanism.keyPairMaker() != null);
+                })
+                .findFirst()
+                .orElseThrow(() -> Fault.MECHANISM_INVALID.because(
+                        "the token cannot generate keys of type " + Ckk.name(key.keyType())));
+    }
+
+    private static Template template(ObjectSchema schema, AttributeSet old, byte[] id) {
+        Template.Builder template = Template.builder().put(Cka.CKA_ID, id);
+        for (AttributeRule rule : schema.rules()) {
+            AttributeValue value = old.get(rule.type());
+            if (value != null
+                    && !OWN.contains(rule.type())
+                    && !rule.notes().contains(Note.TOKEN_SETS)
+                    && !rule.notes().contains(Note.GENERATE_FORBIDS)) {
+                template.put(rule.type(), value);
+            }
+        }
+        return template.build();
+    }
+}

@@ -1,0 +1,81 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.core.service;
+
+import java.time.Clock;
+import java.util.List;
+import java.util.Optional;
+import org.ferrohsm.core.audit.AuditAction;
+import org.ferrohsm.core.audit.AuditEvent;
+import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.core.governance.CallBytes;
+import org.ferrohsm.core.governance.InForce;
+import org.ferrohsm.core.governance.policy.GovernedOperation;
+import org.ferrohsm.core.governance.policy.LifecycleRule;
+import org.ferrohsm.core.object.HsmObject;
+import org.ferrohsm.core.object.KeyState;
+import org.ferrohsm.core.object.KeyStatus;
+import org.ferrohsm.core.object.VersionId;
+import org.ferrohsm.core.session.Session;
+import org.ferrohsm.core.token.KeyStates;
+import org.ferrohsm.core.token.ObjectRef;
+import org.ferrohsm.core.token.TokenAccess;
+
+/** Destroys a stored object, or moves it to the trash if the policy asks for that. */
+final class Disposal {
+    private final Gate gate;
+    private final KeyStates states;
+    private final Clock clock;
+
+    Disposal(Gate gate, KeyStates states, Clock clock) {
+        this.gate = gate;
+        this.states = states;
+        this.clock = clock;
+    }
+
+    void destroy(Session session, ObjectRef ref, HsmObject object) {
+        TokenAccess access = session.access();
+        InForce inForce = gate.consent().inForce(session);
+        LifecycleRule rule = inForce == null || !object.isKey()
+                ? LifecycleRule.NONE
+                : inForce.policy().lifecycleOf(object.attributes());
+        Optional<String> objection = rule.objection(object.attributes(), clock.instant());
+        if (objection.isPresent()) {
+            throw gate.refuse(
+                    session, AuditAction.OBJECT_DESTROY, object, 0, Fault.FUNCTION_REJECTED.because(objection.get()));
+        }
+        if (rule.term(LifecycleRule.Term.TRASH).isPresent()
+                && gate.states().state(session, object) != KeyState.TRASHED) {
+            trash(session, object);
+            return;
+        }
+        AuditEvent.Builder event =
+                gate.event(session, AuditAction.OBJECT_DESTROY).object(object.id(), 0);
+        gate.consent()
+                .administer(
+                        session,
+                        AuditAction.OBJECT_DESTROY,
+                        GovernedOperation.DESTROY,
+                        object,
+                        null,
+                        CallBytes.digest(CallBytes.key(object)),
+                        tx -> List.of(access.writer().delete(tx, access.keys(), event, ref)),
+                        () -> access.writer().delete(access.keys(), event, ref));
+    }
+
+    private void trash(Session session, HsmObject key) {
+        TokenAccess access = session.access();
+        try (HsmObject trashed =
+                key.changed(new KeyStatus(KeyState.TRASHED, clock.millis()).appliedTo(key.attributes()))) {
+            AuditEvent.Builder event = gate.event(session, AuditAction.KEY_STATE)
+                    .object(key.id(), trashed.version())
+                    .detail("label", VersionId.family(key.attributes()))
+                    .detail("from", gate.states().state(session, key).toString())
+                    .detail("to", KeyState.TRASHED.toString());
+            gate.consent().destroyUnderPolicy(session, key, tx -> {
+                states.publish(tx, access.token(), trashed);
+                return List.of(access.writer().update(tx, access.keys(), event, trashed));
+            });
+        }
+    }
+}

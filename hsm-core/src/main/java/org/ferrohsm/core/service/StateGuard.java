@@ -1,0 +1,97 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.core.service;
+
+import java.time.Clock;
+import java.util.UUID;
+import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.core.object.HsmObject;
+import org.ferrohsm.core.object.KeyState;
+import org.ferrohsm.core.policy.StateRules;
+import org.ferrohsm.core.session.Session;
+import org.ferrohsm.core.token.KeyStates;
+import org.jspecify.annotations.Nullable;
+
+/** Applies the states of keys to their uses, when a use begins and again before any result leaves. */
+final class StateGuard {
+    private final Gate gate;
+    private final KeyStates states;
+    private final Clock clock;
+
+    StateGuard(Gate gate, KeyStates states, Clock clock) {
+        this.gate = gate;
+        this.states = states;
+        this.clock = clock;
+    }
+
+    long stamp(Session session) {
+        return states.stamp(session.access().token());
+    }
+
+    KeyState state(Session session, HsmObject key) {
+        return StateRules.withDates(
+                states.of(session.access().token(), key).state(),
+                session.access().policy(),
+                key.attributes(),
+                clock);
+    }
+
+    /**
+     * Refuses a use that the states of its keys forbid.
+     *
+     * @param mayRecover whether an approval can be asked for
+     * @return the state because of which the use needs approval, or null
+     */
+    @Nullable
+    KeyState admit(Session session, Consent.Use use, long stamp, boolean mayRecover) {
+        UUID token = session.access().token();
+        HsmObject wrapped = use.other();
+        if (wrapped != null) {
+            KeyState state = states.of(token, wrapped, stamp).state();
+            if (!state.allowsExport()) {
+                throw gate.refuse(
+                        session,
+                        use.action(),
+                        wrapped,
+                        use.call().type(),
+                        Fault.KEY_NOT_WRAPPABLE.because("the key is " + state + ", so it cannot be wrapped"));
+            }
+        }
+        KeyState state = states.of(token, use.key(), stamp).state();
+        StateRules.Permission permission =
+                StateRules.permission(state, use.usage(), use.call().type());
+        if (permission == StateRules.Permission.ALLOWED) {
+            return null;
+        }
+        boolean recoverable = permission == StateRules.Permission.WITH_APPROVAL;
+        if (recoverable && mayRecover) {
+            return state;
+        }
+        throw gate.refuse(
+                session,
+                use.action(),
+                use.key(),
+                use.call().type(),
+                Fault.KEY_FUNCTION_NOT_PERMITTED.because("the key is " + state + ": " + advice(state, recoverable)));
+    }
+
+    /** Refuses to continue a use that was admitted at {@code stamp}, if its key has lost the right to it since. */
+    void requireStill(Session session, Consent.Use use, long stamp, boolean isRecovery) {
+        long now = stamp(session);
+        if (now != stamp) {
+            admit(session, use.withKey(session.access().newest(use.key())), now, isRecovery);
+        }
+    }
+
+    private static String advice(KeyState state, boolean recoverable) {
+        return switch (state) {
+            case SUSPENDED -> "`ferrohsm key resume` puts it back in use";
+            case ARCHIVED -> "`ferrohsm key recall` brings it back";
+            case TRASHED -> "`ferrohsm key restore` brings it back";
+            default ->
+                recoverable
+                        ? "this use needs a policy, and the approval of its administration"
+                        : "it cannot protect new data, so use its newest version or another key";
+        };
+    }
+}
