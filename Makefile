@@ -81,6 +81,11 @@ pages: dist | deps  ## follows every page of the documentation, or PAGES, in bas
 	@.ci/provision.sh pages
 	@interop-tests/pages/run.sh dist $(PAGES)
 
+.PHONY: lifecycle
+lifecycle: dist  ## imports and rotates KEYS (500) SoftHSM2 keys, killing each command KILLS (3) times
+	@.ci/provision.sh test
+	@interop-tests/lifecycle/run.py dist $(or $(KEYS),500) $(KILLS)
+
 large: dist  ## signs and encrypts a file of SIZE (5G) in constant memory
 	@.ci/provision.sh demo large
 	@interop-tests/large/run.sh dist $(SIZE)
@@ -122,7 +127,7 @@ rules:  ## searches deeper for calls that reveal a sensitive key, DEPTH derivati
 # Clang has libFuzzer for the C library; Jazzer, which Maven fetches, is the same for Java.
 fuzz:  ## fuzzes all decoders, or TARGETS, SECONDS each (60): make fuzz SECONDS=600 TARGETS="reply message"
 	@.ci/provision.sh build fuzz
-	@$(MVN) -Dspotless.check.skip -Pfuzz -pl pkcs11-bridge -am test-compile dependency:build-classpath \
+	@$(MVN) -Dspotless.check.skip -Pfuzz -pl pkcs11-bridge,admin-cli -am test-compile dependency:build-classpath \
 		-Dmdep.outputFile=target/fuzz-classpath
 	@$(MAKE) -s -C pkcs11-native fuzz JAVA_HOME=$(JDK)
 	@JAVA_HOME=$(JDK) scripts/fuzz.sh $(or $(SECONDS),60) $(TARGETS)

@@ -124,6 +124,10 @@ $(OUT)/libferrohsm-platform.so: $(OUT)/release/platform.o
 $(OUT)/libferrohsm-pkcs11.so: $(OUT)/release/libferrohsm-pkcs11.so
 	cp $< $@
 
+all: $(OUT)/ferrohsm-import-pkcs11
+$(OUT)/ferrohsm-import-pkcs11: $(OUT)/release/importhelper.o
+	$(CC) $(CFLAGS_ALL) $(HARDENING) $(LDFLAGS_ALL) -pie $< -o $@ -ldl
+
 test-release: $(OUT)/libferrohsm-pkcs11.so $(OUT)/release/embedded/embedded $(patsubst %,$(OUT)/release/test_%.ran,$(TESTS))  ## the tests without sanitizers
 	tests/exports.sh $(OUT)/libferrohsm-pkcs11.so functions.def
 	JAVA_HOME=$(JAVA_HOME) TEST_JAVA_HOME=$(TEST_JAVA_HOME) tests/embedded.sh $< $(OUT)/release/embedded

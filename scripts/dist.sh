@@ -66,6 +66,7 @@ if [ -n "$changed" ] || [ ! -d "$dist/lib/java/unsigned" ]; then
     changed=yes
 fi
 
+put 755 pkcs11-native/target/ferrohsm-import-pkcs11 "$dist/lib/native/ferrohsm-import-pkcs11"
 put 755 pkcs11-native/target/libferrohsm-pkcs11.so "$dist/lib/libferrohsm-pkcs11.so"
 put 755 pkcs11-native/target/ferrohsm-seal-pkcs11 "$dist/lib/native/ferrohsm-seal-pkcs11"
 for library in argon2 platform; do

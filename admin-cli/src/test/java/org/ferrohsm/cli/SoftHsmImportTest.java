@@ -14,13 +14,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Random;
+import java.util.Optional;
 import org.ferrohsm.cli.output.ExitCode;
-import org.ferrohsm.cli.softhsm.SoftHsmObject;
-import org.ferrohsm.cli.softhsm.SoftHsmToken;
-import org.ferrohsm.cli.softhsm.TokenKey;
-import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.client.Cryptoki;
+import org.ferrohsm.core.boot.HsmConfig;
 import org.ferrohsm.core.secret.SecretBytes;
+import org.ferrohsm.embedded.LocalCryptoki;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,7 +27,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** A token that the real SoftHSM2 wrote. */
 class SoftHsmImportTest extends CliTest {
     private static final String SCRIPT = """
-            set -e
             mkdir tokens
             echo "directories.tokendir = $PWD/tokens" > conf
             export SOFTHSM2_CONF="$PWD/conf"
@@ -50,12 +48,7 @@ class SoftHsmImportTest extends CliTest {
 
     @BeforeAll
     static void fillSoftHsm() throws IOException, InterruptedException {
-        Process script = new ProcessBuilder("sh", "-c", SCRIPT, "sh", Operator.PIN)
-                .directory(source.toFile())
-                .redirectErrorStream(true)
-                .start();
-        String output = new String(script.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertEquals(0, script.waitFor(), output);
+        Script.run(source, SCRIPT);
     }
 
     @Test
@@ -109,22 +102,17 @@ class SoftHsmImportTest extends CliTest {
     }
 
     @Test
-    void a_damaged_file_is_read_or_refused_but_never_causes_an_internal_error() throws IOException {
-        SoftHsmToken token = SoftHsmToken.in(source.resolve("tokens"));
-        Random random = new Random(19);
-        int refused = 0;
-        try (TokenKey key = token.unlock(SecretBytes.adopt(Operator.PIN.getBytes(StandardCharsets.US_ASCII)))) {
-            for (int round = 0; round < 2000; round++) {
-                byte[] content = Files.readAllBytes(token.objectFiles().get(round % OBJECTS));
-                content[random.nextInt(content.length)] = (byte) random.nextInt(-2, 7);
-                try {
-                    SoftHsmObject.read(Files.write(folder.resolve("damaged"), content), key);
-                } catch (HsmException e) {
-                    refused++;
-                }
-            }
+    void an_import_that_was_killed_before_it_set_the_user_pin_can_be_repeated() {
+        try (Cryptoki tokens = new LocalCryptoki(HsmConfig.load(operator.environment()), "test")) {
+            tokens.administration()
+                    .tokens()
+                    .initialize(
+                            0,
+                            SecretBytes.adopt(Operator.SO_PIN.getBytes(StandardCharsets.US_ASCII)),
+                            "old",
+                            Optional.of("compat"));
         }
-        assertTrue(refused > 0);
+        assertEquals(OBJECTS, count(imports(), "imported"));
     }
 
     private Operator.Outcome imports(String... options) {

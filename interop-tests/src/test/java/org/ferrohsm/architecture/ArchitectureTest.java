@@ -177,7 +177,7 @@ class ArchitectureTest {
 
     @Test
     void each_library_has_its_room() {
-        confine("java.sql..", "org.ferrohsm.store.sqlite..");
+        confine("java.sql..", "org.ferrohsm.cli.nss..", "org.ferrohsm.store.sqlite..");
         confine("org.sqlite..", "org.ferrohsm.store.sqlite..");
         confine("picocli..", "org.ferrohsm.cli..");
         confine(
@@ -194,6 +194,7 @@ class ArchitectureTest {
         confine(
                 "org.bouncycastle..",
                 "org.ferrohsm.rest.tls..",
+                "org.ferrohsm.cli.nss..",
                 FAMILY + "..",
                 "org.ferrohsm.core.anchor..",
                 "org.ferrohsm.core.engine..",
@@ -205,6 +206,8 @@ class ArchitectureTest {
                 "org.ferrohsm.core.engine..",
                 "org.ferrohsm.core.seal..",
                 "org.ferrohsm.cli.softhsm..",
+                "org.ferrohsm.cli.nss..",
+                "org.ferrohsm.cli.pkcs11..",
                 "org.ferrohsm.cli.pki..",
                 "org.ferrohsm.jca..");
     }
@@ -247,10 +250,13 @@ class ArchitectureTest {
     }
 
     @Test
-    void only_the_bridge_and_the_wire_speak_of_return_values() {
+    void only_code_that_speaks_pkcs11_knows_its_return_values() {
         noClasses()
-                .that(are(not(
-                        resideInAnyPackage("org.ferrohsm.bridge..", "org.ferrohsm.wire..", "org.ferrohsm.core.ck.."))))
+                .that(are(not(resideInAnyPackage(
+                        "org.ferrohsm.bridge..",
+                        "org.ferrohsm.wire..",
+                        "org.ferrohsm.cli.pkcs11..",
+                        "org.ferrohsm.core.ck.."))))
                 .should()
                 .dependOnClassesThat()
                 .areAssignableTo(Ckr.class)
@@ -265,6 +271,8 @@ class ArchitectureTest {
                         "org.ferrohsm.core.seal..",
                         "org.ferrohsm.core.secret..",
                         "org.ferrohsm.cli.softhsm..",
+                        "org.ferrohsm.cli.nss..",
+                        "org.ferrohsm.cli.pkcs11..",
                         "org.ferrohsm.cli.pki..",
                         "org.ferrohsm.core.audit.."))))
                 // Objects are encoded for sealing, and what is extractable is shown and digested on request.

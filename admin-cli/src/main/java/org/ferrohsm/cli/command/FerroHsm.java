@@ -203,7 +203,14 @@ public final class FerroHsm {
         nouns.put(
                 BackupCommand.class,
                 run -> List.of(new BackupCreate(run), new BackupVerify(run), new BackupRestore(run)));
-        nouns.put(ImportCommand.class, run -> List.of(new ImportSoftHsm(run)));
+        nouns.put(
+                ImportCommand.class,
+                run -> List.of(
+                        new ImportSoftHsm(run),
+                        new ImportNss(run),
+                        new ImportFiles.Pkcs12(run),
+                        new ImportFiles.Pem(run),
+                        new ImportPkcs11(run)));
         return nouns;
     }
 

@@ -100,10 +100,14 @@ public final class Hsm implements AutoCloseable {
         // Checked first, so that no token is left without a user PIN.
         TokenAdmin.requireRolePin(userPin);
         admin.tokens().initialize(slot, soPin, label, profile);
-        Session session = login(token(slot), Cku.CKU_SO, soPin);
+        setUserPin(token(slot), soPin, userPin);
+        return token(slot);
+    }
+
+    void setUserPin(Token token, SecretBytes soPin, SecretBytes userPin) {
+        Session session = login(token, Cku.CKU_SO, soPin);
         session.initPin(userPin);
         session.logout();
-        return token(slot);
     }
 
     long[] mechanisms(Token token) {

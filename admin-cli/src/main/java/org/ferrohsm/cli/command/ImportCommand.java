@@ -5,5 +5,8 @@ package org.ferrohsm.cli.command;
 import picocli.CommandLine.Command;
 
 /** The noun. */
-@Command(name = "import", description = "copies a token from another product", synopsisSubcommandLabel = "SOURCE")
+@Command(
+        name = "import",
+        description = "copies keys and certificates from another product",
+        synopsisSubcommandLabel = "SOURCE")
 public final class ImportCommand {}

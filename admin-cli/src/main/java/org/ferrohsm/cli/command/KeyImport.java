@@ -91,9 +91,7 @@ public final class KeyImport extends Verb {
             Template.Builder secret =
                     half(name, keyId).put(Cka.CKA_SENSITIVE, true).put(Cka.CKA_EXTRACTABLE, false);
             Template.Builder open = half(name, keyId);
-            KeyGenerate.permit(secret, uses, KeyUsage::secretHalf);
-            KeyGenerate.permit(
-                    open, uses.stream().filter(use -> use != KeyUsage.DERIVE).toList(), KeyUsage::openHalf);
+            permit(open, secret, uses);
             if (tags != null) {
                 secret.put(PolicyTags.ATTRIBUTE, tags);
             }
@@ -117,6 +115,12 @@ public final class KeyImport extends Verb {
         return ExitCode.OK;
     }
 
+    static void permit(Template.Builder open, Template.Builder secret, Set<KeyUsage> uses) {
+        KeyGenerate.permit(secret, uses, KeyUsage::secretHalf);
+        KeyGenerate.permit(
+                open, uses.stream().filter(use -> use != KeyUsage.DERIVE).toList(), KeyUsage::openHalf);
+    }
+
     private static Template.Builder half(String label, byte[] id) {
         return Template.builder()
                 .put(Cka.CKA_TOKEN, true)
@@ -124,7 +128,7 @@ public final class KeyImport extends Verb {
                 .put(Cka.CKA_ID, id);
     }
 
-    private static String nameOf(Path file) {
+    static String nameOf(Path file) {
         Path last = file.getFileName();
         return last == null ? "" : last.toString().replaceFirst("\\.[A-Za-z0-9]{1,4}$", "");
     }

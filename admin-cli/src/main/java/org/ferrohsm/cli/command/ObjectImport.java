@@ -2,16 +2,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.cli.command;
 
-import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import org.ferrohsm.cli.softhsm.SoftHsmObject;
-import org.ferrohsm.cli.softhsm.TokenKey;
+import org.ferrohsm.cli.output.ExitCode;
+import org.ferrohsm.cli.source.SourceObject;
+import org.ferrohsm.cli.source.SourceObject.Result;
 import org.ferrohsm.client.Session;
 import org.ferrohsm.core.attribute.Template;
 import org.ferrohsm.core.ck.Cka;
@@ -21,69 +20,66 @@ import org.ferrohsm.core.fault.HsmException;
 final class ObjectImport {
     static final List<String> COLUMNS = List.of("class", "label", "id", "result", "note");
 
-    private final Map<String, Object> row = new LinkedHashMap<>();
-    private final List<String> notes = new ArrayList<>();
-    private Template object = Template.EMPTY;
+    private final Map<String, Object> names = new LinkedHashMap<>();
+    private SourceObject object;
     private Template identity = Template.EMPTY;
-    private Result result = Result.READY;
 
-    /** Where an import stands. */
-    enum Result {
-        READY,
-        IMPORTED,
-        PRESENT,
-        REFUSED
-    }
-
-    /** Reads an object and tries it out. */
-    ObjectImport(Path file, TokenKey key, TrialToken trial) {
-        row.put("file", file.toString());
+    /** Tries the object out. {@code byLabel} says whether an object with another label is another object. */
+    ObjectImport(SourceObject source, TrialToken trial, boolean byLabel) {
+        object = source;
+        names.put("file", source.origin());
         try {
-            SoftHsmObject source = SoftHsmObject.read(file, key);
-            object = source.template();
-            StoredKey named = StoredKey.of(object);
-            row.put("class", named.className());
-            row.put("label", named.label());
-            row.put("id", named.id());
-            notes.addAll(source.warnings());
-            identity = trial.identify(object);
+            if (source.template().contains(Cka.CKA_CLASS)) {
+                StoredKey named = StoredKey.of(source.template());
+                names.put("class", named.className());
+                names.put("label", named.label());
+                names.put("id", named.id());
+            }
+            if (is(Result.READY)) {
+                identity = trial.identify(source.template(), byLabel);
+            }
         } catch (HsmException e) {
-            refuse(object.contains(Cka.CKA_LABEL) ? "" : file.getFileName() + ": ", e);
+            object = object.refused(String.valueOf(e.getMessage()));
         }
     }
 
     /** Each object of the token stands for one object of the source at most, so keys that look alike are all imported. */
     void findIn(Session token, Set<Long> matched) {
-        if (result == Result.READY && Arrays.stream(token.search(identity)).anyMatch(matched::add)) {
-            result = Result.PRESENT;
+        if (is(Result.READY) && Arrays.stream(token.search(identity)).anyMatch(matched::add)) {
+            object = object.with(Result.PRESENT);
         }
     }
 
     void storeIn(Session token) {
-        if (result != Result.READY) {
+        if (!is(Result.READY)) {
             return;
         }
         try {
-            token.create(object.toBuilder().put(Cka.CKA_TOKEN, true).build());
-            result = Result.IMPORTED;
+            token.create(object.template().toBuilder().put(Cka.CKA_TOKEN, true).build());
+            object = object.with(Result.IMPORTED);
         } catch (HsmException e) {
-            refuse("", e);
+            // The store's failure says nothing about this object, and would repeat for all the others.
+            if (ExitCode.of(e.fault()) == ExitCode.DAMAGED) {
+                throw e;
+            }
+            object = object.refused(String.valueOf(e.getMessage()));
         }
     }
 
-    private void refuse(String subject, HsmException reason) {
-        result = Result.REFUSED;
-        notes.add(0, subject + reason.getMessage());
+    private boolean is(Result result) {
+        return object.result() == result;
     }
 
     boolean isRefused() {
-        return result == Result.REFUSED;
+        return is(Result.REFUSED);
     }
 
     Map<String, Object> row() {
-        Map<String, Object> all = new LinkedHashMap<>(row);
-        all.put("result", result.name().toLowerCase(Locale.ROOT));
-        all.put("note", String.join("; ", notes));
-        return all;
+        Map<String, Object> row = new LinkedHashMap<>(names);
+        String note = String.join("; ", object.notes());
+        boolean unnamed = isRefused() && !object.template().contains(Cka.CKA_LABEL) && !note.contains(object.origin());
+        row.put("result", object.result().name().toLowerCase(Locale.ROOT));
+        row.put("note", unnamed ? object.origin() + ": " + note : note);
+        return row;
     }
 }

@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
@@ -60,9 +61,12 @@ final class TrialToken implements AutoCloseable {
      * Creates the object, and returns a template that finds it in any token. A key's value is represented by its public key
      * or its check value.
      */
-    Template identify(Template object) {
+    Template identify(Template object, boolean byLabel) {
+        long[] names = Arrays.stream(NAMES)
+                .filter(type -> byLabel || type != Cka.CKA_LABEL)
+                .toArray();
         Template.Builder identity =
-                session.read(session.create(object), NAMES).toBuilder().put(Cka.CKA_TOKEN, true);
+                session.read(session.create(object), names).toBuilder().put(Cka.CKA_TOKEN, true);
         AttributeValue value = object.get(Cka.CKA_VALUE);
         if (value != null && !object.contains(Cka.CKA_KEY_TYPE)) {
             identity.put(Cka.CKA_VALUE, value);

@@ -68,15 +68,27 @@ public record KeyFile(SecretBytes pkcs8, List<byte[]> certificates) implements A
                     throw new CliException(
                             ExitCode.AMBIGUOUS, name + " has several private keys: put each in a file of its own");
                 }
-                key = block.type().equals("OPENSSH PRIVATE KEY")
-                        ? ofOpenSsh(block.content(), name)
-                        : key(ASN1Sequence.getInstance(block.content()), block.content(), name, passphrase);
+                key = ofBlock(block, name, passphrase);
             }
         }
         if (key == null) {
             throw noKey(name);
         }
         return new KeyFile(key, List.copyOf(certificates));
+    }
+
+    /** The key in a PEM block, as PKCS#8. */
+    static SecretBytes ofBlock(PemText.Block block, String name, Supplier<SecretBytes> passphrase) {
+        if (block.content().length == 0) {
+            throw noKey(name);
+        }
+        try {
+            return block.type().equals("OPENSSH PRIVATE KEY")
+                    ? ofOpenSsh(block.content(), name)
+                    : key(ASN1Sequence.getInstance(block.content()), block.content(), name, passphrase);
+        } catch (IllegalArgumentException | IllegalStateException | ClassCastException | IndexOutOfBoundsException e) {
+            throw noKey(name);
+        }
     }
 
     /** The key in whichever structure it stands: each begins in its own way. */

@@ -24,16 +24,41 @@ import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.secret.SecretBytes;
 import org.jspecify.annotations.Nullable;
 
-/** Reads a private key and its certificates from a PKCS#12 file (RFC 7292). */
+/** Reads PKCS#12 files (RFC 7292). */
 final class Pkcs12File {
     private static final int LAST_ASCII = 0x7e;
 
     private Pkcs12File() {}
 
-    /** Tries the empty passphrase first: many files have it, and there is no way to pass one as an option. */
+    /** Takes something out of an open file. */
+    interface Reader<T> {
+        T read(KeyStore store, char[] passphrase) throws GeneralSecurityException;
+    }
+
+    /** One private key with its certificates. */
     static KeyFile read(byte[] content, String name, Supplier<SecretBytes> passphrase, @Nullable String entry) {
+        return open(content, name, passphrase, (store, typed) -> {
+            String alias = alias(store, name, entry);
+            if (!(store.getKey(alias, typed) instanceof PrivateKey key)) {
+                throw KeyFile.noKey(name);
+            }
+            return new KeyFile(SecretBytes.adopt(key.getEncoded()), chain(store, alias));
+        });
+    }
+
+    static List<byte[]> chain(KeyStore store, String alias) throws GeneralSecurityException {
+        List<byte[]> certificates = new ArrayList<>();
+        for (Certificate certificate :
+                Objects.requireNonNullElse(store.getCertificateChain(alias), new Certificate[0])) {
+            certificates.add(certificate.getEncoded());
+        }
+        return List.copyOf(certificates);
+    }
+
+    /** Tries the empty passphrase first: many files have it, and there is no way to pass one as an option. */
+    static <T> T open(byte[] content, String name, Supplier<SecretBytes> passphrase, Reader<T> reader) {
         try {
-            return read(content, name, new char[0], entry);
+            return load(content, name, new char[0], reader);
         } catch (HsmException e) {
             if (e.fault() != Fault.PIN_INCORRECT) {
                 throw e;
@@ -41,13 +66,13 @@ final class Pkcs12File {
         }
         char[] typed = Passphrase.characters(passphrase);
         try {
-            return read(content, name, typed, entry);
+            return load(content, name, typed, reader);
         } finally {
             Arrays.fill(typed, '\0');
         }
     }
 
-    private static KeyFile read(byte[] content, String name, char[] passphrase, @Nullable String entry) {
+    private static <T> T load(byte[] content, String name, char[] passphrase, Reader<T> reader) {
         // Java 17 rejects every passphrase that is not ASCII.
         boolean isAscii = CharBuffer.wrap(passphrase).chars().allMatch(character -> character <= LAST_ASCII);
         try {
@@ -55,16 +80,7 @@ final class Pkcs12File {
                     ? KeyStore.getInstance("PKCS12")
                     : KeyStore.getInstance("PKCS12", new BouncyCastleProvider());
             store.load(new ByteArrayInputStream(content), passphrase);
-            String alias = alias(store, name, entry);
-            if (!(store.getKey(alias, passphrase) instanceof PrivateKey key)) {
-                throw KeyFile.noKey(name);
-            }
-            List<byte[]> certificates = new ArrayList<>();
-            for (Certificate certificate :
-                    Objects.requireNonNullElse(store.getCertificateChain(alias), new Certificate[0])) {
-                certificates.add(certificate.getEncoded());
-            }
-            return new KeyFile(SecretBytes.adopt(key.getEncoded()), List.copyOf(certificates));
+            return reader.read(store, passphrase);
         } catch (UnrecoverableKeyException e) {
             throw Passphrase.wrong(name, e);
         } catch (IOException | GeneralSecurityException e) {

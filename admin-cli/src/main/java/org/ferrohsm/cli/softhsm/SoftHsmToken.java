@@ -13,13 +13,15 @@ import java.util.stream.Stream;
 import org.ferrohsm.cli.output.CliException;
 import org.ferrohsm.cli.output.ExitCode;
 import org.ferrohsm.cli.output.PlainText;
+import org.ferrohsm.cli.source.SourceObject;
+import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.secret.SecretBytes;
 
 /** A token's folder: {@code token.object}, and one more file for each object. */
 public final class SoftHsmToken {
     private static final String TOKEN_FILE = "token.object";
     private static final long LABEL = 0x80005349L;
-    private static final long KEY_UNDER_USER_PIN = 0x8000534DL;
+    static final long KEY_UNDER_USER_PIN = 0x8000534DL;
 
     private final Path folder;
     private final ObjectFile header;
@@ -51,7 +53,7 @@ public final class SoftHsmToken {
         if (folders.stream().anyMatch(each -> Files.exists(each.resolve("sqlite3.db")))) {
             throw new CliException(
                     ExitCode.UNSUPPORTED,
-                    "this token uses objectstore.backend = db, and only SoftHSM2's file backend can be imported");
+                    "this token uses objectstore.backend = db, and only SoftHSM2's file backend can be read: `ferrohsm import pkcs11` copies its extractable keys");
         }
         throw new CliException(
                 ExitCode.NOT_FOUND,
@@ -62,15 +64,29 @@ public final class SoftHsmToken {
         return new String(header.byteString(LABEL), StandardCharsets.UTF_8).split("\0", 2)[0].stripTrailing();
     }
 
-    /** The token's key, for the caller to close. */
-    public TokenKey unlock(SecretBytes userPin) {
+    /** Reads all objects. A damaged one is refused, and does not hide the others. */
+    public List<SourceObject> objects(SecretBytes userPin) {
+        try (TokenKey key = unlock(userPin)) {
+            return objectFiles().stream().map(file -> read(file, key)).toList();
+        }
+    }
+
+    private static SourceObject read(Path file, TokenKey key) {
+        try {
+            return SoftHsmObject.read(file.toString(), ObjectFile.read(file), key);
+        } catch (HsmException e) {
+            return SourceObject.unreadable(file.toString(), e);
+        }
+    }
+
+    TokenKey unlock(SecretBytes userPin) {
         return TokenKey.open(header.byteString(KEY_UNDER_USER_PIN), userPin)
                 .orElseThrow(() -> new CliException(
                         ExitCode.PIN_INCORRECT,
                         "this is not the user PIN of the SoftHSM2 token " + PlainText.quoted(label())));
     }
 
-    public List<Path> objectFiles() {
+    private List<Path> objectFiles() {
         return list(folder).stream()
                 .filter(file -> file.toString().endsWith(".object") && !file.endsWith(TOKEN_FILE))
                 .toList();

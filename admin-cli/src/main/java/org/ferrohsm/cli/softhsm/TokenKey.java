@@ -16,7 +16,7 @@ import org.ferrohsm.core.seal.HostJce;
 import org.ferrohsm.core.secret.SecretBytes;
 
 /** The AES key that encrypts the private objects of a SoftHSM2 token. */
-public final class TokenKey implements AutoCloseable {
+final class TokenKey implements AutoCloseable {
     private static final int SALT = 8;
     private static final int BLOCK = 16;
     private static final int KEY = 32;

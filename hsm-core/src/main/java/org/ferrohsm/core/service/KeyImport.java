@@ -32,18 +32,29 @@ public final class KeyImport {
      * @throws org.ferrohsm.core.fault.HsmException WRAPPED_KEY_INVALID if this is no private key that a token can hold
      */
     public KeyPairHandles store(Session session, SecretBytes pkcs8, Template open, Template secret) {
+        Halves halves = halves(mechanisms, pkcs8, open, secret);
+        long privateKey = objects.create(session, halves.privateKey);
+        return new KeyPairHandles(objects.create(session, halves.publicKey), privateKey);
+    }
+
+    /** The templates that create a key pair, and its SubjectPublicKeyInfo. */
+    public record Halves(Template publicKey, Template privateKey, byte[] publicKeyInfo) {}
+
+    /** What {@link #store} would create. */
+    public static Halves halves(MechanismTable mechanisms, SecretBytes pkcs8, Template open, Template secret) {
         long keyType = PrivateKeyFile.keyType(pkcs8);
         KeyCodec codec = mechanisms.codec(keyType);
         NewKey parsed = codec.parse(Cko.CKO_PRIVATE_KEY, pkcs8);
         try {
-            Template privateHalf = half(Cko.CKO_PRIVATE_KEY, keyType, secret, PrivateKeyFile.privateHalf(parsed));
-            Template publicHalf = half(
-                    Cko.CKO_PUBLIC_KEY,
-                    keyType,
-                    open,
-                    PrivateKeyFile.publicHalf(keyType, parsed.attributes(), codec.publicKeyInfo(parsed.attributes())));
-            long privateKey = objects.create(session, privateHalf);
-            return new KeyPairHandles(objects.create(session, publicHalf), privateKey);
+            byte[] info = codec.publicKeyInfo(parsed.attributes());
+            return new Halves(
+                    half(
+                            Cko.CKO_PUBLIC_KEY,
+                            keyType,
+                            open,
+                            PrivateKeyFile.publicHalf(keyType, parsed.attributes(), info)),
+                    half(Cko.CKO_PRIVATE_KEY, keyType, secret, PrivateKeyFile.privateHalf(parsed)),
+                    info);
         } finally {
             parsed.secrets().close();
         }
