@@ -17,6 +17,8 @@ final class Words {
     /** No two words have the same first four letters, so these are enough. */
     private static final int SHORTEST = 4;
 
+    private static final int LONGEST = 8;
+
     private static final List<byte[]> LIST = load();
 
     private Words() {}
@@ -56,10 +58,13 @@ final class Words {
     }
 
     private static int find(byte[] text, int start, int length) {
+        if (length < SHORTEST || length > LONGEST) {
+            return -1;
+        }
         int found = -1;
         for (int number = 0; number < LIST.size(); number++) {
             byte[] word = LIST.get(number);
-            boolean matches = length >= SHORTEST && length <= word.length;
+            boolean matches = length <= word.length;
             for (int i = 0; i < Math.min(length, word.length); i++) {
                 matches &= (text[start + i] | 0x20) == word[i];
             }
