@@ -177,8 +177,9 @@ crowd: | deps  ## checks that others can still work on a token with 100,000 limi
 	@$(MVN) -pl hsm-core -am test -Dtest=CrowdedTokenTest -Dsurefire.failIfNoSpecifiedTests=false \
 		-Dferrohsm.crowd.keys=100000 -Dferrohsm.crowd.calls=10000 -Dferrohsm.crowd.store=sqlite
 
-crash: | deps  ## kills a process under load 2,000 times and checks that nothing was lost (about an hour)
-	@$(MVN) -pl hsm-core -am test -Dtest=CrashTest -Dsurefire.failIfNoSpecifiedTests=false -Dferrohsm.crash.rounds=2000
+crash: | deps  ## kills a process under load ROUNDS times (2,000, about an hour) and checks that nothing was lost; also with STORE=postgres
+	@$(MVN) -pl hsm-core -am test -Dtest=CrashTest -Dsurefire.failIfNoSpecifiedTests=false \
+		-Dferrohsm.crash.rounds=$(or $(ROUNDS),2000) -Dferrohsm.crash.store=$(STORE)
 
 fairness: dist  ## as root: two users sign while a third overuses their daemon for SECONDS (600)
 	@python3 -B interop-tests/fairness/run.py "$(CURDIR)/dist" $(or $(SECONDS),600) $(LOADS)
@@ -198,6 +199,19 @@ service: $(SERVICE_CHECKS)  ## checks the HTTP service from outside; each part i
 $(SERVICE_CHECKS): dist
 	@.ci/provision.sh service
 	@interop-tests/service/run.sh $(@:service-%=%) $(SECONDS)
+
+# Debian's Python has the libraries that provision.sh installs.
+CLUSTER_PYTHON = PYTHONPATH=interop-tests/service:interop-tests/cluster /usr/bin/python3 -B
+.PHONY: cluster cluster-bench
+cluster: dist  ## checks nodes on PostgreSQL from outside, with random faults for SECONDS (600); see docs/cluster.md
+	@.ci/provision.sh cluster
+	@cd interop-tests/cluster/linearizable && go build -buildvcs=false -o "$(CURDIR)/target/cluster/" .
+	@$(CLUSTER_PYTHON) interop-tests/cluster/run.py $(SECONDS:%=--seconds %) $(OUTAGE:%=--outage %) $(ROUNDS:%=--rounds %) $(CHECKS)
+
+cluster-bench: dist  ## compares PostgreSQL with SQLite, and four nodes with one; with MANY=1000000, large tokens instead
+	@.ci/provision.sh cluster bench
+	@$(if $(MANY),$(MVN) -Dmaven.test.skip -Dspotless.check.skip -pl benchmarks -am package)
+	@$(CLUSTER_PYTHON) benchmarks/cluster.py $(SECONDS:%=--seconds %) $(ROUNDS:%=--rounds %) $(MANY:%=--many %)
 
 format: | deps  ## formats the Java sources
 	@$(MVN) -pl '!ferrohsm-bom' spotless:apply

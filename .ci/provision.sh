@@ -4,7 +4,7 @@
 #
 # Installs what the build, the tests and the demo need and this machine lacks. Looks for commands and files first, so that
 # it costs nothing where all is there; runs apt-get only when something is missing and only when it may, and else names
-# the packages. With arguments, looks for those sets only: build demo test fuzz engine image release large packages bench pages seals service.
+# the packages. With arguments, looks for those sets only: build demo test fuzz engine image release large packages bench pages seals service cluster.
 set -u
 
 # set, a command or the pattern of a file, the Debian package that has it
@@ -45,6 +45,14 @@ test  /usr/sbin/setcap libcap2-bin
 test  zsh              zsh
 test  fish             fish
 test  groff            groff
+test  /usr/lib/postgresql/*/bin/initdb postgresql
+cluster /usr/lib/postgresql/*/bin/initdb postgresql
+cluster /usr/sbin/pgbouncer pgbouncer
+cluster /usr/lib/python3/dist-packages/PyKCS11 python3-pykcs11
+cluster /usr/lib/python3/dist-packages/requests python3-requests
+cluster /usr/lib/python3/dist-packages/cryptography python3-cryptography
+cluster openssl        openssl
+cluster go             golang-go
 fuzz  clang            clang
 fuzz  /usr/lib/llvm-*/lib/clang/*/lib/linux/libclang_rt.fuzzer-x86_64.a libclang-rt-dev
 engine docker          docker.io

@@ -27,6 +27,13 @@
       <groupId>org.ferrohsm</groupId>
       <artifactId>hsm-embedded</artifactId>
       <scope>provided</scope>
+      <exclusions>
+        <!-- Applications reach a PostgreSQL store through a daemon, and never hold its credentials. -->
+        <exclusion>
+          <groupId>org.postgresql</groupId>
+          <artifactId>postgresql</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
   </dependencies>
 

@@ -11,12 +11,23 @@
   </parent>
 
   <artifactId>token-store</artifactId>
-  <description>Opaque sealed rows: the store's api, SQLite and in-memory</description>
+  <description>Opaque sealed rows: the store's api, SQLite, PostgreSQL and in-memory</description>
 
   <dependencies>
     <dependency>
       <groupId>org.xerial</groupId>
       <artifactId>sqlite-jdbc</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.postgresql</groupId>
+      <artifactId>postgresql</artifactId>
+    </dependency>
+    <!-- The driver's annotations, which only the compiler needs. -->
+    <dependency>
+      <groupId>org.checkerframework</groupId>
+      <artifactId>checker-qual</artifactId>
+      <version>${checker-qual.version}</version>
+      <scope>provided</scope>
     </dependency>
   </dependencies>
 
@@ -31,6 +42,12 @@
             <goals>
               <goal>test-jar</goal>
             </goals>
+            <configuration>
+              <includes>
+                <include>org/ferrohsm/store/contract/**</include>
+                <include>org/ferrohsm/store/fixture/**</include>
+              </includes>
+            </configuration>
           </execution>
         </executions>
       </plugin>

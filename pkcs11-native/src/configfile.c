@@ -20,7 +20,7 @@ static const char *const others[] = {
 
 static const char *const paths[] = {
     "seal.key.file", "seal.folder", "seal.credentials.folder", "audit.key.folder", "audit.anchor.folder", "audit.anchor.s3.key.file",
-    "serve.folder", "serve.kms.socket"};
+    "node.folder", "serve.folder", "serve.kms.socket"};
 
 /* In every locale of the host: isspace() may take a part of a letter for one. */
 static bool is_blank(char character)

@@ -18,6 +18,7 @@ import org.ferrohsm.cli.output.CliException;
 import org.ferrohsm.cli.output.ExitCode;
 import org.ferrohsm.cli.output.ExitFailure;
 import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.core.text.UrlPasswords;
 import picocli.CommandLine;
 
 /** The ferrohsm command. */
@@ -105,7 +106,12 @@ public final class Main {
                         ? ""
                         : "did you mean " + nearest.stream().limit(2).collect(Collectors.joining(" or ")) + "? ")
                 + "see `" + line.getCommandSpec().qualifiedName() + " --help`";
-        return end(invocation, new ExitFailure(ExitCode.USAGE.code(), null, exception.getMessage() + "; " + advice));
+        return end(
+                invocation,
+                new ExitFailure(
+                        ExitCode.USAGE.code(),
+                        null,
+                        UrlPasswords.hide(String.valueOf(exception.getMessage())) + "; " + advice));
     }
 
     private static int failure(Invocation invocation, Exception exception) {

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Random;
 import java.util.UUID;
 import org.ferrohsm.core.attribute.AttributeSet;
@@ -17,6 +18,7 @@ import org.ferrohsm.core.attribute.SecretAttributes;
 import org.ferrohsm.core.attribute.Template;
 import org.ferrohsm.core.audit.AuditAction;
 import org.ferrohsm.core.audit.AuditEvent;
+import org.ferrohsm.core.boot.HsmRuntime;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Ckk;
 import org.ferrohsm.core.ck.Cko;
@@ -37,14 +39,15 @@ public final class ManyObjects {
 
     private ManyObjects() {}
 
-    /** The part, the store's folder and the number of objects. */
+    /** The part, the store's folder, the number of objects, and optionally another store's URL. */
     public static void main(String[] arguments) throws IOException {
         Path folder = Path.of(arguments[1]);
         int count = Integer.parseInt(arguments[2]);
+        Map<String, String> settings = arguments.length > 3 ? Map.of("store", arguments[3]) : Map.of();
         if (arguments[0].equals("fill")) {
-            fill(folder, count);
+            fill(folder, settings, count);
         } else {
-            ask(folder, count);
+            ask(folder, settings, count);
         }
     }
 
@@ -57,8 +60,8 @@ public final class ManyObjects {
     }
 
     /** Private secret keys in transactions of a thousand, as an import would make them. */
-    private static void fill(Path folder, int count) {
-        try (OpenToken token = new OpenToken(folder, true)) {
+    private static void fill(Path folder, Map<String, String> settings, int count) {
+        try (OpenToken token = new OpenToken(folder, settings, true)) {
             Template template = Template.builder()
                     .put(Cka.CKA_CLASS, Cko.CKO_SECRET_KEY)
                     .put(Cka.CKA_KEY_TYPE, Ckk.CKK_GENERIC_SECRET)
@@ -95,17 +98,17 @@ public final class ManyObjects {
                 identity, 1, attributes, SecretAttributes.of(Cka.CKA_VALUE, SecretBytes.adopt(new byte[32])));
     }
 
-    private static void ask(Path folder, int count) throws IOException {
+    private static void ask(Path folder, Map<String, String> settings, int count) throws IOException {
         long start = System.nanoTime();
-        try (OpenToken token = new OpenToken(folder, false)) {
+        try (OpenToken token = new OpenToken(folder, settings, false)) {
             print("open the store and log in", System.nanoTime() - start, MILLIS, "ms");
             start = System.nanoTime();
             find(token, count / 2);
             print("the first search after the login", System.nanoTime() - start, MILLIS, "ms");
             Random random = new Random(1);
             for (int pass = 0; pass < 2; pass++) {
-                each("a search by CKA_ID", () -> find(token, random.nextInt(count)));
-                each("a search and an attribute of what it finds", () -> {
+                each(token.hsm, "a search by CKA_ID", () -> find(token, random.nextInt(count)));
+                each(token.hsm, "a search and an attribute of what it finds", () -> {
                     long found = find(token, random.nextInt(count));
                     token.hsm.objects().read(token.session, found, Cka.CKA_LABEL);
                 });
@@ -115,16 +118,28 @@ public final class ManyObjects {
             int listed = token.hsm.objects().search(token.session, Template.EMPTY).length;
             print("a search for all " + listed, System.nanoTime() - start, MILLIS, "ms");
             memory("memory of the process at most, then");
+            start = System.nanoTime();
+            long verified = token.hsm.health().tokens().get(0).objects();
+            print("verifying all " + verified, System.nanoTime() - start, MILLIS, "ms");
+            start = System.nanoTime();
+            UUID id = token.session.access().token();
+            token.hsm.store().read(tx -> {
+                tx.findObjects(id, Map.of(), 0, BATCH).forEach(found -> tx.object(id, found.id()));
+                return true;
+            });
+            print("    with a query for each, estimated", (System.nanoTime() - start) / BATCH * verified, MILLIS, "ms");
         }
     }
 
     /** By the clock, and by what the thread took of a processor: others may want it too. */
-    private static void each(String what, Runnable question) {
+    private static void each(HsmRuntime hsm, String what, Runnable question) {
         ThreadMXBean threads = ManagementFactory.getThreadMXBean();
         long start = System.nanoTime();
         long processor = threads.getCurrentThreadCpuTime();
         for (int i = 0; i < QUESTIONS; i++) {
+            hsm.beginCall();
             question.run();
+            hsm.endCall();
         }
         long busy = threads.getCurrentThreadCpuTime() - processor;
         print(what, (System.nanoTime() - start) / QUESTIONS, MICROS, "us");

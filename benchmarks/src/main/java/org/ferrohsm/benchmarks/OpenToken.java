@@ -38,12 +38,8 @@ final class OpenToken implements AutoCloseable {
         this(newFolder(), Map.of(setting, value), true);
     }
 
-    /** With the store in a folder, which is made if {@code isNew}. */
-    OpenToken(Path folder, boolean isNew) {
-        this(folder, Map.of(), isNew);
-    }
-
-    private OpenToken(Path folder, Map<String, String> settings, boolean isNew) {
+    /** With the store in a folder, unless the settings name another. The token is made if {@code isNew}. */
+    OpenToken(Path folder, Map<String, String> settings, boolean isNew) {
         hsm = HsmRuntime.open(HsmConfig.load(
                 Map.of("HOME", folder.toString(), "FERROHSM_STORE", "sqlite:" + folder.resolve("store.db")), settings));
         application = hsm.newApplication("benchmark");

@@ -116,7 +116,10 @@ class ArchitectureTest {
                 .resideInAPackage("org.ferrohsm.core..")
                 .should()
                 .dependOnClassesThat(are(resideInAnyPackage(
-                        "org.ferrohsm.store.sqlite..", "org.ferrohsm.store.memory..", "org.ferrohsm.store.support..")))
+                        "org.ferrohsm.store.sqlite..",
+                        "org.ferrohsm.store.memory..",
+                        "org.ferrohsm.store.postgres..",
+                        "org.ferrohsm.store.support..")))
                 .check(CLASSES);
     }
 
@@ -177,7 +180,8 @@ class ArchitectureTest {
 
     @Test
     void each_library_has_its_room() {
-        confine("java.sql..", "org.ferrohsm.cli.nss..", "org.ferrohsm.store.sqlite..");
+        confine("java.sql..", "org.ferrohsm.cli.nss..", "org.ferrohsm.store.sqlite..", "org.ferrohsm.store.postgres..");
+        confine("org.postgresql..", "org.ferrohsm.store.postgres..");
         confine("org.sqlite..", "org.ferrohsm.store.sqlite..");
         confine("picocli..", "org.ferrohsm.cli..");
         confine(

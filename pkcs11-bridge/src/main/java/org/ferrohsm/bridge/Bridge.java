@@ -73,7 +73,7 @@ public final class Bridge {
             }
             in.request(call);
             WireWriter out = WireWriter.answer(buffer, call, in.givesBack());
-            handlers.of(call).handle(library, in, out);
+            library.serve(handlers.of(call), in, out);
             return length(out, out.end());
         } catch (HsmException e) {
             library.failed(e);

@@ -4,38 +4,91 @@ package org.ferrohsm.store;
 
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Consumer;
+import org.ferrohsm.store.api.Migration;
+import org.ferrohsm.store.api.Node;
+import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.TokenStore;
 import org.ferrohsm.store.memory.MemoryStore;
+import org.ferrohsm.store.postgres.PostgresMaintenance;
+import org.ferrohsm.store.postgres.PostgresStore;
 import org.ferrohsm.store.sqlite.SqliteStore;
 
 /** Opens stores by their URL, so that the rest of FerroHSM needs to know no implementation. */
 public final class Stores {
     private static final String SQLITE = "sqlite:";
     private static final String MEMORY = "memory:";
-    private static final String SUPPORTED = "use sqlite:PATH or memory:";
+    private static final String SUPPORTED = "use sqlite:PATH, postgres://HOST/DATABASE or memory:";
 
     private Stores() {}
 
+    /** Whether a URL names a store on a database server. */
+    public static boolean isRemote(String url) {
+        return url.startsWith("postgres://") || url.startsWith("postgresql://");
+    }
+
     /**
-     * Opens a store, making it if need be. {@code sqlite:PATH} takes PATH literally: nothing is decoded or expanded.
-     * {@code memory:} is a new store each time.
+     * Opens a store on this machine, making it if need be. {@code sqlite:PATH} takes PATH literally: nothing is decoded or
+     * expanded. {@code memory:} is a new store each time.
      *
-     * @throws IllegalArgumentException if the URL is of no known form
-     * @throws org.ferrohsm.store.api.StoreException if the store cannot be opened
+     * @throws IllegalArgumentException if the URL has no known form
+     * @throws StoreException if the store cannot be opened
      */
     public static TokenStore open(String url) {
+        return url.equals(MEMORY) ? new MemoryStore() : SqliteStore.open(file(url));
+    }
+
+    /** The same for a {@linkplain #isRemote remote} store. */
+    public static TokenStore connect(String url, Node node) {
+        if (Stores.class.getResource("/org/postgresql/Driver.class") == null) {
+            throw new IllegalArgumentException(
+                    "Java applications reach a PostgreSQL store through a daemon; start `ferrohsm daemon` and set mode = daemon.");
+        }
+        return PostgresStore.open(url, node);
+    }
+
+    /**
+     * Creates a store's tables, or brings them to the current format.
+     *
+     * @param roles database roles that get the rights of a node
+     * @param beforeUpgrade reads the entries of a store in an older format, and throws if it must not be changed
+     */
+    public static Migration migrate(String url, List<String> roles, Consumer<StoreReader> beforeUpgrade) {
+        if (isRemote(url)) {
+            return PostgresMaintenance.migrate(url, roles, beforeUpgrade);
+        }
+        if (!roles.isEmpty()) {
+            throw new IllegalArgumentException("Only a PostgreSQL store has roles; leave out --grant.");
+        }
+        return SqliteStore.migrate(file(url));
+    }
+
+    /** Fails with {@link StoreException.Kind#BUSY} if any process has the store open. */
+    public static void requireUnused(String url) {
+        if (isRemote(url)) {
+            PostgresMaintenance.requireUnused(url);
+        } else {
+            SqliteStore.requireUnused(file(url));
+        }
+    }
+
+    private static Path file(String url) {
         if (url.equals(MEMORY)) {
-            return new MemoryStore();
+            throw new IllegalArgumentException(
+                    "A store in memory ends with its process; name a SQLite or PostgreSQL store.");
         }
         if (!url.startsWith(SQLITE)) {
-            throw new IllegalArgumentException("Unknown store type \"" + url + "\"; " + SUPPORTED + ".");
+            // The rest of a mistyped database URL might contain a password.
+            throw new IllegalArgumentException(
+                    "Unknown store type \"" + url.replaceFirst("(?s)([:=]).+", "$1...") + "\"; " + SUPPORTED + ".");
         }
         String path = url.substring(SQLITE.length());
         if (path.isEmpty()) {
             throw new IllegalArgumentException("\"" + url + "\" has no path; " + SUPPORTED + ".");
         }
         try {
-            return SqliteStore.open(Path.of(path));
+            return Path.of(path);
         } catch (InvalidPathException e) {
             throw new IllegalArgumentException("\"" + url + "\" has an invalid path; " + SUPPORTED + ".", e);
         }

@@ -57,7 +57,7 @@ class StoresTest {
                 "",
                 "sqlite",
                 "SQLITE:x",
-                "postgres://host/db",
+                "mysql://host/db",
                 "/path/only",
                 "memory",
                 "memory:x",

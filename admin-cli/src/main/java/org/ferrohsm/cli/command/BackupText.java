@@ -12,7 +12,10 @@ final class BackupText {
     private BackupText() {}
 
     static String contents(Manifest backup) {
-        BackupContents contents = backup.contents();
+        return contents(backup.contents());
+    }
+
+    static String contents(BackupContents contents) {
         return Plural.of(contents.tokens(), "token") + " with " + Plural.of(contents.objects(), "object") + " and "
                 + Plural.of(contents.records(), "audit record");
     }

@@ -203,6 +203,7 @@ public final class FerroHsm {
         nouns.put(
                 BackupCommand.class,
                 run -> List.of(new BackupCreate(run), new BackupVerify(run), new BackupRestore(run)));
+        nouns.put(StoreCommand.class, run -> List.of(new StoreStatus(run), new StoreCopy(run), new StoreMigrate(run)));
         nouns.put(
                 ImportCommand.class,
                 run -> List.of(

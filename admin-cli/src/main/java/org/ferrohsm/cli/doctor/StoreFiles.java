@@ -50,7 +50,9 @@ public final class StoreFiles {
     public List<Finding> findings() {
         List<Finding> findings = new ArrayList<>();
 
-        if (!config.store().startsWith(SQLITE)) {
+        if (config.isStoreRemote()) {
+            findings.addAll(connection());
+        } else if (!config.store().startsWith(SQLITE)) {
             findings.add(Finding.warning(
                     "store",
                     config.store() + " disappears when its process ends",
@@ -88,6 +90,23 @@ public final class StoreFiles {
             // The check of the store reports this.
             return false;
         }
+    }
+
+    private List<Finding> connection() {
+        List<Finding> findings = new ArrayList<>();
+        if (config.store().matches(".*[?&]sslmode=(require|disable).*")) {
+            findings.add(Finding.warning(
+                    "database",
+                    "the server's certificate is not checked, so an impostor could hide that a key was destroyed",
+                    "remove sslmode from the store's URL, and set sslrootcert"));
+        }
+        if (config.store().contains("accept-loss=true")) {
+            findings.add(Finding.warning(
+                    "database",
+                    "the store is used even if it has lost commits",
+                    "remove accept-loss from the store's URL"));
+        }
+        return findings;
     }
 
     private Path database() {

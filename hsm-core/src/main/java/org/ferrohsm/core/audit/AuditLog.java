@@ -344,17 +344,16 @@ public final class AuditLog implements AutoCloseable {
 
     private void create() {
         List<Path> written = new ArrayList<>(1);
-        boolean done = false;
         try {
             store.write(tx -> {
                 createIn(tx, written);
                 return true;
             });
-            done = true;
-        } finally {
-            if (!done) {
+        } catch (RuntimeException e) {
+            if (!StoreException.isInDoubt(e)) {
                 written.forEach(VerificationKey::delete);
             }
+            throw e;
         }
     }
 

@@ -9,6 +9,8 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.LongSupplier;
+import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.store.api.StoreException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -188,6 +190,10 @@ public final class UsageLeases {
             long last = log.append(events) + events.size() - 1;
             done = true;
             return last;
+        } catch (HsmException e) {
+            // A lease that stays open still bounds its uses, but one that is closed twice damages the log.
+            done = StoreException.isInDoubt(e);
+            throw e;
         } finally {
             if (!done) {
                 unrecorded.addAll(ended);

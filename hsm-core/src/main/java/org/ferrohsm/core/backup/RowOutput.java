@@ -5,15 +5,14 @@ package org.ferrohsm.core.backup;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Map;
 import java.util.UUID;
 import org.ferrohsm.core.audit.AuditSource;
 import org.ferrohsm.core.audit.Segments;
 import org.ferrohsm.store.api.AuditRow;
 import org.ferrohsm.store.api.IndexColumn;
-import org.ferrohsm.store.api.ObjectPosition;
 import org.ferrohsm.store.api.ObjectRow;
 import org.ferrohsm.store.api.Scopes;
 import org.ferrohsm.store.api.StoreReader;
@@ -27,11 +26,6 @@ final class RowOutput {
     static final int OBJECT = 3;
     static final int LOG = 4;
     static final int RECORD = 5;
-
-    /** What belongs to the log: its keys above all, which would let a backup's reader write it anew. */
-    private static final String OF_THE_LOG = "audit.";
-
-    private static final int PAGE = 500;
 
     private final DataOutputStream out;
     private final Progress progress;
@@ -67,7 +61,8 @@ final class RowOutput {
 
     private void entries(StoreReader tx, UUID scope) throws IOException {
         for (String name : tx.entryNames(scope)) {
-            if (!scope.equals(Scopes.STORE) || !name.startsWith(OF_THE_LOG)) {
+            // The log's keys would let a backup's reader rewrite it.
+            if (!Scopes.belongsToLog(scope, name)) {
                 out.writeByte(ENTRY);
                 id(scope);
                 bytes(name.getBytes(StandardCharsets.UTF_8));
@@ -83,15 +78,13 @@ final class RowOutput {
         bytes(token.sealed());
         step();
         entries(tx, token.id());
-        long after = 0;
-        List<ObjectPosition> page;
-        do {
-            page = tx.findObjects(token.id(), Map.of(), after, PAGE);
-            for (ObjectPosition position : page) {
-                after = position.position();
-                object(tx.object(token.id(), position.id()).orElseThrow());
+        tx.forEachObject(token.id(), row -> {
+            try {
+                object(row);
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
             }
-        } while (page.size() == PAGE);
+        });
     }
 
     private void object(ObjectRow row) throws IOException {

@@ -12,7 +12,6 @@ import org.ferrohsm.core.anchor.AnchorSettings;
 import org.ferrohsm.core.audit.Anchoring;
 import org.ferrohsm.core.audit.LeaseTerms;
 import org.ferrohsm.core.engine.Engines;
-import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.policy.GcmIv;
 import org.ferrohsm.core.policy.Profile;
@@ -22,9 +21,7 @@ import org.ferrohsm.core.seal.provider.AllowedSeals;
 import org.ferrohsm.core.seal.provider.SealProviders;
 import org.ferrohsm.core.seal.provider.SealSettings;
 import org.ferrohsm.core.seal.provider.Unsealer;
-import org.ferrohsm.core.token.Transactions;
 import org.ferrohsm.store.Stores;
-import org.ferrohsm.store.api.StoreException;
 import org.ferrohsm.store.api.TokenStore;
 import org.jspecify.annotations.Nullable;
 
@@ -73,6 +70,22 @@ public final class HsmConfig {
     /** The store's URL. */
     public String store() {
         return value(ConfigKey.STORE);
+    }
+
+    /** Whether the store is on a database server. */
+    public boolean isStoreRemote() {
+        return Stores.isRemote(store());
+    }
+
+    /** Where the daemon writes a backup before its client fetches it. */
+    Path stagingFolder() {
+        return isStoreRemote()
+                ? nodeFolder()
+                : storeFile().orElseGet(this::sealKeyFile).toAbsolutePath().resolveSibling("");
+    }
+
+    Path nodeFolder() {
+        return path(ConfigKey.NODE_FOLDER);
     }
 
     /** The file that has the store, empty for a store that is in none. */
@@ -283,12 +296,6 @@ public final class HsmConfig {
     }
 
     TokenStore openStore() {
-        try {
-            return Stores.open(store());
-        } catch (IllegalArgumentException e) {
-            throw Fault.ARGUMENTS_BAD.because(String.valueOf(e.getMessage()), e);
-        } catch (StoreException e) {
-            throw Transactions.fault(e);
-        }
+        return StoreOpener.open(this, Machine.clock(), System::nanoTime);
     }
 }

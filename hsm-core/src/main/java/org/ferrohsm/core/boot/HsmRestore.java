@@ -39,6 +39,7 @@ import org.ferrohsm.core.seal.SealKeySource;
 import org.ferrohsm.core.token.StateRoot;
 import org.ferrohsm.core.token.Transactions;
 import org.ferrohsm.store.api.Scopes;
+import org.ferrohsm.store.api.StoreException;
 import org.ferrohsm.store.api.StoreWriter;
 import org.ferrohsm.store.api.TokenRow;
 import org.ferrohsm.store.api.TokenStore;
@@ -89,6 +90,10 @@ public final class HsmRestore {
             Restored restored = new Transactions(store).write(tx -> restore(tx, store, backup, manifest, written));
             done = true;
             return restored;
+        } catch (RuntimeException e) {
+            // The new log may exist, and could never be verified without these files.
+            done = StoreException.isInDoubt(e);
+            throw e;
         } finally {
             if (!done) {
                 written.forEach(HsmRestore::remove);

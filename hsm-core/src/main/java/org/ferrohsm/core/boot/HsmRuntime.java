@@ -184,12 +184,7 @@ public final class HsmRuntime implements AutoCloseable {
         seals = new SealService(store, root, config.seals(), governed, audit);
         backups =
                 new BackupService(store, root, stateRoot, random, checkpoints, StoreConsent.toBackup(governed, audit));
-        stagedBackups = new StagedBackups(
-                backups,
-                config.storeFile()
-                        .orElseGet(config::sealKeyFile)
-                        .toAbsolutePath()
-                        .resolveSibling(""));
+        stagedBackups = new StagedBackups(backups, config.stagingFolder());
         clientServices = new LazyClientServices(() -> ClientServices.of(this, governed, directory, gate, leases, time));
         worker = new AuditWorker(checkpoints, anchoring, audit);
     }
@@ -228,7 +223,7 @@ public final class HsmRuntime implements AutoCloseable {
             Clock clock,
             LongSupplier nanos,
             Function<Profile, Policy> policies) {
-        TokenStore store = config.openStore();
+        TokenStore store = StoreOpener.open(config, clock, nanos);
         boolean opened = false;
         try {
             RootKey root = RootKey.open(store, seals, new Engines().random());
@@ -300,6 +295,15 @@ public final class HsmRuntime implements AutoCloseable {
 
     public TokenStore store() {
         return store;
+    }
+
+    /** See {@link TokenStore#beginCall}. */
+    public void beginCall() {
+        store.beginCall();
+    }
+
+    public void endCall() {
+        store.endCall();
     }
 
     public AuditLog auditLog() {

@@ -30,6 +30,7 @@ import org.ferrohsm.core.token.Identities;
 import org.ferrohsm.core.token.ObjectRef;
 import org.ferrohsm.core.token.Role;
 import org.ferrohsm.core.token.TokenAccess;
+import org.ferrohsm.core.token.Transactions;
 import org.jspecify.annotations.Nullable;
 
 /** Object management (PKCS#11 3.2 section 5.7). Every method throws {@link HsmException} with the function's codes. */
@@ -114,7 +115,7 @@ public final class ObjectService {
         try {
             return access.open(handle, Fault.OBJECT_HANDLE_INVALID);
         } catch (HsmException e) {
-            if (e.fault() == Fault.DEVICE_ERROR) {
+            if (Transactions.isDamagedRow(e)) {
                 return null;
             }
             throw e;

@@ -37,7 +37,8 @@ public final class StagedBackups {
     public long create(Application application) {
         try {
             FileChannel file = FileChannel.open(
-                    Files.createTempFile(folder, "backup", null),
+                    Files.createTempFile(
+                            Files.isDirectory(folder) ? folder : Files.createDirectories(folder), "backup", null),
                     StandardOpenOption.READ,
                     StandardOpenOption.WRITE,
                     StandardOpenOption.DELETE_ON_CLOSE);

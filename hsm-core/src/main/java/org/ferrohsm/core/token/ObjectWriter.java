@@ -69,8 +69,8 @@ public final class ObjectWriter {
         slots.requireSame(tx, keys.token(), keys.initialisation());
         for (ObjectRow row : rows) {
             StoredBytes.charge(tx, row, quota);
-            tx.insertObject(row);
         }
+        tx.insertObjects(List.of(rows));
         return event.token(keys.token()).stateRoot(stateRoot.added(tx, keys.token(), rows));
     }
 

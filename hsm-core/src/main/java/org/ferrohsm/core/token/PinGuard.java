@@ -35,6 +35,7 @@ public final class PinGuard {
     private final PinKdf kdf;
     private final int limit;
     private final Clock clock;
+    private final PinQueues queues = new PinQueues();
 
     /** A new PIN, hashed already: {@link #setPin} only writes it down. */
     public record NewPin(UUID token, Holder holder, byte[] wrapped) {}
@@ -66,11 +67,15 @@ public final class PinGuard {
         if (holder.isNamed() && !status(token, holder).initialized()) {
             throw kdf.refuse(pin);
         }
+        return queues.inTurn(token, holder, user.account(), turn -> attempt(token, holder, pin, user, turn));
+    }
+
+    private SecretBytes attempt(UUID token, Holder holder, SecretBytes pin, Quota user, PinQueues.Turn turn) {
         while (true) {
             byte[] wrapped = reserve(token, holder, user);
             SecretBytes tokenKey;
             try {
-                tokenKey = kdf.unwrap(pin, wrapped, associated(token, holder));
+                tokenKey = turn.unwrap(pin, wrapped, () -> kdf.unwrap(pin, wrapped, associated(token, holder)));
             } catch (HsmException e) {
                 beginPause(token, holder, user);
                 throw e;

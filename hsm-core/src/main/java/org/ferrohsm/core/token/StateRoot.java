@@ -3,11 +3,11 @@
 package org.ferrohsm.core.token;
 
 import java.security.SecureRandom;
-import java.util.List;
-import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
@@ -17,7 +17,6 @@ import org.ferrohsm.core.seal.RootKey;
 import org.ferrohsm.core.seal.RootLabel;
 import org.ferrohsm.core.secret.SecretBytes;
 import org.ferrohsm.store.api.IndexColumn;
-import org.ferrohsm.store.api.ObjectPosition;
 import org.ferrohsm.store.api.ObjectRow;
 import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.StoreWriter;
@@ -30,7 +29,6 @@ import org.ferrohsm.store.api.StoreWriter;
  * saw sums could look for another set of old rows with the same one (docs/adr/0004-state-root.md).
  */
 public final class StateRoot {
-    private static final int PAGE = 500;
 
     private final RootKey root;
     private final SecureRandom random;
@@ -104,18 +102,12 @@ public final class StateRoot {
     }
 
     private long verify(StoreReader reader, UUID token, Consumer<ObjectRow> visitor) {
-        StateRow found = StateRow.EMPTY;
-        long after = 0;
-        List<ObjectPosition> page;
-        do {
-            page = reader.findObjects(token, Map.of(), after, PAGE);
-            for (ObjectPosition position : page) {
-                after = position.position();
-                ObjectRow row = reader.object(token, position.id()).orElseThrow(() -> differs(token));
-                found = found.plus(code(row)).next(1);
-                visitor.accept(row);
-            }
-        } while (page.size() == PAGE);
+        AtomicReference<StateRow> sum = new AtomicReference<>(StateRow.EMPTY);
+        reader.forEachObject(token, row -> {
+            sum.updateAndGet(before -> before.plus(code(row)).next(1));
+            visitor.accept(row);
+        });
+        StateRow found = Objects.requireNonNull(sum.get());
         if (!found.sameObjects(read(reader, token))) {
             throw differs(token);
         }

@@ -301,7 +301,7 @@ public final class TokenAccess implements AutoCloseable {
         try {
             return cache.get(id, keys());
         } catch (HsmException e) {
-            if (e.fault() == Fault.DEVICE_ERROR && damaged.add(id)) {
+            if (Transactions.isDamagedRow(e) && damaged.add(id)) {
                 writer.recordDamage(actor(), token, id);
             }
             throw e;

@@ -67,12 +67,17 @@ public final class Transactions {
         }
     }
 
+    /** Whether a row was read and is not as it was written. A store that cannot be reached says nothing about its rows. */
+    public static boolean isDamagedRow(HsmException failure) {
+        return failure.fault() == Fault.DEVICE_ERROR && !(failure.getCause() instanceof StoreException);
+    }
+
     /** What a failure of the store means to a caller. */
     public static HsmException fault(StoreException failure) {
         Fault fault = switch (failure.kind()) {
             case FULL -> Fault.DEVICE_MEMORY;
             case CLOSED -> Fault.CRYPTOKI_NOT_INITIALIZED;
-            case DAMAGED, INACCESSIBLE, BUSY, CONFLICT -> Fault.DEVICE_ERROR;
+            case DAMAGED, INACCESSIBLE, BUSY, CONFLICT, IN_DOUBT -> Fault.DEVICE_ERROR;
         };
         return fault.because(String.valueOf(failure.getMessage()), failure);
     }

@@ -25,6 +25,7 @@ import org.ferrohsm.core.audit.AuditRecord;
 import org.ferrohsm.core.audit.VerifyReport;
 import org.ferrohsm.core.boot.HsmAudit;
 import org.ferrohsm.core.boot.HsmConfig;
+import org.ferrohsm.store.fixture.PostgresServer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -37,6 +38,8 @@ import org.junit.jupiter.api.io.TempDir;
 class CrashTest {
     private static final int ROUNDS = Integer.getInteger("ferrohsm.crash.rounds", 20);
 
+    private static final boolean ON_POSTGRES = "postgres".equals(System.getProperty("ferrohsm.crash.store"));
+
     /** Each round verifies the whole log, which grows by some hundred records a round. */
     private static final int ROUNDS_PER_STORE = 200;
 
@@ -45,6 +48,8 @@ class CrashTest {
 
     /** Of the store at hand. */
     private Path folder = Path.of("");
+
+    private String store = "";
 
     @Test
     @SuppressWarnings("SystemOut")
@@ -56,7 +61,8 @@ class CrashTest {
             if (round % ROUNDS_PER_STORE == 0) {
                 System.out.println("crash: " + round + " of " + ROUNDS + " rounds");
                 folder = Files.createDirectory(stores.resolve("from-" + round));
-                try (HsmFixture fixture = LoadChild.open(folder, "lease")) {
+                store = ON_POSTGRES ? PostgresServer.shared().newStore() : "sqlite:" + folder.resolve("store.db");
+                try (HsmFixture fixture = LoadChild.open(folder, "lease", store)) {
                     fixture.newToken("crash");
                 }
                 next = count();
@@ -74,7 +80,7 @@ class CrashTest {
 
     /** Lets a process work until it has told of so many results, kills it, and gives how often it told of what. */
     private Map<String, Long> killed(String mode, int results) throws IOException, InterruptedException {
-        Process child = ChildJvm.start(LoadChild.class, folder.toString(), mode);
+        Process child = ChildJvm.start(LoadChild.class, folder.toString(), mode, store);
         Map<String, Long> told = new HashMap<>();
         try (BufferedReader lines = new BufferedReader(new InputStreamReader(child.getInputStream(), US_ASCII))) {
             int seen = 0;
@@ -148,7 +154,6 @@ class CrashTest {
     }
 
     private HsmConfig config() {
-        return HsmConfig.load(
-                Map.of("HOME", folder.toString(), "FERROHSM_STORE", "sqlite:" + folder.resolve("store.db")));
+        return HsmConfig.load(Map.of("HOME", folder.toString(), "FERROHSM_STORE", store));
     }
 }

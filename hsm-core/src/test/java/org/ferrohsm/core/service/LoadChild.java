@@ -23,9 +23,9 @@ final class LoadChild {
 
     private LoadChild() {}
 
-    /** Arguments: the folder, {@code lease} or {@code per-use}. */
+    /** Arguments: the folder, {@code lease} or {@code per-use}, the store's URL. */
     public static void main(String[] arguments) throws InterruptedException {
-        HsmFixture fixture = open(Path.of(arguments[0]), arguments[1]);
+        HsmFixture fixture = open(Path.of(arguments[0]), arguments[1], arguments[2]);
         List<Thread> threads = new ArrayList<>();
         for (int i = 0; i < THREADS; i++) {
             Session session = i == 0 ? fixture.login(0) : fixture.open(0);
@@ -38,8 +38,9 @@ final class LoadChild {
         }
     }
 
-    static HsmFixture open(Path folder, String mode) {
-        return new HsmFixture(folder, Map.of("audit.mode", mode, "audit.lease.uses", Integer.toString(LEASE_USES)));
+    static HsmFixture open(Path folder, String mode, String store) {
+        return new HsmFixture(
+                folder, Map.of("store", store, "audit.mode", mode, "audit.lease.uses", Integer.toString(LEASE_USES)));
     }
 
     private static void work(HsmFixture fixture, Session session) {

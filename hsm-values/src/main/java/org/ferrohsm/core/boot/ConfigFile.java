@@ -6,6 +6,7 @@ import java.util.EnumMap;
 import java.util.Map;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.text.Setting;
+import org.ferrohsm.core.text.UrlPasswords;
 
 /** Reads {@code key = value} lines; {@code #} begins a comment. */
 final class ConfigFile {
@@ -35,7 +36,7 @@ final class ConfigFile {
                         where + " has a no-break space, probably copied from a web page: retype the line");
             }
             if (setting.key().isEmpty()) {
-                throw Fault.ARGUMENTS_BAD.because(where + " is not \"key = value\": " + line);
+                throw Fault.ARGUMENTS_BAD.because(where + " is not \"key = value\": " + UrlPasswords.hide(line));
             }
             ConfigKey key = key(where, setting.key());
             if (values.put(key, new Line(where, setting)) != null) {
@@ -59,8 +60,8 @@ final class ConfigFile {
                 nearest = key;
             }
         }
-        throw Fault.ARGUMENTS_BAD.because(
-                where + " has the unknown key \"" + name + "\"; did you mean \"" + nearest.key() + "\"?");
+        throw Fault.ARGUMENTS_BAD.because(where + " has the unknown key \"" + UrlPasswords.hide(name)
+                + "\"; did you mean \"" + nearest.key() + "\"?");
     }
 
     /** Levenshtein distance. */

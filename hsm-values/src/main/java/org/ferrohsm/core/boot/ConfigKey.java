@@ -4,7 +4,10 @@ package org.ferrohsm.core.boot;
 
 /** Every key of the configuration file, its default and what it means. */
 public enum ConfigKey {
-    STORE("store", "sqlite:${data}/store.db", "Where tokens are stored: sqlite:PATH or memory:."),
+    STORE(
+            "store",
+            "sqlite:${data}/store.db",
+            "Where tokens are stored: sqlite:PATH, postgres://HOST/DATABASE or memory:."),
     SEAL_KEY_FILE(
             "seal.key.file",
             "${config}/seal.key",
@@ -90,6 +93,10 @@ public enum ConfigKey {
             "What a program that needs approval is doing. Approvers see it as the program's own claim."
                     + " FERROHSM_PURPOSE sets it for one run."),
     NODE("node", "${host}", "The name of this machine in audit records."),
+    NODE_FOLDER(
+            "node.folder",
+            "${data}",
+            "Where a node of a PostgreSQL store keeps its own files: used IVs, and backups that are being written."),
     MODE(
             "mode",
             "auto",

@@ -14,6 +14,7 @@ import java.util.stream.Collectors;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.text.Setting;
+import org.ferrohsm.core.text.UrlPasswords;
 
 /**
  * Which files a configuration means. {@code ~/} is the home folder. A path that is not absolute would be another file in each
@@ -27,6 +28,7 @@ final class Places {
             ConfigKey.AUDIT_KEY_FOLDER,
             ConfigKey.AUDIT_ANCHOR_FOLDER,
             ConfigKey.AUDIT_ANCHOR_S3_KEY_FILE,
+            ConfigKey.NODE_FOLDER,
             ConfigKey.DAEMON_SOCKET,
             ConfigKey.SERVE_FOLDER,
             ConfigKey.SERVE_KMS_SOCKET);
@@ -69,6 +71,10 @@ final class Places {
             String path = value.substring(SQLITE.length());
             String before = written.startsWith(SQLITE) ? written.substring(SQLITE.length()) : path;
             return SQLITE + path(wording, before, wording.isInFile() ? Setting.value(path) : path);
+        }
+        if (key == ConfigKey.STORE && UrlPasswords.occurIn(written)) {
+            throw wording.refuse(
+                    "has a password in the store's URL, where messages and logs would show it: put it in a file, and add the option password-file=PATH");
         }
         if (key == ConfigKey.AUDIT_ANCHORS) {
             return Arrays.stream(value.split("\\s+", -1))

@@ -5,6 +5,7 @@ package org.ferrohsm.bridge.handler;
 import java.util.OptionalLong;
 import org.ferrohsm.core.admin.Administration;
 import org.ferrohsm.core.admin.local.LocalAdministration;
+import org.ferrohsm.core.boot.HsmRuntime;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.quota.RunningCall;
@@ -20,6 +21,8 @@ import org.ferrohsm.core.service.SessionService;
 import org.ferrohsm.core.service.SlotService;
 import org.ferrohsm.core.session.Application;
 import org.ferrohsm.core.session.Session;
+import org.ferrohsm.wire.WireReader;
+import org.ferrohsm.wire.WireWriter;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -60,6 +63,22 @@ public final class Library {
         running = null;
         notifyAll();
         ended.end();
+    }
+
+    /** Runs one call, during which a remote store is asked for changes only once. */
+    public void serve(Handler handler, WireReader in, WireWriter out) {
+        Attachment now = running;
+        if (now == null || now.whileSealed().isPresent()) {
+            handler.handle(this, in, out);
+            return;
+        }
+        HsmRuntime runtime = now.runtime();
+        runtime.beginCall();
+        try {
+            handler.handle(this, in, out);
+        } finally {
+            runtime.endCall();
+        }
     }
 
     /** Keeps why a call failed, for who asks next. */

@@ -21,7 +21,9 @@ public class StoreException extends RuntimeException {
         /** The store has been closed. */
         CLOSED,
         /** The row is not as the caller assumed. */
-        CONFLICT
+        CONFLICT,
+        /** The connection failed during a commit, which may or may not have happened. */
+        IN_DOUBT
     }
 
     private final Kind kind;
@@ -30,6 +32,14 @@ public class StoreException extends RuntimeException {
     public StoreException(Kind kind, String message, @Nullable Throwable cause) {
         super(message, cause);
         this.kind = kind;
+    }
+
+    /** Whether {@code failure} was caused by a commit that may have happened, and so must not be repeated or cleaned up. */
+    public static boolean isInDoubt(Throwable failure) {
+        Throwable cause = failure.getCause();
+        return failure instanceof StoreException store
+                ? store.kind == Kind.IN_DOUBT
+                : cause != null && isInDoubt(cause);
     }
 
     /** What kind of failure this is. */

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.UUID;
+import java.util.function.Consumer;
 
 /** Reads inside one transaction. Byte arrays returned belong to the caller. */
 public interface StoreReader {
@@ -35,6 +36,20 @@ public interface StoreReader {
      * repeat nothing.
      */
     List<ObjectPosition> findObjects(UUID token, Map<IndexColumn, byte[]> equals, long after, int limit);
+
+    /** Visits all objects of a token in the order of their creation, holding only a few in memory. */
+    default void forEachObject(UUID token, Consumer<ObjectRow> visitor) {
+        int limit = 500;
+        long after = 0;
+        List<ObjectPosition> page;
+        do {
+            page = findObjects(token, Map.of(), after, limit);
+            for (ObjectPosition found : page) {
+                after = found.position();
+                object(token, found.id()).ifPresent(visitor);
+            }
+        } while (page.size() == limit);
+    }
 
     /** How many objects a token holds. */
     long countObjects(UUID token);

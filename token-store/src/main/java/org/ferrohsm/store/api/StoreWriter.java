@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.store.api;
 
+import java.util.List;
 import java.util.UUID;
 
 /** Changes inside one transaction, which also sees its own changes. Byte arrays passed in are not kept. */
@@ -36,6 +37,11 @@ public interface StoreWriter extends StoreReader {
      */
     void insertObject(ObjectRow row);
 
+    /** The same for several, in order. A remote store needs only one round trip for them. */
+    default void insertObjects(List<ObjectRow> rows) {
+        rows.forEach(this::insertObject);
+    }
+
     /**
      * Replaces an object whose stored version is {@code row.version() - 1}; its position stays.
      *
@@ -55,6 +61,13 @@ public interface StoreWriter extends StoreReader {
      * @throws StoreConflictException if its number is not the next one
      */
     void appendAudit(AuditRow row);
+
+    /**
+     * Starts the log with a record of any number, for the copy of a log that has been pruned.
+     *
+     * @throws StoreConflictException if the log has records
+     */
+    void startAudit(AuditRow first);
 
     /** Removes the audit records before number {@code before}. The newest always stays, so that numbers are never reused. */
     void dropAudit(long before);

@@ -4,6 +4,7 @@ package org.ferrohsm.store.api;
 
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.util.Map;
 import java.util.function.Function;
 
 /**
@@ -15,11 +16,21 @@ import java.util.function.Function;
 public interface TokenStore extends AutoCloseable {
     /**
      * A number that changes with every commit, by this process or any other, before the commit's writer is told of its
-     * success, and that does not come back to an earlier value. Cheap enough (no system call) to be asked on every
-     * operation. It may change a moment after the commit can be read, never later than its writer learns of it: ask first,
-     * then read, and what was read is right for as long as the answer stays the same.
+     * success, and that never returns to an earlier value. Ask first, then read: what was read is right for as long as the
+     * answer stays the same. A commit that only changes {@linkplain Scopes#belongsToLog the audit log} may leave it as it is.
+     *
+     * <p>A local store answers without a system call. A remote one needs a round trip, but see {@link #beginCall}.
      */
     long revision();
+
+    /**
+     * Says that this thread starts to serve a client's call. Until {@link #endCall}, {@link #revision} may be late for commits
+     * that other nodes make during the call, so a remote store only has to ask once.
+     */
+    default void beginCall() {}
+
+    /** Ends what {@link #beginCall} began. */
+    default void endCall() {}
 
     /**
      * Runs {@code work} on one consistent snapshot. Inside another transaction of the same thread it joins that one, and
@@ -51,6 +62,11 @@ public interface TokenStore extends AutoCloseable {
      */
     default ByteBuffer shared(String name, int size) {
         return ByteBuffer.allocateDirect(size).order(ByteOrder.nativeOrder());
+    }
+
+    /** Facts for an operator, as texts, numbers and lists of texts. */
+    default Map<String, Object> status() {
+        return Map.of();
     }
 
     /** Where the store is, for messages: {@code sqlite:/path}, {@code memory}. */

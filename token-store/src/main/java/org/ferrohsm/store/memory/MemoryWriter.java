@@ -154,6 +154,17 @@ final class MemoryWriter extends MemoryReader implements StoreWriter {
     }
 
     @Override
+    public void startAudit(AuditRow first) {
+        Rows.check(first);
+        ready();
+        if (audit.size() > 0) {
+            throw conflict("The audit log already has records.");
+        }
+        audit = new AuditLog(new AuditRow[0], first.seq(), 0);
+        appendAudit(first);
+    }
+
+    @Override
     public void dropAudit(long before) {
         ready();
         long first = Math.min(before, audit.next() - 1);

@@ -4,10 +4,13 @@ package org.ferrohsm.store.sqlite;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
+import org.ferrohsm.store.api.Migration;
 import org.ferrohsm.store.api.StoreException;
 import org.ferrohsm.store.api.StoreException.Kind;
 import org.ferrohsm.store.api.StoreReader;
@@ -74,6 +77,33 @@ public final class SqliteStore implements TokenStore {
             writer.close();
             throw e;
         }
+    }
+
+    /** Creates the store if there is none. SQLite stores have had only one format. */
+    public static Migration migrate(Path file) {
+        int before = Files.exists(file) ? Schema.VERSION : 0;
+        open(file).close();
+        return new Migration(before, Schema.VERSION);
+    }
+
+    /** Fails with BUSY if any process has the store open. */
+    public static void requireUnused(Path file) {
+        try (Session alone = Database.at(file).openAlone(0)) {
+            alone.begin("BEGIN IMMEDIATE");
+        } catch (StoreException e) {
+            throw e.kind() == Kind.BUSY
+                    ? new StoreException(
+                            Kind.BUSY,
+                            "The store " + file
+                                    + " is in use; stop its programs and daemons (`ferrohsm daemon --stop` for a private one)",
+                            e)
+                    : e;
+        }
+    }
+
+    @Override
+    public Map<String, Object> status() {
+        return Map.of("format", Schema.VERSION);
     }
 
     @Override

@@ -119,6 +119,19 @@ final class SqliteWriter extends SqliteReader implements StoreWriter {
         if (row.seq() != next) {
             throw conflict("The next audit record is number " + next + ", not " + row.seq() + ".");
         }
+        insertAudit(row);
+    }
+
+    @Override
+    public void startAudit(AuditRow first) {
+        Rows.check(first);
+        if (lastAudit().isPresent()) {
+            throw conflict("The audit log already has records.");
+        }
+        insertAudit(first);
+    }
+
+    private void insertAudit(AuditRow row) {
         update("INSERT INTO audit (seq, record, mac) VALUES (?, ?, ?)", row.seq(), row.record(), row.mac());
     }
 

@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.store.contract;
 
-import static org.ferrohsm.store.contract.Samples.audit;
 import static org.ferrohsm.store.contract.Samples.bytes;
 import static org.ferrohsm.store.contract.Samples.object;
 import static org.ferrohsm.store.contract.Samples.token;
@@ -24,7 +23,7 @@ import org.junit.jupiter.api.Test;
 /** The number that tells of commits. */
 public interface RevisionContract extends StoreFixture {
     @Test
-    default void every_kind_of_change_gives_a_revision_never_seen_before() {
+    default void every_change_outside_the_audit_log_gives_a_revision_never_seen_before() {
         TokenRow token = token(1);
         TokenRow other = token(2);
         ObjectRow object = object(token);
@@ -39,8 +38,7 @@ public interface RevisionContract extends StoreFixture {
                 writer -> writer.deleteObject(token.id(), object.id()),
                 writer -> writer.insertObject(object),
                 writer -> writer.deleteObjects(token.id()),
-                writer -> writer.deleteToken(token.id()),
-                writer -> writer.appendAudit(audit(0)));
+                writer -> writer.deleteToken(token.id()));
         Set<Long> seen = new HashSet<>();
         seen.add(store().revision());
         for (Consumer<StoreWriter> change : changes) {

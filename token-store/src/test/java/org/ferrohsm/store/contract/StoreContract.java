@@ -10,4 +10,6 @@ public interface StoreContract
                 ObjectContract,
                 ObjectSearchContract,
                 EntryAndAuditContract,
-                ThreadContract {}
+                ThreadContract,
+                SharingContract,
+                CopyContract {}

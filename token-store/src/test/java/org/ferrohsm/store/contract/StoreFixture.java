@@ -11,6 +11,9 @@ public interface StoreFixture {
     /** An empty store, the same one throughout a test; the implementation closes it after the test. */
     TokenStore store();
 
+    /** The same store as another process would open it; closed after the test too. */
+    TokenStore second();
+
     /** Makes changes that have no result. */
     default void change(Consumer<StoreWriter> changes) {
         store().write(writer -> {

@@ -50,7 +50,11 @@ final class StoreModel {
         changes = other.changes;
     }
 
-    /** How many changes there were that changed something. */
+    int records() {
+        return audit;
+    }
+
+    /** How often something other than the audit log has changed. */
     int changes() {
         return changes;
     }
@@ -113,7 +117,7 @@ final class StoreModel {
             }
             case APPEND_AUDIT -> {
                 audit++;
-                return changed();
+                return true;
             }
             case SKIP_AUDIT -> {
                 return false;

@@ -14,6 +14,12 @@ class MemoryStoreTest implements StoreContract {
         return store;
     }
 
+    /** A store in memory can only be shared as an object. */
+    @Override
+    public TokenStore second() {
+        return store;
+    }
+
     @AfterEach
     void close() {
         store.close();

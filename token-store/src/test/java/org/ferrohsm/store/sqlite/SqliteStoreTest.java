@@ -5,6 +5,7 @@ package org.ferrohsm.store.sqlite;
 import java.nio.file.Path;
 import org.ferrohsm.store.api.TokenStore;
 import org.ferrohsm.store.contract.StoreContract;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
@@ -14,6 +15,7 @@ class SqliteStoreTest implements StoreContract {
     Path folder;
 
     private SqliteStore store;
+    private @Nullable SqliteStore second;
 
     @BeforeEach
     void open() {
@@ -25,8 +27,19 @@ class SqliteStoreTest implements StoreContract {
         return store;
     }
 
+    @Override
+    public TokenStore second() {
+        if (second == null) {
+            second = SqliteStore.open(folder.resolve("store.db"));
+        }
+        return second;
+    }
+
     @AfterEach
     void close() {
         store.close();
+        if (second != null) {
+            second.close();
+        }
     }
 }

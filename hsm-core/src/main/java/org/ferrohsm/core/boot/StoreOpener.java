@@ -1,0 +1,54 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.core.boot;
+
+import java.time.Clock;
+import java.util.Optional;
+import java.util.function.LongSupplier;
+import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.core.token.Transactions;
+import org.ferrohsm.store.StoreCopy;
+import org.ferrohsm.store.Stores;
+import org.ferrohsm.store.api.Node;
+import org.ferrohsm.store.api.StoreException;
+import org.ferrohsm.store.api.TokenStore;
+
+/** Opens the store that a configuration names, with the core's faults. */
+final class StoreOpener {
+    private StoreOpener() {}
+
+    /** Refuses a store that {@code ferrohsm store copy} has retired. */
+    static TokenStore open(HsmConfig config, Clock clock, LongSupplier nanos) {
+        TokenStore store = openAny(config, clock, nanos);
+        try {
+            Optional<String> successor = new Transactions(store).read(StoreCopy::movedTo);
+            if (successor.isPresent()) {
+                throw Fault.ARGUMENTS_BAD.because(
+                        "the store " + store.location() + " was retired when it was copied to " + successor.get()
+                                + ": set store to that, or repeat `ferrohsm store copy` if it did not finish");
+            }
+            return store;
+        } catch (RuntimeException e) {
+            store.close();
+            throw e;
+        }
+    }
+
+    static TokenStore openAny(HsmConfig config, Clock clock, LongSupplier nanos) {
+        try {
+            return config.isStoreRemote()
+                    ? Stores.connect(config.store(), new Node(config.node(), clock, nanos, config::nodeFolder))
+                    : Stores.open(config.store());
+        } catch (IllegalArgumentException | StoreException e) {
+            throw fault(e);
+        }
+    }
+
+    /** For a StoreException, or the IllegalArgumentException of a URL that cannot be used. */
+    static HsmException fault(RuntimeException failure) {
+        return failure instanceof StoreException store
+                ? Transactions.fault(store)
+                : Fault.ARGUMENTS_BAD.because(String.valueOf(failure.getMessage()), failure);
+    }
+}

@@ -1,0 +1,188 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.core.service;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicLong;
+import org.ferrohsm.core.attribute.Template;
+import org.ferrohsm.core.boot.HsmAudit;
+import org.ferrohsm.core.boot.HsmRuntime;
+import org.ferrohsm.core.ck.Cka;
+import org.ferrohsm.core.ck.Ckf;
+import org.ferrohsm.core.ck.Cko;
+import org.ferrohsm.core.ck.Cku;
+import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.core.session.Session;
+import org.ferrohsm.store.api.StoreException;
+import org.ferrohsm.store.fixture.Background;
+import org.ferrohsm.store.fixture.FaultyNetwork;
+import org.ferrohsm.store.fixture.PostgresServer;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Two nodes on one PostgreSQL store. The second is behind a network that can fail. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class ClusterTest {
+    private final PostgresServer server = PostgresServer.shared();
+    private final String url = server.newStore();
+    private final AtomicLong skipped = new AtomicLong();
+    private FaultyNetwork network;
+    private GovernedToken token;
+    private HsmFixture near;
+    private HsmFixture far;
+    private Session nearSession;
+    private Session farSession;
+
+    @BeforeAll
+    void start(@TempDir Path folder) throws IOException {
+        network = new FaultyNetwork(server.port());
+        token = new GovernedToken(folder, Map.of("store", url, "node", "near"));
+        near = token.fixture;
+        // Time flies during an outage, so that no test has to wait for a node to give up.
+        far = new HsmFixture(
+                folder,
+                Map.of("store", PostgresServer.at(url, network.port()), "node", "far"),
+                Clock.systemUTC(),
+                () -> System.nanoTime() + skipped.addAndGet(network.isDown() ? 10_000_000_000L : 0));
+        nearSession = token.user();
+        farSession = far.login(token.slot);
+    }
+
+    @AfterEach
+    void verifyLog() {
+        try (HsmAudit audit = HsmAudit.open(near.hsm.config())) {
+            assertNull(audit.service()
+                    .verify(new AuditEvidence(audit.service().keyFile(), null, List.of()), count -> {})
+                    .finding());
+        }
+    }
+
+    @AfterAll
+    void stop() throws IOException {
+        far.close();
+        near.close();
+        network.close();
+    }
+
+    @Test
+    void a_key_destroyed_on_one_node_is_refused_by_the_other_at_once() {
+        long[] key = key("destroyed", "");
+        assertEquals("OK", sign(1, key));
+        near.hsm.objects().destroy(nearSession, key[0]);
+        assertEquals("KEY_HANDLE_INVALID", sign(1, key));
+    }
+
+    @Test
+    void a_limit_holds_for_all_nodes_together() {
+        long[] key = key("limited", "slow");
+        assertEquals(2, Collections.frequency(Background.all(8, i -> sign(i % 2, key)), "OK"));
+    }
+
+    @Test
+    void an_approval_is_spent_once_even_if_the_rows_of_its_token_are_put_back() {
+        long[] key = key("approved", "release");
+        UUID request = GovernedToken.refused(() -> token.sign(nearSession, key[0], "data"));
+        token.approve(request, token.alice);
+        token.approve(request, token.bob);
+        saveRows("unspent");
+        assertEquals(1, Collections.frequency(Background.all(8, i -> sign(i % 2, key)), "OK"));
+
+        saveRows("spent");
+        restoreRows("unspent");
+        String again = sign(1, key);
+        restoreRows("spent");
+        assertEquals("DEVICE_ERROR", again);
+    }
+
+    @Test
+    void a_crowd_with_the_right_pin_gets_in_and_one_with_a_wrong_pin_gets_ten_tries() {
+        long slot = near.newToken("crowd");
+        assertEquals(Collections.nCopies(30, "OK"), Background.all(30, i -> login(i % 2, slot, HsmFixture.PIN)));
+        List<String> answers = Background.all(16, i -> login(i % 2, slot, "wrong-1234"));
+        assertEquals(10, Collections.frequency(answers, "PIN_INCORRECT"));
+        assertEquals(6, Collections.frequency(answers, "PIN_LOCKED"));
+    }
+
+    @Test
+    void a_commit_in_doubt_does_not_close_a_lease_twice() {
+        long[] key = key("leased", "");
+        Session session = far.open(token.slot);
+        GovernedToken.sign(far, session, key[1], "data");
+        network.failAt("KEY_USE_CLOSE", FaultyNetwork.Failure.OUTAGE);
+        assertTrue(StoreException.isInDoubt(
+                assertThrows(HsmException.class, () -> far.hsm.sessions().close(session))));
+        network.reconnect(server.port());
+        assertEquals("OK", sign(1, key));
+    }
+
+    @Test
+    void a_failed_read_does_not_make_a_key_count_as_damaged_and_so_destroyable() {
+        long slot = near.newToken("plain");
+        Session session = far.login(slot);
+        long key = far.aesKey(
+                session, 32, Template.builder().put(Cka.CKA_TOKEN, true).put(Cka.CKA_DESTROYABLE, false));
+        // Only readers fail on this view, so a deletion would succeed.
+        sql("ALTER TABLE object RENAME TO hidden; CREATE VIEW object AS SELECT * FROM hidden"
+                + " WHERE 1 / (current_setting('transaction_read_only') = 'off')::int = 1");
+        String answer = answer(() -> far.hsm.objects().destroy(session, key));
+        sql("DROP VIEW object; ALTER TABLE hidden RENAME TO object");
+
+        assertEquals("DEVICE_ERROR", answer);
+        assertEquals(
+                "0",
+                server.sql("SELECT count(*) FROM " + PostgresServer.schema(url)
+                        + ".audit WHERE record LIKE '%OBJECT_DAMAGED%'"));
+    }
+
+    /** A new key's handle on each node. */
+    private long[] key(String label, String tags) {
+        return new long[] {token.key(nearSession, label, tags), far.only(farSession, Cko.CKO_PRIVATE_KEY, label)};
+    }
+
+    private String sign(int node, long[] key) {
+        HsmFixture fixture = node == 0 ? near : far;
+        return answer(() -> GovernedToken.sign(fixture, fixture.open(token.slot), key[node], "data"));
+    }
+
+    private String login(int node, long slot, String pin) {
+        HsmRuntime hsm = (node == 0 ? near : far).hsm;
+        Session session = hsm.sessions().open(hsm.newApplication("client"), slot, Ckf.CKF_SERIAL_SESSION);
+        return answer(() -> hsm.sessions().login(session, Cku.CKU_USER, HsmFixture.pin(pin)));
+    }
+
+    private static String answer(Runnable call) {
+        try {
+            call.run();
+            return "OK";
+        } catch (HsmException e) {
+            return e.fault().name();
+        }
+    }
+
+    private void saveRows(String table) {
+        sql("CREATE TABLE " + table + " AS SELECT * FROM entry WHERE scope = '" + token.token + "'");
+    }
+
+    private void restoreRows(String table) {
+        sql("DELETE FROM entry WHERE scope = '" + token.token + "'; INSERT INTO entry TABLE " + table);
+    }
+
+    private void sql(String statements) {
+        server.sql("SET search_path = " + PostgresServer.schema(url) + "; " + statements);
+    }
+}

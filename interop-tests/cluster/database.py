@@ -1,0 +1,128 @@
+# SPDX-FileCopyrightText: The FerroHSM authors
+# SPDX-License-Identifier: Apache-2.0
+"""PostgreSQL servers on 127.0.0.1 with TLS and SCRAM, and a proxy that disturbs connections to them."""
+import contextlib
+import os
+import secrets
+import socket
+import subprocess
+import tempfile
+import threading
+from pathlib import Path
+
+from machine import free_port, until
+
+PROGRAMS = os.environ.get("POSTGRES_BIN") or max(Path("/usr/lib/postgresql").glob("*/bin/initdb")).parent
+# PostgreSQL refuses to run as root.
+ACCOUNT = {"user": 65534, "group": 65534, "extra_groups": []} if os.getuid() == 0 else {}
+
+
+class Database(contextlib.ExitStack):
+    """A primary and its synchronous standby, with the roles "owner" and "node"."""
+
+    def __init__(self):
+        super().__init__()
+        self.folder = Path(self.enter_context(tempfile.TemporaryDirectory(dir="/tmp")))
+        self.password = secrets.token_hex(16)
+        self.ports = [free_port(), free_port()]
+        self.primary, self.standby = self.ports
+        for port in self.ports:
+            self.callback(self.stop, port)
+
+    def create(self):
+        if ACCOUNT:
+            os.chown(self.folder, ACCOUNT["user"], ACCOUNT["group"])
+        self.sh(f"""echo "$PGPASSWORD" >password
+            initdb -N -U owner -A scram-sha-256 --pwfile password --no-locale -E UTF8 {self.primary}
+            openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=database -addext subjectAltName=IP:127.0.0.1 \
+                -keyout {self.primary}/server.key -out server.crt
+            cp server.crt {self.primary}""")
+        self.start(self.primary)
+        self.rebuild_standby()
+        self.sql(f"CREATE ROLE node LOGIN PASSWORD '{self.password}'")
+        return self
+
+    def sh(self, script, text=""):
+        env = {"PATH": f"{PROGRAMS}:/usr/bin:/bin:/usr/sbin", "PGHOST": "127.0.0.1", "PGUSER": "owner", "PGPASSWORD": self.password}
+        done = subprocess.run(["sh", "-ec", script], cwd=self.folder, env=env, input=text, capture_output=True, text=True, timeout=600, **ACCOUNT)
+        assert done.returncode == 0, done.stdout + done.stderr
+        return done.stdout.strip()
+
+    def sql(self, statement):
+        return self.sh(f"psql -XAt -v ON_ERROR_STOP=1 -p {self.primary} postgres", statement)
+
+    def start(self, port):
+        self.sh(f"""pg_ctl start -D {port} -l {port}.log -o "-h 127.0.0.1 -p {port} -k '' -c ssl=on -c 'synchronous_standby_names=*'" """)
+
+    def stop(self, port):
+        self.sh(f"[ ! -e {port}/postmaster.pid ] || pg_ctl stop -D {port} -m immediate")
+
+    def rebuild_standby(self):
+        self.sh(f"rm -rf {self.standby}; pg_basebackup -N -R -c fast -p {self.primary} -D {self.standby}")
+        self.start(self.standby)
+        until(lambda: self.sql("SELECT sync_state FROM pg_stat_replication") == "sync")
+
+    def fail_over(self):
+        self.stop(self.primary)
+        self.primary, self.standby = self.standby, self.primary
+        self.sh(f"pg_ctl promote -D {self.primary}")
+        self.rebuild_standby()
+
+    def url(self, user="node", ports=None, schema="ferrohsm"):
+        hosts = ",".join(f"127.0.0.1:{port}" for port in ports or self.ports)
+        return f"postgres://{user}@{hosts}/postgres?password-file={self.folder}/password&sslrootcert={self.folder}/server.crt&schema={schema}"
+
+    @contextlib.contextmanager
+    def pooler(self):
+        """The port of a PgBouncer in transaction mode."""
+        port = free_port()
+        self.sh("cat >users", f'"node" "{self.password}"\n')
+        self.sh("cat >pooler.ini", f"[databases]\npostgres = host=127.0.0.1 port={self.primary}\n[pgbouncer]\nlisten_addr = 127.0.0.1\n"
+                f"listen_port = {port}\nunix_socket_dir =\nauth_file = users\npool_mode = transaction\npidfile = pooler.pid\nlogfile = pooler.log\n")
+        self.sh("pgbouncer -d pooler.ini")
+        try:
+            until(lambda: "listening" in self.sh("cat pooler.log || true"))
+            yield port
+        finally:
+            self.sh('kill "$(cat pooler.pid)"')
+
+
+class Proxy:
+    """The network between one node and the servers. Its connections hang while `flowing` is clear."""
+
+    def __init__(self, targets):
+        self.flowing = threading.Event()
+        self.flowing.set()
+        self.sockets = set()
+        self.ports = []
+        for target in targets:
+            listener = socket.create_server(("127.0.0.1", 0))
+            self.ports.append(listener.getsockname()[1])
+            threading.Thread(target=self.accept, args=(listener, target), daemon=True).start()
+
+    def accept(self, listener, target):
+        while True:
+            client, _ = listener.accept()
+            try:
+                server = socket.create_connection(("127.0.0.1", target))
+            except OSError:
+                client.close()
+                continue
+            self.sockets |= {client, server}
+            for ends in (client, server), (server, client):
+                threading.Thread(target=self.forward, args=ends, daemon=True).start()
+
+    def forward(self, source, sink):
+        with contextlib.suppress(OSError):
+            sink.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
+            while data := source.recv(65536):
+                self.flowing.wait()
+                sink.sendall(data)
+        self.flowing.wait()
+        self.cut([source, sink])
+
+    def cut(self, sockets=None):
+        for each in sockets or list(self.sockets):
+            self.sockets.discard(each)
+            with contextlib.suppress(OSError):
+                each.shutdown(socket.SHUT_RDWR)

@@ -1,0 +1,164 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.store.postgres;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Properties;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import org.ferrohsm.store.api.StoreException;
+import org.ferrohsm.store.api.StoreException.Kind;
+import org.postgresql.Driver;
+import org.postgresql.PGConnection;
+
+/** Finds the primary among a URL's hosts, and refuses servers that cannot be used safely. */
+final class Connector {
+    private static final int OLDEST_VERSION = 14;
+    private static final int LONGEST_PASSWORD = 16_384;
+
+    /** Each query is written for one index. A plan made while a table was small must still be right when it is large. */
+    @SuppressWarnings("InlineFormatString")
+    private static final String SETTINGS = """
+            SET search_path = "%s"; SET client_min_messages = warning; SET default_transaction_isolation = 'read committed';
+            SET lock_timeout = %d; SET idle_in_transaction_session_timeout = %d; SET statement_timeout = 0;
+            SET tcp_keepalives_idle = 2; SET tcp_keepalives_interval = 1; SET tcp_keepalives_count = 3; SET tcp_user_timeout = 5000;
+            SET plan_cache_mode = force_generic_plan; SET enable_seqscan = off; SET enable_bitmapscan = off; SET enable_sort = off;
+            SET jit = off; SET max_parallel_workers_per_gather = 0""";
+
+    private record Server(Durability durability, int process, boolean isStandby, long started) {}
+
+    private final PostgresUrl url;
+    private final String node;
+    private volatile int preferred;
+
+    Connector(PostgresUrl url, String node) {
+        this.url = url;
+        this.node = node;
+    }
+
+    /**
+     * Connects to the first primary for which {@code accept} does not throw.
+     *
+     * @param silence how long the session may be idle in a transaction
+     */
+    Session connect(Duration silence, Consumer<Session> accept) {
+        List<StoreException> failures = new ArrayList<>();
+        int first = preferred;
+        for (int i = 0; i < url.hosts().size(); i++) {
+            int index = (first + i) % url.hosts().size();
+            try {
+                Session session = connect(url.hosts().get(index), silence, accept);
+                preferred = index;
+                return session;
+            } catch (StoreException e) {
+                failures.add(e);
+            }
+        }
+        throw new StoreException(
+                failures.get(0).kind(),
+                failures.stream().map(Throwable::getMessage).collect(Collectors.joining(". ")),
+                failures.get(0));
+    }
+
+    /** Tries this host last from now on, because waiting for a dead one is slow. */
+    void avoid(String host) {
+        preferred = url.hosts().indexOf(host) + 1;
+    }
+
+    private Session connect(String host, Duration silence, Consumer<Session> accept) {
+        try {
+            String address =
+                    "jdbc:postgresql://" + host + "/" + URLEncoder.encode(url.database(), StandardCharsets.UTF_8);
+            Connection connection = Objects.requireNonNull(new Driver().connect(address, properties(host)));
+            try {
+                Session session = new Session(connection, host, examine(connection, host).started);
+                session.execute(String.format(
+                        Locale.ROOT, SETTINGS, url.schema(), Timeouts.LOCK.toMillis(), silence.toMillis()));
+                accept.accept(session);
+                return session;
+            } catch (SQLException | RuntimeException e) {
+                connection.close();
+                throw e;
+            }
+        } catch (SQLException e) {
+            throw PostgresFaults.of(host, e);
+        }
+    }
+
+    private Server examine(Connection connection, String host) throws SQLException {
+        if (connection.getMetaData().getDatabaseMajorVersion() < OLDEST_VERSION) {
+            throw PostgresFaults.refusal(host, "is too old; use version " + OLDEST_VERSION + " or later");
+        }
+        Server server = new Session(connection, host, 0)
+                .one(
+                        Timeouts.PROBE,
+                        "SELECT " + Durability.COLUMNS
+                                + ", pg_backend_pid(), pg_is_in_recovery(), (extract(epoch FROM pg_postmaster_start_time()) * 1000000)::bigint",
+                        row -> new Server(Durability.of(row), row.getInt(4), row.getBoolean(5), row.getLong(6)));
+        // A pooler announces a process id of its own. Its mode cannot be told reliably, so every mode is refused.
+        if (server.process != connection.unwrap(PGConnection.class).getBackendPID()) {
+            throw PostgresFaults.refusal(
+                    host,
+                    "is behind a connection pooler, and transaction pooling would hide a failover; connect to the server directly");
+        }
+        if (server.isStandby) {
+            throw PostgresFaults.refusal(host, "is a standby");
+        }
+        server.durability.require(url, host);
+        return server;
+    }
+
+    private Properties properties(String host) {
+        Properties properties = new Properties();
+        url.options().forEach((name, value) -> {
+            if (name.startsWith("ssl")) {
+                properties.setProperty(name, value);
+            } else if (name.equals("password-file")) {
+                properties.setProperty("password", password(Path.of(value)));
+            }
+        });
+        if (!url.user().isEmpty()) {
+            properties.setProperty("user", url.user());
+        }
+        properties.setProperty("sslmode", url.sslMode(host));
+        properties.setProperty("gssEncMode", "disable");
+        properties.setProperty(
+                "ApplicationName",
+                "ferrohsm " + node + " " + ProcessHandle.current().pid());
+        properties.setProperty("assumeMinServerVersion", Integer.toString(OLDEST_VERSION));
+        properties.setProperty("connectTimeout", Long.toString(Timeouts.PROBE.toSeconds()));
+        properties.setProperty("socketTimeout", Long.toString(Timeouts.PROBE.toSeconds()));
+        properties.setProperty("tcpKeepAlive", "true");
+        properties.setProperty("prepareThreshold", "2");
+        properties.setProperty("logServerErrorDetail", "false");
+        return properties;
+    }
+
+    /** Read for each connection, so that it can be changed without a restart. */
+    private static String password(Path file) {
+        try (InputStream in = Files.newInputStream(file)) {
+            return new String(in.readNBytes(LONGEST_PASSWORD), StandardCharsets.UTF_8)
+                    .replaceFirst("^\uFEFF", "")
+                    .lines()
+                    .findFirst()
+                    .orElse("");
+        } catch (IOException e) {
+            throw new StoreException(
+                    Kind.INACCESSIBLE,
+                    "Cannot read the database password from " + file + "; check the path and its permissions",
+                    e);
+        }
+    }
+}

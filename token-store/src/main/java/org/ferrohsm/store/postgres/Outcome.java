@@ -1,0 +1,36 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.store.postgres;
+
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.ferrohsm.store.api.StoreException;
+import org.ferrohsm.store.api.StoreException.Kind;
+
+/** The end of work that one thread does for several. The work's own timeouts bound the wait. */
+final class Outcome {
+    private final CompletableFuture<Optional<Throwable>> failure = new CompletableFuture<>();
+
+    void completeBy(Runnable work) {
+        try {
+            work.run();
+            failure.complete(Optional.empty());
+        } catch (RuntimeException | Error e) {
+            failure.complete(Optional.of(e));
+        }
+    }
+
+    void await() {
+        failure.join();
+    }
+
+    /** Waits, and gives each thread an exception of its own if the work failed. */
+    void require() {
+        failure.join().ifPresent(cause -> {
+            throw new StoreException(
+                    cause instanceof StoreException known ? known.kind() : Kind.INACCESSIBLE,
+                    String.valueOf(cause.getMessage()),
+                    cause);
+        });
+    }
+}

@@ -1,0 +1,162 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.store.postgres;
+
+import java.nio.ByteBuffer;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import org.ferrohsm.store.api.Node;
+import org.ferrohsm.store.api.StoreException;
+import org.ferrohsm.store.api.StoreException.Kind;
+import org.ferrohsm.store.api.StoreReader;
+import org.ferrohsm.store.api.StoreWriter;
+import org.ferrohsm.store.api.TokenStore;
+import org.ferrohsm.store.support.ThreadTransaction;
+
+/** A store in PostgreSQL, which any number of nodes can share (ADR 19). */
+public final class PostgresStore implements TokenStore {
+    private static final int READERS = 8;
+
+    /** A call that waits for something has to see it eventually. Safety does not depend on this time. */
+    private static final long CALL_REFRESH_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
+
+    /** The client's call that a thread is serving, if any. */
+    private static final class Call {
+        boolean running;
+        boolean asked;
+        long askedAt;
+    }
+
+    private final PostgresUrl url;
+    private final Node node;
+    private final History history = new History();
+    private final Primary primary;
+    private final SessionPool readers;
+    private final SessionPool writer;
+    private final Semaphore snapshots = new Semaphore(READERS, true);
+    private final SharedQuery refresh;
+    private final GroupCommit commits;
+    private final ThreadTransaction transaction = new ThreadTransaction();
+
+    // Not static: a call belongs to one store.
+    @SuppressWarnings("ThreadLocalUsage")
+    private final ThreadLocal<Call> call = ThreadLocal.withInitial(Call::new);
+
+    private volatile boolean closed;
+
+    private PostgresStore(PostgresUrl url, Node node) {
+        this.url = url;
+        this.node = node;
+        primary = new Primary(url, node, history);
+        readers = new SessionPool(primary, Timeouts.BULK);
+        writer = new SessionPool(primary, Timeouts.SILENT_WRITER);
+        // It needs no permit, because every snapshot may be waiting for it.
+        refresh = new SharedQuery(() -> readers.use(session -> {
+            primary.refresh(session);
+            return true;
+        }));
+        refresh.run();
+        commits = new GroupCommit(() -> new WriteTransaction(url, primary, history, writer, node.nanos()));
+    }
+
+    /**
+     * Opens a store, and creates its tables if there are none.
+     *
+     * @throws IllegalArgumentException if the URL is invalid
+     * @throws StoreException if no server can be used safely
+     */
+    public static TokenStore open(String url, Node node) {
+        return new PostgresStore(PostgresUrl.parse(url), node);
+    }
+
+    @Override
+    public long revision() {
+        requireOpen();
+        if (transaction.current() instanceof PostgresWriter locked) {
+            return locked.revision();
+        }
+        Call current = call.get();
+        if (!current.asked || node.nanos().getAsLong() - current.askedAt >= CALL_REFRESH_NANOS) {
+            refresh.run();
+            current.asked = current.running;
+            current.askedAt = node.nanos().getAsLong();
+        }
+        return history.revision();
+    }
+
+    @Override
+    public void beginCall() {
+        setCall(true);
+    }
+
+    @Override
+    public void endCall() {
+        setCall(false);
+    }
+
+    private void setCall(boolean running) {
+        Call current = call.get();
+        current.running = running;
+        current.asked = false;
+    }
+
+    @Override
+    public <T> T read(Function<? super StoreReader, T> work) {
+        StoreReader outer = transaction.current();
+        if (outer != null) {
+            return work.apply(outer);
+        }
+        requireOpen();
+        Timeouts.acquire(snapshots);
+        try (SnapshotReader reader = new SnapshotReader(primary, readers)) {
+            return transaction.run(reader, work);
+        } finally {
+            snapshots.release();
+        }
+    }
+
+    @Override
+    public <T> T write(Function<? super StoreWriter, T> work) {
+        transaction.refuseInside("A write");
+        requireOpen();
+        return commits.write(changes -> transaction.run(changes, work));
+    }
+
+    @Override
+    public ByteBuffer shared(String name, int size) {
+        requireOpen();
+        return NodeMemory.map(
+                node.folder().get(),
+                "postgres-" + Objects.requireNonNull(history.latest()).instance() + "-" + name,
+                size);
+    }
+
+    @Override
+    public Map<String, Object> status() {
+        requireOpen();
+        return readers.use(session -> PostgresMaintenance.status(session, url));
+    }
+
+    @Override
+    public String location() {
+        return url.text();
+    }
+
+    @Override
+    public void close() {
+        transaction.refuseInside("Closing the store");
+        closed = true;
+        commits.close();
+        readers.close();
+        writer.close();
+    }
+
+    private void requireOpen() {
+        if (closed) {
+            throw new StoreException(Kind.CLOSED, "The store " + location() + " has been closed", null);
+        }
+    }
+}

@@ -1,0 +1,240 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.store.postgres;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import org.ferrohsm.store.api.AuditRow;
+import org.ferrohsm.store.api.IndexColumn;
+import org.ferrohsm.store.api.ObjectRow;
+import org.ferrohsm.store.api.Scopes;
+import org.ferrohsm.store.api.StoreConflictException;
+import org.ferrohsm.store.api.StoreException;
+import org.ferrohsm.store.api.StoreWriter;
+import org.ferrohsm.store.api.TokenRow;
+import org.ferrohsm.store.support.Rows;
+import org.jspecify.annotations.Nullable;
+
+/** The changes of one caller, made while the node holds the store's lock. */
+final class PostgresWriter extends PostgresReader implements StoreWriter {
+    private static final String INSERT_OBJECTS =
+            "INSERT INTO object (token, id, version, private, sealed, " + INDEX_NAMES
+                    + ") SELECT * FROM unnest(?::uuid[], ?::uuid[], ?::bigint[], ?::boolean[], ?::bytea[]"
+                    + ", ?::bytea[]".repeat(INDEXES.size())
+                    + ") AS given (owner) WHERE (SELECT true FROM token WHERE token.id = owner) ON CONFLICT DO NOTHING";
+    private static final String UPDATE_OBJECT = "UPDATE object SET (version, private, sealed, " + INDEX_NAMES
+            + ") = (?, ?, ?" + ", ?::bytea".repeat(INDEXES.size()) + ") WHERE token = ? AND id = ? AND version = ?";
+
+    private final Session session;
+    private final WriteBuffer buffer;
+    private final long revision;
+    private @Nullable StoreException failure;
+    private long nextRecord = -1;
+    private boolean changedLog;
+    private boolean changedData;
+
+    PostgresWriter(Session session, WriteBuffer buffer, long revision) {
+        this.session = session;
+        this.buffer = buffer;
+        this.revision = revision;
+    }
+
+    /** The revision of what this writer started from. */
+    long revision() {
+        return revision;
+    }
+
+    boolean hasChanged() {
+        return changedLog || changedData;
+    }
+
+    /** Whether more than the audit log has changed. */
+    boolean hasChangedData() {
+        return changedData;
+    }
+
+    /** Throws the first failure again, which the caller's work may have caught. */
+    void requireSuccess() {
+        if (failure != null) {
+            throw failure;
+        }
+    }
+
+    @Override
+    <T> List<T> send(Duration timeout, String sql, Session.RowMapper<T> mapper, @Nullable Object... parameters) {
+        requireOpen();
+        requireSuccess();
+        try {
+            return buffer.sendWith(session, timeout, sql, mapper, parameters);
+        } catch (StoreException e) {
+            failure = e;
+            throw e;
+        }
+    }
+
+    @Override
+    public Optional<byte[]> entry(UUID scope, String name) {
+        requireOpen();
+        return buffer.entry(scope, name).or(() -> super.entry(scope, name));
+    }
+
+    @Override
+    public void putEntry(UUID scope, String name, byte[] value) {
+        makeRoom();
+        buffer.put(scope, name, value);
+        entryChanged(scope, name);
+    }
+
+    @Override
+    public void removeEntry(UUID scope, String name) {
+        if (count(Timeouts.STATEMENT, "DELETE FROM entry WHERE scope = ? AND name = ?", scope, name) > 0) {
+            entryChanged(scope, name);
+        }
+    }
+
+    @Override
+    public void insertToken(TokenRow row) {
+        Rows.check(row);
+        if (change(
+                        "INSERT INTO token (id, slot, sealed) VALUES (?, ?, ?) ON CONFLICT DO NOTHING",
+                        row.id(),
+                        row.slot(),
+                        row.sealed())
+                == 0) {
+            throw conflict("The id of token " + row.id() + " or its slot " + row.slot() + " is taken.");
+        }
+    }
+
+    @Override
+    public void updateToken(TokenRow row) {
+        Rows.check(row);
+        if (change("UPDATE token SET sealed = ? WHERE id = ? AND slot = ?", row.sealed(), row.id(), row.slot()) == 0) {
+            throw conflict("There is no token " + row.id() + " in slot " + row.slot() + ".");
+        }
+    }
+
+    @Override
+    public void deleteToken(UUID token) {
+        if (change("DELETE FROM token WHERE id = ?", token) > 0) {
+            count(Timeouts.BULK, "DELETE FROM entry WHERE scope = ?", token);
+            deleteObjects(token);
+        }
+    }
+
+    @Override
+    public void insertObject(ObjectRow row) {
+        insertObjects(List.of(row));
+    }
+
+    @Override
+    public void insertObjects(List<ObjectRow> rows) {
+        rows.forEach(row -> Rows.check(row, 1));
+        List<Object> columns = new ArrayList<>();
+        columns.add(rows.stream().map(row -> row.token().toString()).toArray(String[]::new));
+        columns.add(rows.stream().map(row -> row.id().toString()).toArray(String[]::new));
+        columns.add(rows.stream().mapToLong(ObjectRow::version).toArray());
+        columns.add(rows.stream().map(ObjectRow::isPrivate).toArray(Boolean[]::new));
+        columns.add(rows.stream().map(ObjectRow::sealed).toArray(byte[][]::new));
+        for (IndexColumn column : INDEXES) {
+            columns.add(rows.stream().map(row -> row.indexes().get(column)).toArray(byte[][]::new));
+        }
+        if (change(INSERT_OBJECTS, columns.toArray()) != rows.size()) {
+            throw conflict("A new object already exists, or there is no token "
+                    + rows.get(0).token() + ".");
+        }
+    }
+
+    @Override
+    public void updateObject(ObjectRow row) {
+        Rows.check(row, 2);
+        List<@Nullable Object> parameters = new ArrayList<>();
+        Collections.addAll(parameters, row.version(), row.isPrivate(), row.sealed());
+        INDEXES.forEach(column -> parameters.add(row.indexes().get(column)));
+        Collections.addAll(parameters, row.token(), row.id(), row.version() - 1);
+        if (change(UPDATE_OBJECT, parameters.toArray()) == 0) {
+            throw conflict("There is no object " + row.id() + " of version " + (row.version() - 1) + ".");
+        }
+    }
+
+    @Override
+    public boolean deleteObject(UUID token, UUID object) {
+        return change("DELETE FROM object WHERE token = ? AND id = ?", token, object) > 0;
+    }
+
+    @Override
+    public void deleteObjects(UUID token) {
+        changedData |= count(Timeouts.BULK, "DELETE FROM object WHERE token = ?", token) > 0;
+    }
+
+    @Override
+    public void appendAudit(AuditRow row) {
+        Rows.check(row);
+        makeRoom();
+        if (nextRecord < 0) {
+            nextRecord = lastAudit().orElse(-1) + 1;
+        }
+        if (row.seq() != nextRecord) {
+            throw conflict("The next audit record is number " + nextRecord + ", not " + row.seq() + ".");
+        }
+        buffer.append(row);
+        nextRecord++;
+        changedLog = true;
+    }
+
+    @Override
+    public void startAudit(AuditRow first) {
+        if (lastAudit().isPresent()) {
+            throw conflict("The audit log already has records.");
+        }
+        nextRecord = first.seq();
+        appendAudit(first);
+    }
+
+    @Override
+    public void dropAudit(long before) {
+        changedLog |= count(
+                        Timeouts.STATEMENT,
+                        "DELETE FROM audit WHERE seq < ?",
+                        Math.min(before, lastAudit().orElse(0)))
+                > 0;
+    }
+
+    private void makeRoom() {
+        requireOpen();
+        if (buffer.isFull()) {
+            send(Timeouts.STATEMENT, "", row -> true);
+        }
+    }
+
+    private void entryChanged(UUID scope, String name) {
+        if (Scopes.belongsToLog(scope, name)) {
+            changedLog = true;
+        } else {
+            changedData = true;
+        }
+    }
+
+    private long change(String sql, @Nullable Object... parameters) {
+        long rows = count(Timeouts.STATEMENT, sql, parameters);
+        changedData |= rows > 0;
+        return rows;
+    }
+
+    private long count(Duration timeout, String sql, @Nullable Object... parameters) {
+        return send(
+                        timeout,
+                        "WITH changed AS (" + sql + " RETURNING 1) SELECT count(*) FROM changed",
+                        row -> row.getLong(1),
+                        parameters)
+                .get(0);
+    }
+
+    private StoreException conflict(String message) {
+        failure = new StoreConflictException(message);
+        return failure;
+    }
+}

@@ -1,0 +1,185 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.store.postgres;
+
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.UUID;
+import org.ferrohsm.store.api.Node;
+import org.ferrohsm.store.api.StoreException;
+import org.ferrohsm.store.api.StoreException.Kind;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides whether a server's answers can be trusted: it must still be the primary, commit durably, agree with this node's clock,
+ * and have every commit that this node has seen (ADR 19).
+ */
+final class Primary {
+    private static final long MAX_SKEW_MILLIS = 2000;
+    private static final String NOW = "(date_part('epoch', clock_timestamp()) * 1000)::bigint";
+    private static final String STATE =
+            "SELECT " + Durability.COLUMNS + ", instance, commits, last_commit, last_change, format, lost, " + NOW
+                    + ", (SELECT id FROM recent_commit WHERE slot = ?) FROM state WHERE one";
+    private static final String LOCK_STATE = "BEGIN; " + STATE + " FOR UPDATE";
+
+    /** {@code knownId} is what the server has in the place of the latest commit that this node has seen. */
+    private record State(Durability durability, Commit head, int format, boolean lost, long millis, long knownId) {
+        static State of(ResultSet row) throws SQLException {
+            return new State(
+                    Durability.of(row),
+                    new Commit(row.getObject(4, UUID.class), row.getLong(5), row.getLong(6), row.getLong(7)),
+                    row.getInt(8),
+                    row.getBoolean(9),
+                    row.getLong(10),
+                    row.getLong(11));
+        }
+    }
+
+    /** When a heartbeat began, by this node's count and by the server's clock. */
+    private record Lease(long server, long nanos, long serverMillis) {}
+
+    private final PostgresUrl url;
+    private final Node node;
+    private final History history;
+    private final Connector connector;
+    private volatile long server;
+    private volatile Lease lease = new Lease(0, 0, 0);
+
+    Primary(PostgresUrl url, Node node, History history) {
+        this.url = url;
+        this.node = node;
+        this.history = history;
+        this.connector = new Connector(url, node.name());
+    }
+
+    /** A new session. The first one creates the store if there is none. */
+    Session connect(Duration silence) {
+        return connector.connect(silence, session -> {
+            session.execute("SELECT pg_advisory_lock_shared(?, hashtext(?))", Schema.IN_USE, url.schema());
+            int format = Schema.storedFormat(session, url);
+            if (format == 0 && history.latest() == null) {
+                format = Schema.CURRENT.migrate(session, url, () -> {}).to();
+            }
+            Schema.CURRENT.requireFormat(format, session.host());
+            awaitTakeover(session);
+            Lease first = beat(session);
+            server = session.server();
+            renew(session, first);
+        });
+    }
+
+    /** Whether a session can be used again. */
+    boolean serves(Session session) {
+        return !session.isClosed() && session.server() == server;
+    }
+
+    void failed(Session session) {
+        connector.avoid(session.host());
+    }
+
+    /** Brings the history up to date. */
+    void refresh(Session session) {
+        State state = state(session, Timeouts.PROBE, STATE);
+        Lease held = lease;
+        // The clocks of a suspended virtual machine stand still, but the server's does not.
+        if (!isValid(held, session) || Math.abs(state.millis - held.serverMillis) >= Timeouts.LEASE.toMillis()) {
+            confirm(session);
+        }
+    }
+
+    /** Begins a transaction that holds the store's one lock, and returns the latest commit. */
+    Commit lock(Session session) {
+        requireLease(session);
+        return state(session, Timeouts.STATEMENT, LOCK_STATE).head;
+    }
+
+    void requireLease(Session session) {
+        if (!isValid(lease, session)) {
+            confirm(session);
+        }
+    }
+
+    /** Proves that the server is still the primary, and that a standby has everything that was visible there before. */
+    void confirm(Session session) {
+        renew(session, beat(session));
+    }
+
+    private boolean isValid(Lease held, Session session) {
+        return held.server == session.server() && node.nanos().getAsLong() - held.nanos < Timeouts.LEASE.toNanos();
+    }
+
+    /** The settings are read after the heartbeat, because removing the standby from them also ends the wait for it. */
+    private void renew(Session session, Lease next) {
+        state(session, Timeouts.PROBE, STATE);
+        lease = next;
+    }
+
+    /** A commit, which a server cannot finish once its standby has been promoted. */
+    private Lease beat(Session session) {
+        long began = node.nanos().getAsLong();
+        String sql = url.needsStandby()
+                ? "UPDATE heartbeat SET server = server WHERE one RETURNING " + NOW
+                : "SELECT " + NOW;
+        try {
+            return new Lease(session.server(), began, session.one(Timeouts.PROBE, sql, row -> row.getLong(1)));
+        } catch (StoreException e) {
+            throw url.needsStandby() && session.isClosed()
+                    ? new StoreException(e.kind(), e.getMessage() + ", and its synchronous standby", e)
+                    : e;
+        }
+    }
+
+    private void awaitTakeover(Session session) {
+        if (url.needsStandby()
+                && session.one(Timeouts.PROBE, "SELECT server FROM heartbeat WHERE one", row -> row.getLong(1))
+                        != session.server()) {
+            Timeouts.pause(Timeouts.TAKEOVER);
+            session.query(Timeouts.PROBE, "UPDATE heartbeat SET server = ? WHERE one", row -> true, session.server());
+        }
+    }
+
+    private State state(Session session, Duration timeout, String sql) {
+        Commit known = history.latest();
+        long sent = node.clock().millis();
+        State state = session.one(timeout, sql, State::of, known == null ? 0 : known.slot());
+        long ahead = Math.max(0, sent - state.millis) + Math.min(0, node.clock().millis() - state.millis);
+        if (!serves(session)) {
+            session.close();
+            throw PostgresFaults.refusal(session.host(), "is no longer the primary; try again");
+        }
+        Schema.CURRENT.requireFormat(state.format, session.host());
+        state.durability.require(url, session.host());
+        requireHistory(session, state, known);
+        if (Math.abs(ahead) > MAX_SKEW_MILLIS) {
+            throw new StoreException(
+                    Kind.INACCESSIBLE,
+                    "The clock of node " + node.name() + " is " + Math.round(Math.abs(ahead) / 1000.0)
+                            + (ahead > 0 ? " s ahead of" : " s behind") + " PostgreSQL at " + session.host()
+                            + "; synchronise both clocks",
+                    null);
+        }
+        history.saw(state.head);
+        return state;
+    }
+
+    private void requireHistory(Session session, State state, @Nullable Commit known) {
+        if (known != null && !known.instance().equals(state.head.instance())) {
+            throw PostgresFaults.refusal(session.host(), "now has a different store; restart this node to use it");
+        }
+        boolean missing = known != null
+                && (state.head.number() < known.number()
+                        || (state.knownId != known.id() && !known.isForgottenAt(state.head)));
+        if (missing && !state.lost) {
+            // Nodes that start later cannot see the loss for themselves.
+            session.execute("UPDATE state SET lost = true WHERE one; COMMIT");
+        }
+        if (missing || (state.lost && !url.acceptsLoss())) {
+            throw new StoreException(
+                    Kind.DAMAGED,
+                    "PostgreSQL at " + session.host()
+                            + " has lost commits, so destroyed keys and spent approvals may be back; follow docs/runbooks/lost-database.md",
+                    null);
+        }
+    }
+}

@@ -1,0 +1,159 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.store.postgres;
+
+import java.time.Duration;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import org.ferrohsm.store.api.StoreException;
+import org.ferrohsm.store.api.StoreException.Kind;
+import org.jspecify.annotations.Nullable;
+
+/** One database transaction that holds the store's lock. Several writers can use it in turn, each after a savepoint. */
+final class WriteTransaction {
+    private static final Duration RETRY = Duration.ofMillis(200);
+    private static final String COMMIT = """
+            INSERT INTO recent_commit (slot, id) VALUES (?, ?) ON CONFLICT (slot) DO UPDATE SET id = excluded.id;
+            UPDATE state SET commits = ?, last_commit = ?, last_change = ? WHERE one;
+            COMMIT;
+            SELECT\s""" + Durability.COLUMNS;
+
+    private final PostgresUrl url;
+    private final Primary primary;
+    private final History history;
+    private final SessionPool pool;
+    private final LongSupplier nanos;
+    private final Session session;
+    private final Commit parent;
+    private final WriteBuffer buffer = new WriteBuffer();
+    private boolean changed;
+    private boolean changedData;
+
+    /** Why nothing can be committed any more. */
+    private @Nullable StoreException failure;
+
+    /** Waits for the lock. */
+    WriteTransaction(PostgresUrl url, Primary primary, History history, SessionPool pool, LongSupplier nanos) {
+        this.nanos = nanos;
+        this.url = url;
+        this.primary = primary;
+        this.history = history;
+        this.pool = pool;
+        SessionPool.Started<Commit> started = pool.start(primary::lock);
+        this.session = started.session();
+        this.parent = started.result();
+    }
+
+    /** Whether it has changes that can be committed. If not, it has to be finished before the next writer. */
+    boolean hasChanges() {
+        return changed && failure == null;
+    }
+
+    void keepAlive() {
+        session.keepAlive();
+    }
+
+    /** Runs one writer's work, and undoes only that if it throws. */
+    <T> T apply(Function<PostgresWriter, T> work) {
+        if (changed) {
+            control("SAVEPOINT writer");
+        }
+        PostgresWriter writer =
+                new PostgresWriter(session, buffer, changedData ? history.privateRevision() : history.revision());
+        try {
+            T result = work.apply(writer);
+            writer.requireSuccess();
+            changed |= writer.hasChanged();
+            changedData |= writer.hasChangedData();
+            return result;
+        } catch (RuntimeException | Error e) {
+            buffer.clear();
+            if (changed) {
+                control("ROLLBACK TO writer");
+            }
+            throw e;
+        } finally {
+            writer.end();
+        }
+    }
+
+    private void control(String sql) {
+        try {
+            buffer.sendWith(session, Timeouts.STATEMENT, sql, row -> true);
+        } catch (RuntimeException | Error e) {
+            failure = e instanceof StoreException known
+                    ? known
+                    : new StoreException(Kind.INACCESSIBLE, "The transaction failed: " + e, e);
+            throw e;
+        }
+    }
+
+    /** Commits under a random {@code id} if there is anything to commit, and releases the lock. */
+    void finish(long id) {
+        if (!hasChanges()) {
+            session.rollback();
+            pool.giveBack(session);
+            if (failure != null) {
+                throw failure;
+            }
+            return;
+        }
+        Commit commit = parent.next(id, changedData);
+        try {
+            buffer.sendWith(
+                            session,
+                            Timeouts.STATEMENT,
+                            COMMIT,
+                            Durability::of,
+                            commit.slot(),
+                            id,
+                            commit.number(),
+                            id,
+                            commit.lastChange())
+                    .get(0)
+                    .require(url, session.host());
+            pool.giveBack(session);
+        } catch (RuntimeException | Error e) {
+            session.close();
+            pool.giveBack(session);
+            if (!wasCommitted(commit)) {
+                throw e;
+            }
+        }
+        history.saw(commit);
+    }
+
+    private boolean wasCommitted(Commit commit) {
+        long end = nanos.getAsLong() + Timeouts.IN_DOUBT.toNanos();
+        while (true) {
+            try {
+                return pool.use(other -> find(other, commit));
+            } catch (StoreException e) {
+                if (nanos.getAsLong() - end >= 0) {
+                    throw new StoreException(
+                            Kind.IN_DOUBT,
+                            "The change may or may not have been saved, so check before you repeat it. "
+                                    + e.getMessage(),
+                            e);
+                }
+                Timeouts.pause(RETRY);
+            }
+        }
+    }
+
+    /** Taking the lock waits for the interrupted transaction to end. */
+    private boolean find(Session other, Commit commit) {
+        if (commit.isForgottenAt(primary.lock(other))) {
+            throw PostgresFaults.refusal(other.host(), "has had too many commits since then");
+        }
+        boolean found = other.query(
+                        Timeouts.STATEMENT,
+                        "SELECT id FROM recent_commit WHERE slot = ?; ROLLBACK",
+                        row -> row.getLong(1),
+                        commit.slot())
+                .contains(commit.id());
+        // A commit can be visible although no standby has it.
+        primary.confirm(other);
+        return found;
+    }
+}

@@ -1,0 +1,149 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.store.postgres;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.ferrohsm.store.StoreCopy;
+import org.ferrohsm.store.Stores;
+import org.ferrohsm.store.api.Migration;
+import org.ferrohsm.store.api.Node;
+import org.ferrohsm.store.api.Scopes;
+import org.ferrohsm.store.api.StoreConflictException;
+import org.ferrohsm.store.api.StoreReader;
+import org.ferrohsm.store.api.TokenStore;
+import org.ferrohsm.store.contract.Samples;
+import org.ferrohsm.store.fixture.Background;
+import org.ferrohsm.store.fixture.PostgresServer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class PostgresSetupTest extends OnPostgres {
+    @ParameterizedTest
+    @ValueSource(strings = {"off", "local", "remote_write"})
+    void a_role_whose_commits_a_standby_could_lose_is_refused(String level) {
+        String careless = server.asNewRole(url, "commits_" + level).replace("standby=none", "standby=required");
+        server.sql("ALTER ROLE commits_" + level + " SET synchronous_commit = " + level);
+        assertRefused("has synchronous_commit = " + level, () -> open(careless));
+    }
+
+    @Test
+    void a_single_server_has_to_be_declared() {
+        assertRefused("has no synchronous standby", () -> open(url.replace("&standby=none", "")));
+    }
+
+    @Test
+    void a_running_node_stops_while_a_reloaded_setting_is_unsafe() {
+        PostgresServer own = closing(server.copy());
+        TokenStore node = open(own.newStore());
+        for (String setting : List.of("fsync", "synchronous_commit")) {
+            put(node, "before");
+            own.set(setting, "off");
+            assertRefused(setting + " = off", () -> put(node, "unsafe"));
+            own.set(setting, "on");
+        }
+        assertEquals(List.of("before"), names(node));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, -1})
+    void a_clock_that_is_an_hour_off_stops_only_its_own_node(int hours) {
+        assertRefused(
+                hours > 0 ? " s ahead of" : " s behind",
+                () -> open(url, Clock.offset(Clock.systemUTC(), Duration.ofHours(hours)), System::nanoTime));
+        assertTrue(put(open(url), "right"));
+    }
+
+    @Test
+    void a_wrong_password_is_in_no_stack_trace() throws IOException {
+        Path file = Files.writeString(folder.resolve("password"), "open sesame\n");
+        StringWriter trace = new StringWriter();
+        assertRefused("password authentication failed", () -> open(url.replaceFirst("file=[^&]*", "file=" + file)))
+                .printStackTrace(new PrintWriter(trace));
+        assertFalse(trace.toString().contains("sesame"));
+    }
+
+    @Test
+    void a_granted_role_can_append_audit_records_but_not_delete_them() {
+        String limited = server.asNewRole(url, "node");
+        assertRefused("store migrate --grant", () -> open(limited));
+        assertEquals(new Migration(0, 1), Stores.migrate(url, List.of("node"), tx -> {}));
+        TokenStore node = open(limited);
+        node.write(writer -> {
+            writer.appendAudit(Samples.audit(0));
+            writer.appendAudit(Samples.audit(1));
+            return true;
+        });
+        assertRefused(
+                "permission denied",
+                () -> node.write(writer -> {
+                    writer.dropAudit(1);
+                    return true;
+                }));
+    }
+
+    @Test
+    void a_copy_that_fails_leaves_its_source_in_use() {
+        TokenStore target = open(url);
+        server.sql("ALTER TABLE " + PostgresServer.schema(url) + ".audit ADD CHECK (false)");
+        TokenStore source = closing(Stores.open("memory:"));
+        source.write(writer -> {
+            writer.putEntry(Scopes.STORE, "audit.head", new byte[1]);
+            writer.appendAudit(Samples.audit(0));
+            return true;
+        });
+        assertRefused("check constraint", () -> StoreCopy.copy(source, target, false));
+        assertEquals(List.of("audit.head"), names(source));
+        assertEquals(List.of(), names(target));
+    }
+
+    @Test
+    void nodes_that_start_together_create_one_store() {
+        List<TokenStore> nodes = Background.all(
+                3, i -> Stores.connect(url, new Node("n" + i, Clock.systemUTC(), System::nanoTime, () -> folder)));
+        nodes.forEach(this::closing);
+        long pid = ProcessHandle.current().pid();
+        assertEquals(List.of("n1 " + pid, "n2 " + pid), nodes.get(0).status().get("nodes"));
+    }
+
+    @Test
+    void an_upgrade_needs_stopped_nodes_and_consent_is_atomic_and_cannot_go_back() {
+        String step = "ALTER TABLE entry ADD later int";
+        TokenStore node = open(url);
+        put(node, "kept");
+        assertRefused("is in use", () -> upgrade(tx -> {}, step));
+        node.close();
+        assertRefused(
+                "no backup",
+                () -> upgrade(
+                        tx -> {
+                            throw new StoreConflictException("no backup");
+                        },
+                        step));
+        assertRefused("division by zero", () -> upgrade(tx -> {}, step, "SELECT 1 / 0"));
+
+        assertEquals(
+                new Migration(1, 2), upgrade(tx -> assertEquals(List.of("kept"), tx.entryNames(Scopes.STORE)), step));
+        assertRefused("upgrade FerroHSM", () -> open(url));
+        assertRefused("upgrade FerroHSM", () -> upgrade(tx -> {}));
+    }
+
+    private Migration upgrade(Consumer<StoreReader> consent, String... steps) {
+        Schema later = new Schema(
+                Stream.concat(Schema.CURRENT.steps().stream(), Stream.of(steps)).toList());
+        return PostgresMaintenance.migrate(later, PostgresUrl.parse(url), List.of(), consent);
+    }
+}
