@@ -104,9 +104,13 @@ final class KeptCalls {
         Entry entry = new Entry(id, request, call.digest(), finished, finished ? now + KEEP_MILLIS : UNDECIDED);
         byte[] sealed = sealer.seal(index + id, call.encode());
         store.write(tx -> {
+            List<Entry> before = entries(tx);
+            // Another node may have just spent the approval and kept the result.
+            if (before.stream().anyMatch(each -> each.id.equals(id) && each.finished)) {
+                return before;
+            }
             tx.putEntry(token, index + id, sealed);
-            return write(
-                    tx, Stream.concat(Stream.of(entry), entries(tx).stream().filter(each -> !each.id.equals(id))));
+            return write(tx, Stream.concat(Stream.of(entry), before.stream().filter(each -> !each.id.equals(id))));
         });
     }
 
