@@ -82,6 +82,11 @@ pages: dist | deps  ## follows every page of the documentation, or PAGES, in bas
 	@.ci/provision.sh pages
 	@interop-tests/pages/run.sh dist $(PAGES)
 
+.PHONY: lifecycle
+lifecycle: dist  ## imports and rotates KEYS (500) SoftHSM2 keys, killing each command KILLS (3) times
+	@.ci/provision.sh test
+	@interop-tests/lifecycle/run.py dist $(or $(KEYS),500) $(KILLS)
+
 large: dist  ## signs and encrypts a file of SIZE (5G) in constant memory
 	@.ci/provision.sh demo large
 	@interop-tests/large/run.sh dist $(SIZE)
@@ -123,7 +128,7 @@ rules:  ## searches deeper for calls that reveal a sensitive key, DEPTH derivati
 # Clang has libFuzzer for the C library; Jazzer, which Maven fetches, is the same for Java.
 fuzz:  ## fuzzes all decoders, or TARGETS, SECONDS each (60): make fuzz SECONDS=600 TARGETS="reply message"
 	@.ci/provision.sh build fuzz
-	@$(MVN) -Dspotless.check.skip -Pfuzz -pl pkcs11-bridge -am test-compile dependency:build-classpath \
+	@$(MVN) -Dspotless.check.skip -Pfuzz -pl pkcs11-bridge,admin-cli -am test-compile dependency:build-classpath \
 		-Dmdep.outputFile=target/fuzz-classpath
 	@$(MAKE) -s -C pkcs11-native fuzz JAVA_HOME=$(JDK)
 	@JAVA_HOME=$(JDK) scripts/fuzz.sh $(or $(SECONDS),60) $(TARGETS)
@@ -150,6 +155,11 @@ nonces: | deps  ## has 8 processes protect TEXTS messages each (10,000) with one
 	@$(MVN) -pl hsm-core -am test -Dtest=NonceStormTest -Dsurefire.failIfNoSpecifiedTests=false \
 		-Dferrohsm.nonces=$(or $(TEXTS),10000)
 
+.PHONY: seals
+seals: dist  ## tests seals against emulators of the clouds, swtpm and SoftHSM2; ONLY=tpm selects by name
+	@.ci/provision.sh seals
+	@interop-tests/seals/run.sh $(ONLY)
+
 .PHONY: growth anchors
 growth: | deps  ## compares costs with 1,000 and 1,000,000 audit records, and with 1 and 5,000 tokens; prunes the log
 	@$(MVN) -pl hsm-core -am test -Dtest=GrowthTest -Dsurefire.failIfNoSpecifiedTests=false \
@@ -168,8 +178,9 @@ crowd: | deps  ## checks that others can still work on a token with 100,000 limi
 	@$(MVN) -pl hsm-core -am test -Dtest=CrowdedTokenTest -Dsurefire.failIfNoSpecifiedTests=false \
 		-Dferrohsm.crowd.keys=100000 -Dferrohsm.crowd.calls=10000 -Dferrohsm.crowd.store=sqlite
 
-crash: | deps  ## kills a process under load 2,000 times and checks that nothing was lost (about an hour)
-	@$(MVN) -pl hsm-core -am test -Dtest=CrashTest -Dsurefire.failIfNoSpecifiedTests=false -Dferrohsm.crash.rounds=2000
+crash: | deps  ## kills a process under load ROUNDS times (2,000, about an hour) and checks that nothing was lost; also with STORE=postgres
+	@$(MVN) -pl hsm-core -am test -Dtest=CrashTest -Dsurefire.failIfNoSpecifiedTests=false \
+		-Dferrohsm.crash.rounds=$(or $(ROUNDS),2000) -Dferrohsm.crash.store=$(STORE)
 
 fairness: dist  ## as root: two users sign while a third overuses their daemon for SECONDS (600)
 	@python3 -B interop-tests/fairness/run.py "$(CURDIR)/dist" $(or $(SECONDS),600) $(LOADS)
@@ -189,6 +200,19 @@ service: $(SERVICE_CHECKS)  ## checks the HTTP service from outside; each part i
 $(SERVICE_CHECKS): dist
 	@.ci/provision.sh service
 	@interop-tests/service/run.sh $(@:service-%=%) $(SECONDS)
+
+# Debian's Python has the libraries that provision.sh installs.
+CLUSTER_PYTHON = PYTHONPATH=interop-tests/service:interop-tests/cluster /usr/bin/python3 -B
+.PHONY: cluster cluster-bench
+cluster: dist  ## checks nodes on PostgreSQL from outside, with random faults for SECONDS (600); see docs/cluster.md
+	@.ci/provision.sh cluster
+	@cd interop-tests/cluster/linearizable && go build -buildvcs=false -o "$(CURDIR)/target/cluster/" .
+	@$(CLUSTER_PYTHON) interop-tests/cluster/run.py $(SECONDS:%=--seconds %) $(OUTAGE:%=--outage %) $(ROUNDS:%=--rounds %) $(CHECKS)
+
+cluster-bench: dist  ## compares PostgreSQL with SQLite, and four nodes with one; with MANY=1000000, large tokens instead
+	@.ci/provision.sh cluster bench
+	@$(if $(MANY),$(MVN) -Dmaven.test.skip -Dspotless.check.skip -pl benchmarks -am package)
+	@$(CLUSTER_PYTHON) benchmarks/cluster.py $(SECONDS:%=--seconds %) $(ROUNDS:%=--rounds %) $(MANY:%=--many %)
 
 format: | deps  ## formats the Java sources
 	@$(MVN) -pl '!ferrohsm-bom' spotless:apply

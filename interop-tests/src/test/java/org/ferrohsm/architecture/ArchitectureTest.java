@@ -116,7 +116,10 @@ class ArchitectureTest {
                 .resideInAPackage("org.ferrohsm.core..")
                 .should()
                 .dependOnClassesThat(are(resideInAnyPackage(
-                        "org.ferrohsm.store.sqlite..", "org.ferrohsm.store.memory..", "org.ferrohsm.store.support..")))
+                        "org.ferrohsm.store.sqlite..",
+                        "org.ferrohsm.store.memory..",
+                        "org.ferrohsm.store.postgres..",
+                        "org.ferrohsm.store.support..")))
                 .check(CLASSES);
     }
 
@@ -177,7 +180,8 @@ class ArchitectureTest {
 
     @Test
     void each_library_has_its_room() {
-        confine("java.sql..", "org.ferrohsm.store.sqlite..");
+        confine("java.sql..", "org.ferrohsm.cli.nss..", "org.ferrohsm.store.sqlite..", "org.ferrohsm.store.postgres..");
+        confine("org.postgresql..", "org.ferrohsm.store.postgres..");
         confine("org.sqlite..", "org.ferrohsm.store.sqlite..");
         confine("picocli..", "org.ferrohsm.cli..");
         confine(
@@ -185,16 +189,17 @@ class ArchitectureTest {
                 "org.ferrohsm.cli..",
                 "org.ferrohsm.rest..",
                 "org.ferrohsm.core.issuer..",
+                "org.ferrohsm.core.remote..",
                 "org.ferrohsm.core.governance.approval..",
                 "org.ferrohsm.core.governance.policy..");
         confine("org.eclipse.jetty..", "org.ferrohsm.rest.http..");
         confine("com.nimbusds..", "org.ferrohsm.rest.identity..");
         confine("io.prometheus..", "org.ferrohsm.rest.watch..");
-        // Time stamps, witnesses and S3 are reached by HTTP: that is what these anchors of the audit log are.
-        confine("java.net.http..", "org.ferrohsm.rest..", "org.ferrohsm.core.anchor..");
+        confine("java.net.http..", "org.ferrohsm.rest..", "org.ferrohsm.core.remote..");
         confine(
                 "org.bouncycastle..",
                 "org.ferrohsm.rest.tls..",
+                "org.ferrohsm.cli.nss..",
                 FAMILY + "..",
                 "org.ferrohsm.core.anchor..",
                 "org.ferrohsm.core.engine..",
@@ -206,6 +211,8 @@ class ArchitectureTest {
                 "org.ferrohsm.core.engine..",
                 "org.ferrohsm.core.seal..",
                 "org.ferrohsm.cli.softhsm..",
+                "org.ferrohsm.cli.nss..",
+                "org.ferrohsm.cli.pkcs11..",
                 "org.ferrohsm.cli.pki..",
                 "org.ferrohsm.jca..");
     }
@@ -248,10 +255,13 @@ class ArchitectureTest {
     }
 
     @Test
-    void only_the_bridge_and_the_wire_speak_of_return_values() {
+    void only_code_that_speaks_pkcs11_knows_its_return_values() {
         noClasses()
-                .that(are(not(
-                        resideInAnyPackage("org.ferrohsm.bridge..", "org.ferrohsm.wire..", "org.ferrohsm.core.ck.."))))
+                .that(are(not(resideInAnyPackage(
+                        "org.ferrohsm.bridge..",
+                        "org.ferrohsm.wire..",
+                        "org.ferrohsm.cli.pkcs11..",
+                        "org.ferrohsm.core.ck.."))))
                 .should()
                 .dependOnClassesThat()
                 .areAssignableTo(Ckr.class)
@@ -266,6 +276,8 @@ class ArchitectureTest {
                         "org.ferrohsm.core.seal..",
                         "org.ferrohsm.core.secret..",
                         "org.ferrohsm.cli.softhsm..",
+                        "org.ferrohsm.cli.nss..",
+                        "org.ferrohsm.cli.pkcs11..",
                         "org.ferrohsm.cli.pki..",
                         "org.ferrohsm.core.audit.."))))
                 // Objects are encoded for sealing, and what is extractable is shown and digested on request.

@@ -106,7 +106,25 @@ public final class FerroHsm {
                         new KeyVerify(run),
                         new KeyEncrypt(run),
                         new KeyDecrypt(run),
+                        new KeyRotate(run),
+                        new KeyTransition.Suspend(run),
+                        new KeyTransition.Resume(run),
+                        new KeyTransition.Retire(run),
+                        new KeyTransition.Compromise(run),
+                        new KeyTransition.Archive(run),
+                        new KeyTransition.Recall(run),
+                        new KeyTransition.Trash(run),
+                        new KeyTransition.Restore(run),
+                        new KeyTransition.Purge(run),
                         new KeyDestroy(run)));
+        nouns.put(
+                JobCommand.class,
+                run -> List.of(
+                        new JobVerb.Start(run),
+                        new JobVerb.Listing(run),
+                        new JobVerb.Pause(run),
+                        new JobVerb.Resume(run),
+                        new JobVerb.Cancel(run)));
         nouns.put(
                 CertCommand.class,
                 run -> List.of(
@@ -178,9 +196,26 @@ public final class FerroHsm {
                         new AuditPrune(run),
                         new AuditProve(run)));
         nouns.put(
+                SealCommand.class,
+                run -> List.of(
+                        new SealStatus(run),
+                        new SealChange.Init(run),
+                        new SealChange.Add(run),
+                        new SealChange.Rotate(run),
+                        new SealChange.Remove(run),
+                        new SealUnseal(run)));
+        nouns.put(
                 BackupCommand.class,
                 run -> List.of(new BackupCreate(run), new BackupVerify(run), new BackupRestore(run)));
-        nouns.put(ImportCommand.class, run -> List.of(new ImportSoftHsm(run)));
+        nouns.put(StoreCommand.class, run -> List.of(new StoreStatus(run), new StoreCopy(run), new StoreMigrate(run)));
+        nouns.put(
+                ImportCommand.class,
+                run -> List.of(
+                        new ImportSoftHsm(run),
+                        new ImportNss(run),
+                        new ImportFiles.Pkcs12(run),
+                        new ImportFiles.Pem(run),
+                        new ImportPkcs11(run)));
         return nouns;
     }
 

@@ -37,9 +37,13 @@ public final class Hsm implements AutoCloseable {
         try {
             return new Hsm(new LocalCryptoki(config, actor()));
         } catch (HsmException e) {
-            // C_Initialize must report an unusable seal key as a general error. Its exit code would mean a bug.
-            throw e.fault() == Fault.GENERAL_ERROR ? Fault.DEVICE_ERROR.because(String.valueOf(e.getMessage()), e) : e;
+            throw openFailure(e);
         }
+    }
+
+    /** C_Initialize must report an unusable seal as a general error, whose exit code would mean a bug. */
+    static HsmException openFailure(HsmException e) {
+        return e.fault() == Fault.GENERAL_ERROR ? Fault.DEVICE_ERROR.because(String.valueOf(e.getMessage()), e) : e;
     }
 
     /** What audit records call this run of the command. */
@@ -96,10 +100,14 @@ public final class Hsm implements AutoCloseable {
         // Checked first, so that no token is left without a user PIN.
         TokenAdmin.requireRolePin(userPin);
         admin.tokens().initialize(slot, soPin, label, profile);
-        Session session = login(token(slot), Cku.CKU_SO, soPin);
+        setUserPin(token(slot), soPin, userPin);
+        return token(slot);
+    }
+
+    void setUserPin(Token token, SecretBytes soPin, SecretBytes userPin) {
+        Session session = login(token, Cku.CKU_SO, soPin);
         session.initPin(userPin);
         session.logout();
-        return token(slot);
     }
 
     long[] mechanisms(Token token) {

@@ -14,6 +14,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.ferrohsm.core.boot.HsmConfig;
+import org.ferrohsm.core.boot.HsmSeals;
+import org.ferrohsm.core.fault.HsmException;
 
 /** Looks at the files of a store and its seal key from outside: are they there, and who may read them? */
 public final class StoreFiles {
@@ -48,7 +50,9 @@ public final class StoreFiles {
     public List<Finding> findings() {
         List<Finding> findings = new ArrayList<>();
 
-        if (!config.store().startsWith(SQLITE)) {
+        if (config.isStoreRemote()) {
+            findings.addAll(connection());
+        } else if (!config.store().startsWith(SQLITE)) {
             findings.add(Finding.warning(
                     "store",
                     config.store() + " disappears when its process ends",
@@ -58,6 +62,9 @@ public final class StoreFiles {
             volume(database()).ifPresent(findings::add);
         } else {
             findings.add(place("store file", database()));
+        }
+        if (hasOtherSeals()) {
+            return findings;
         }
         Path seal = config.sealKeyFile();
         if (Files.exists(seal)) {
@@ -69,6 +76,35 @@ public final class StoreFiles {
                     "restore this store's seal key, or set seal.key.file to its path"));
         } else {
             findings.add(place("seal key", seal));
+        }
+        return findings;
+    }
+
+    private boolean hasOtherSeals() {
+        try {
+            return new HsmSeals(config)
+                    .peek()
+                    .filter(entry -> !entry.hasOnlyDefaultSeal())
+                    .isPresent();
+        } catch (HsmException e) {
+            // The check of the store reports this.
+            return false;
+        }
+    }
+
+    private List<Finding> connection() {
+        List<Finding> findings = new ArrayList<>();
+        if (config.store().matches(".*[?&]sslmode=(require|disable).*")) {
+            findings.add(Finding.warning(
+                    "database",
+                    "the server's certificate is not checked, so an impostor could hide that a key was destroyed",
+                    "remove sslmode from the store's URL, and set sslrootcert"));
+        }
+        if (config.store().contains("accept-loss=true")) {
+            findings.add(Finding.warning(
+                    "database",
+                    "the store is used even if it has lost commits",
+                    "remove accept-loss from the store's URL"));
         }
         return findings;
     }

@@ -12,14 +12,16 @@ import org.ferrohsm.core.anchor.AnchorSettings;
 import org.ferrohsm.core.audit.Anchoring;
 import org.ferrohsm.core.audit.LeaseTerms;
 import org.ferrohsm.core.engine.Engines;
-import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.policy.GcmIv;
 import org.ferrohsm.core.policy.Profile;
 import org.ferrohsm.core.seal.PinCost;
-import org.ferrohsm.core.token.Transactions;
+import org.ferrohsm.core.seal.SealKeySource;
+import org.ferrohsm.core.seal.provider.AllowedSeals;
+import org.ferrohsm.core.seal.provider.SealProviders;
+import org.ferrohsm.core.seal.provider.SealSettings;
+import org.ferrohsm.core.seal.provider.Unsealer;
 import org.ferrohsm.store.Stores;
-import org.ferrohsm.store.api.StoreException;
 import org.ferrohsm.store.api.TokenStore;
 import org.jspecify.annotations.Nullable;
 
@@ -28,6 +30,7 @@ public final class HsmConfig {
     private static final String IN_FILE = "sqlite:";
 
     private final ConfigValues values;
+    private @Nullable SealProviders seals;
 
     private HsmConfig(ConfigValues values) {
         this.values = values;
@@ -69,6 +72,22 @@ public final class HsmConfig {
         return value(ConfigKey.STORE);
     }
 
+    /** Whether the store is on a database server. */
+    public boolean isStoreRemote() {
+        return Stores.isRemote(store());
+    }
+
+    /** Where the daemon writes a backup before its client fetches it. */
+    Path stagingFolder() {
+        return isStoreRemote()
+                ? nodeFolder()
+                : storeFile().orElseGet(this::sealKeyFile).toAbsolutePath().resolveSibling("");
+    }
+
+    Path nodeFolder() {
+        return path(ConfigKey.NODE_FOLDER);
+    }
+
     /** The file that has the store, empty for a store that is in none. */
     public Optional<Path> storeFile() {
         String store = store();
@@ -77,6 +96,33 @@ public final class HsmConfig {
 
     public Path sealKeyFile() {
         return path(ConfigKey.SEAL_KEY_FILE);
+    }
+
+    /** Always the same instance, which keeps connections and remembers refused PINs. */
+    public synchronized SealProviders seals() {
+        if (seals == null) {
+            seals = new SealProviders(new SealSettings(
+                    sealKeyFile(),
+                    () -> path(ConfigKey.SEAL_FOLDER),
+                    value(ConfigKey.SEAL_CREDENTIALS_FOLDER),
+                    allowedSeals(),
+                    pinCost(),
+                    Machine.clock()));
+        }
+        return seals;
+    }
+
+    /** Opens a store or a backup with the seals that need no people. */
+    public SealKeySource unsealer() {
+        return new Unsealer(seals());
+    }
+
+    private AllowedSeals allowedSeals() {
+        try {
+            return new AllowedSeals(value(ConfigKey.SEAL_ALLOW));
+        } catch (HsmException e) {
+            throw wrong(ConfigKey.SEAL_ALLOW, "has an " + e.getMessage());
+        }
     }
 
     public Path auditKeyFolder() {
@@ -215,6 +261,7 @@ public final class HsmConfig {
     private void check() {
         store();
         sealKeyFile();
+        allowedSeals();
         auditKeyFolder();
         tokenProfile();
         gcmIv();
@@ -249,12 +296,6 @@ public final class HsmConfig {
     }
 
     TokenStore openStore() {
-        try {
-            return Stores.open(store());
-        } catch (IllegalArgumentException e) {
-            throw Fault.ARGUMENTS_BAD.because(String.valueOf(e.getMessage()), e);
-        } catch (StoreException e) {
-            throw Transactions.fault(e);
-        }
+        return StoreOpener.open(this, Machine.clock(), System::nanoTime);
     }
 }

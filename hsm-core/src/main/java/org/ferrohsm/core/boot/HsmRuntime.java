@@ -17,11 +17,13 @@ import org.ferrohsm.core.audit.Checkpoints;
 import org.ferrohsm.core.audit.Pruning;
 import org.ferrohsm.core.audit.UsageLeases;
 import org.ferrohsm.core.engine.Engines;
-import org.ferrohsm.core.governance.BackupConsent;
 import org.ferrohsm.core.governance.Governance;
+import org.ferrohsm.core.governance.StoreConsent;
 import org.ferrohsm.core.governance.approval.Ballot;
 import org.ferrohsm.core.governance.ledger.GovernanceTime;
 import org.ferrohsm.core.governance.ledger.Ledger;
+import org.ferrohsm.core.lifecycle.Lifecycle;
+import org.ferrohsm.core.lifecycle.Successors;
 import org.ferrohsm.core.mechanism.MechanismTable;
 import org.ferrohsm.core.mechanism.family.Families;
 import org.ferrohsm.core.object.ObjectResolver;
@@ -31,7 +33,8 @@ import org.ferrohsm.core.quota.Quota;
 import org.ferrohsm.core.seal.PinKdf;
 import org.ferrohsm.core.seal.RootKey;
 import org.ferrohsm.core.seal.RootLabel;
-import org.ferrohsm.core.seal.SealKeyFile;
+import org.ferrohsm.core.seal.SealKeySource;
+import org.ferrohsm.core.seal.admin.SealService;
 import org.ferrohsm.core.service.AwaitedCalls;
 import org.ferrohsm.core.service.BackupService;
 import org.ferrohsm.core.service.CryptoService;
@@ -56,6 +59,7 @@ import org.ferrohsm.core.session.Caller;
 import org.ferrohsm.core.session.UsedIvs;
 import org.ferrohsm.core.token.Identities;
 import org.ferrohsm.core.token.KeyBindings;
+import org.ferrohsm.core.token.KeyStates;
 import org.ferrohsm.core.token.LastRows;
 import org.ferrohsm.core.token.ObjectSealer;
 import org.ferrohsm.core.token.ObjectWriter;
@@ -84,11 +88,13 @@ public final class HsmRuntime implements AutoCloseable {
     private final KeyImport imports;
     private final OfficerService officer;
     private final KeyService keys;
+    private final Lifecycle lifecycle;
     private final CryptoService crypto;
     private final OperationStateService states;
     private final MessageService messages;
     private final MessageSigningService messageSigning;
     private final HealthService health;
+    private final SealService seals;
     private final BackupService backups;
     private final StagedBackups stagedBackups;
     private final GovernanceService governance;
@@ -128,8 +134,9 @@ public final class HsmRuntime implements AutoCloseable {
         Transactions transactions = new Transactions(store);
         ObjectSealer sealer = new ObjectSealer(random);
         Slots directory = new Slots(transactions, root, random);
-        ObjectWriter writer = new ObjectWriter(
-                transactions, directory, sealer, stateRoot, new KeyBindings(root, random), audit, Quota.NONE);
+        KeyBindings bindings = new KeyBindings(root, random);
+        KeyStates keyStates = new KeyStates(transactions, bindings, random);
+        ObjectWriter writer = new ObjectWriter(transactions, directory, sealer, stateRoot, bindings, audit, Quota.NONE);
         LastRows rows = new LastRows(transactions, directory, stateRoot, audit);
         PinGuard pins = new PinGuard(store, root, new PinKdf(root, config.pinCost(), random), config.pinTries(), clock);
         TokenAdmin admin = new TokenAdmin(transactions, directory, pins, stateRoot, audit, random);
@@ -141,9 +148,9 @@ public final class HsmRuntime implements AutoCloseable {
         Governance governed = new Governance(transactions, directory, ledger, audit, ballot, random, clock);
         governance = new GovernanceService(governed, mechanisms);
         awaited = new AwaitedCalls(governed, System::nanoTime, config.approvalWait());
-        saved = new SavedCalls(governed, mechanisms, random);
-        gate = new Gate(audit, leases, mechanisms, governed, clock);
-        ObjectKeeper keeper = new ObjectKeeper(gate, mechanisms, engines);
+        gate = new Gate(audit, leases, mechanisms, governed, keyStates, clock);
+        saved = new SavedCalls(governed, mechanisms, gate, random);
+        ObjectKeeper keeper = new ObjectKeeper(gate, mechanisms, engines, keyStates, clock);
         slots = new SlotService(
                 directory, admin, gate, mechanisms, config.tokenProfile(), config.showsFreeSlot(), clock);
         sessions = new SessionService(
@@ -167,18 +174,17 @@ public final class HsmRuntime implements AutoCloseable {
         officer = new OfficerService(resolver, keeper);
         Nonces nonces = new Nonces(new UsedIvs(transactions, root.key(RootLabel.NONCE)), random);
         keys = new KeyService(resolver, mechanisms, keeper, gate, nonces);
+        lifecycle = new Lifecycle(
+                gate, governed, audit, keyStates, new Successors(keys, resolver, mechanisms), clock, random);
         crypto = new CryptoService(engines, gate, nonces);
         states = new OperationStateService(random);
         messages = new MessageService(gate, nonces);
         messageSigning = new MessageSigningService(gate);
         health = new HealthService(transactions, directory, stateRoot);
-        backups = new BackupService(store, root, stateRoot, random, checkpoints, new BackupConsent(governed, audit));
-        stagedBackups = new StagedBackups(
-                backups,
-                config.storeFile()
-                        .orElseGet(config::sealKeyFile)
-                        .toAbsolutePath()
-                        .resolveSibling(""));
+        seals = new SealService(store, root, config.seals(), governed, audit);
+        backups =
+                new BackupService(store, root, stateRoot, random, checkpoints, StoreConsent.toBackup(governed, audit));
+        stagedBackups = new StagedBackups(backups, config.stagingFolder());
         clientServices = new LazyClientServices(() -> ClientServices.of(this, governed, directory, gate, leases, time));
         worker = new AuditWorker(checkpoints, anchoring, audit);
     }
@@ -208,10 +214,19 @@ public final class HsmRuntime implements AutoCloseable {
 
     /** The same, with other rules for each profile. */
     static HsmRuntime open(HsmConfig config, Clock clock, LongSupplier nanos, Function<Profile, Policy> policies) {
-        TokenStore store = config.openStore();
+        return open(config, config.unsealer(), clock, nanos, policies);
+    }
+
+    static HsmRuntime open(
+            HsmConfig config,
+            SealKeySource seals,
+            Clock clock,
+            LongSupplier nanos,
+            Function<Profile, Policy> policies) {
+        TokenStore store = StoreOpener.open(config, clock, nanos);
         boolean opened = false;
         try {
-            RootKey root = RootKey.open(store, new SealKeyFile(config.sealKeyFile()), new Engines().random());
+            RootKey root = RootKey.open(store, seals, new Engines().random());
             HsmRuntime runtime = new HsmRuntime(config, store, root, clock, nanos, policies);
             opened = true;
             return runtime;
@@ -282,6 +297,15 @@ public final class HsmRuntime implements AutoCloseable {
         return store;
     }
 
+    /** See {@link TokenStore#beginCall}. */
+    public void beginCall() {
+        store.beginCall();
+    }
+
+    public void endCall() {
+        store.endCall();
+    }
+
     public AuditLog auditLog() {
         return audit;
     }
@@ -328,6 +352,10 @@ public final class HsmRuntime implements AutoCloseable {
         return keys;
     }
 
+    public Lifecycle lifecycle() {
+        return lifecycle;
+    }
+
     public CryptoService crypto() {
         return crypto;
     }
@@ -362,6 +390,10 @@ public final class HsmRuntime implements AutoCloseable {
 
     public HealthService health() {
         return health;
+    }
+
+    public SealService seals() {
+        return seals;
     }
 
     public BackupService backups() {

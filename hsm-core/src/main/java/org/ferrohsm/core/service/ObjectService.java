@@ -18,6 +18,7 @@ import org.ferrohsm.core.mechanism.MechanismTable;
 import org.ferrohsm.core.mechanism.NewKey;
 import org.ferrohsm.core.object.HsmObject;
 import org.ferrohsm.core.object.KeyPurpose;
+import org.ferrohsm.core.object.KeyState;
 import org.ferrohsm.core.object.ObjectDraft;
 import org.ferrohsm.core.object.ObjectResolver;
 import org.ferrohsm.core.object.ObjectSchema;
@@ -29,6 +30,7 @@ import org.ferrohsm.core.token.Identities;
 import org.ferrohsm.core.token.ObjectRef;
 import org.ferrohsm.core.token.Role;
 import org.ferrohsm.core.token.TokenAccess;
+import org.ferrohsm.core.token.Transactions;
 import org.jspecify.annotations.Nullable;
 
 /** Object management (PKCS#11 3.2 section 5.7). Every method throws {@link HsmException} with the function's codes. */
@@ -113,7 +115,7 @@ public final class ObjectService {
         try {
             return access.open(handle, Fault.OBJECT_HANDLE_INVALID);
         } catch (HsmException e) {
-            if (e.fault() == Fault.DEVICE_ERROR) {
+            if (Transactions.isDamagedRow(e)) {
                 return null;
             }
             throw e;
@@ -153,7 +155,9 @@ public final class ObjectService {
         boolean recorded = false;
         long room = object.footprint() + MOST_REPEATED;
         for (long type : types) {
-            AttributeValue value = shown(object.attributes(), type);
+            AttributeValue value = type == KeyState.ATTRIBUTE && object.isKey()
+                    ? AttributeValue.of(keeper.state(session, object).toString())
+                    : shown(object.attributes(), type);
             SecretBytes secret = object.secrets().get(type);
             room -= value != null ? value.footprint() : secret != null ? secret.length() : 0;
             if (room < 0) {

@@ -4,12 +4,24 @@ package org.ferrohsm.core.boot;
 
 /** Every key of the configuration file, its default and what it means. */
 public enum ConfigKey {
-    STORE("store", "sqlite:${data}/store.db", "Where tokens are stored: sqlite:PATH or memory:."),
+    STORE(
+            "store",
+            "sqlite:${data}/store.db",
+            "Where tokens are stored: sqlite:PATH, postgres://HOST/DATABASE or memory:."),
     SEAL_KEY_FILE(
             "seal.key.file",
             "${config}/seal.key",
             "The key that encrypts the store, created on first use with mode 0600. Without it the store"
                     + " is lost: back it up, separately from the store."),
+    SEAL_FOLDER("seal.folder", "${config}/seals", "Has a file NAME.conf for each seal in a KMS, a TPM or another HSM."),
+    SEAL_ALLOW(
+            "seal.allow",
+            "",
+            "The only types of seal that the store may have, separated by spaces; shares:3 requires a threshold of at least 3. If not set, all are allowed."),
+    SEAL_CREDENTIALS_FOLDER(
+            "seal.credentials.folder",
+            "",
+            "Where seals of the type credential find their secret. systemd sets this through CREDENTIALS_DIRECTORY."),
     TOKEN_PROFILE(
             "token.profile",
             "default",
@@ -81,6 +93,10 @@ public enum ConfigKey {
             "What a program that needs approval is doing. Approvers see it as the program's own claim."
                     + " FERROHSM_PURPOSE sets it for one run."),
     NODE("node", "${host}", "The name of this machine in audit records."),
+    NODE_FOLDER(
+            "node.folder",
+            "${data}",
+            "Where a node of a PostgreSQL store keeps its own files: used IVs, and backups that are being written."),
     MODE(
             "mode",
             "auto",

@@ -14,6 +14,7 @@ import java.util.stream.Collectors;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.text.Setting;
+import org.ferrohsm.core.text.UrlPasswords;
 
 /**
  * Which files a configuration means. {@code ~/} is the home folder. A path that is not absolute would be another file in each
@@ -22,9 +23,12 @@ import org.ferrohsm.core.text.Setting;
 final class Places {
     private static final Set<ConfigKey> PATHS = EnumSet.of(
             ConfigKey.SEAL_KEY_FILE,
+            ConfigKey.SEAL_FOLDER,
+            ConfigKey.SEAL_CREDENTIALS_FOLDER,
             ConfigKey.AUDIT_KEY_FOLDER,
             ConfigKey.AUDIT_ANCHOR_FOLDER,
             ConfigKey.AUDIT_ANCHOR_S3_KEY_FILE,
+            ConfigKey.NODE_FOLDER,
             ConfigKey.DAEMON_SOCKET,
             ConfigKey.SERVE_FOLDER,
             ConfigKey.SERVE_KMS_SOCKET);
@@ -67,6 +71,10 @@ final class Places {
             String path = value.substring(SQLITE.length());
             String before = written.startsWith(SQLITE) ? written.substring(SQLITE.length()) : path;
             return SQLITE + path(wording, before, wording.isInFile() ? Setting.value(path) : path);
+        }
+        if (key == ConfigKey.STORE && UrlPasswords.occurIn(written)) {
+            throw wording.refuse(
+                    "has a password in the store's URL, where messages and logs would show it: put it in a file, and add the option password-file=PATH");
         }
         if (key == ConfigKey.AUDIT_ANCHORS) {
             return Arrays.stream(value.split("\\s+", -1))
