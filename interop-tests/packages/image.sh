@@ -11,6 +11,10 @@ chmod 755 "$work"
 cd "$work"
 ln -s "$project/target" target
 
+# By default podman raises these limits, which a nested or restricted machine may forbid.
+export CONTAINERS_CONF=$work/containers.conf
+printf '[containers]\ndefault_ulimits = ["nofile=1024:1024", "nproc=1024:1024"]\n' >"$CONTAINERS_CONF"
+
 # With storage of its own, podman leaves the machine's images and volumes alone.
 podman() {
     command podman --storage-driver vfs --root "$work/storage" --runroot "$work/run" --tmpdir "$work/tmp" \
