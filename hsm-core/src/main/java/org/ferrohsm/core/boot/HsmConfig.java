@@ -3,24 +3,31 @@
 package org.ferrohsm.core.boot;
 
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 import org.ferrohsm.core.anchor.AnchorSettings;
 import org.ferrohsm.core.audit.Anchoring;
+import org.ferrohsm.core.audit.AuditOrigin;
+import org.ferrohsm.core.audit.AuditSettings;
 import org.ferrohsm.core.audit.LeaseTerms;
 import org.ferrohsm.core.engine.Engines;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.policy.GcmIv;
 import org.ferrohsm.core.policy.Profile;
 import org.ferrohsm.core.seal.PinCost;
+import org.ferrohsm.core.seal.RootKey;
+import org.ferrohsm.core.seal.RootLabel;
 import org.ferrohsm.core.seal.SealKeySource;
 import org.ferrohsm.core.seal.provider.AllowedSeals;
 import org.ferrohsm.core.seal.provider.SealProviders;
 import org.ferrohsm.core.seal.provider.SealSettings;
 import org.ferrohsm.core.seal.provider.Unsealer;
+import org.ferrohsm.core.token.Identities;
 import org.ferrohsm.store.Stores;
 import org.ferrohsm.store.api.TokenStore;
 import org.jspecify.annotations.Nullable;
@@ -297,5 +304,14 @@ public final class HsmConfig {
 
     TokenStore openStore() {
         return StoreOpener.open(this, Machine.clock(), System::nanoTime);
+    }
+
+    /** The settings for one run of this process's audit log. */
+    AuditSettings auditSettings(RootKey root, Clock clock, LongSupplier nanos, SecureRandom random) {
+        AuditOrigin origin = new AuditOrigin(
+                node(),
+                Identities.next(random),
+                "pid " + ProcessHandle.current().pid());
+        return new AuditSettings(root.key(RootLabel.AUDIT), origin, clock, nanos, random, auditKeyFolder());
     }
 }

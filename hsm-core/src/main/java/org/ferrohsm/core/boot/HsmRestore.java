@@ -112,8 +112,7 @@ public final class HsmRestore {
         LastStates states = new LastStates(backup.log());
         Path oldLog = keep(states, written);
         RootKey root = backup.root();
-        try (AuditLog audit =
-                AuditLog.begin(tx, store, HsmRuntime.auditSettings(config, root, clock, nanos, random), written)) {
+        try (AuditLog audit = AuditLog.begin(tx, store, config.auditSettings(root, clock, nanos, random), written)) {
             record(tx, root, audit, manifest, states);
             return new Restored(
                     manifest, oldLog, config.auditKeyFolder().resolve(VerificationKey.fileName(audit.id())));

@@ -11,7 +11,6 @@ import java.util.function.LongSupplier;
 import org.ferrohsm.core.anchor.Anchors;
 import org.ferrohsm.core.audit.Anchoring;
 import org.ferrohsm.core.audit.AuditLog;
-import org.ferrohsm.core.audit.AuditOrigin;
 import org.ferrohsm.core.audit.AuditSettings;
 import org.ferrohsm.core.audit.Checkpoints;
 import org.ferrohsm.core.audit.Pruning;
@@ -57,7 +56,6 @@ import org.ferrohsm.core.service.StagedBackups;
 import org.ferrohsm.core.session.Application;
 import org.ferrohsm.core.session.Caller;
 import org.ferrohsm.core.session.UsedIvs;
-import org.ferrohsm.core.token.Identities;
 import org.ferrohsm.core.token.KeyBindings;
 import org.ferrohsm.core.token.KeyStates;
 import org.ferrohsm.core.token.LastRows;
@@ -117,7 +115,7 @@ public final class HsmRuntime implements AutoCloseable {
         this.store = store;
         this.root = root;
         SecureRandom random = engines.random();
-        AuditSettings settings = auditSettings(config, root, clock, nanos, random);
+        AuditSettings settings = config.auditSettings(root, clock, nanos, random);
         audit = AuditLog.open(store, settings);
         anchoring = new Anchoring(
                 store,
@@ -237,15 +235,6 @@ public final class HsmRuntime implements AutoCloseable {
                 store.close();
             }
         }
-    }
-
-    static AuditSettings auditSettings(
-            HsmConfig config, RootKey root, Clock clock, LongSupplier nanos, SecureRandom random) {
-        AuditOrigin origin = new AuditOrigin(
-                config.node(),
-                Identities.next(random),
-                "pid " + ProcessHandle.current().pid());
-        return new AuditSettings(root.key(RootLabel.AUDIT), origin, clock, nanos, random, config.auditKeyFolder());
     }
 
     /** A new application under this process's account; {@code name} is what audit records call it. */

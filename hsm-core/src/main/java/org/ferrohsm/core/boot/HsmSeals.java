@@ -56,7 +56,7 @@ public record HsmSeals(HsmConfig config) {
                             "create the store with " + first.describe(),
                             entry)
                     .build();
-            write(entry, event, HsmRuntime.auditSettings(config, root, Machine.clock(), System::nanoTime, random));
+            write(entry, event, config.auditSettings(root, Machine.clock(), System::nanoTime, random));
         }
     }
 
