@@ -62,6 +62,7 @@ release python3        python3
 large /usr/bin/time    time
 packages debootstrap   debootstrap
 packages podman        podman
+packages runc          runc
 image dpkg-deb         dpkg
 pages curl             curl
 pages jq               jq

@@ -15,10 +15,10 @@ ln -s "$project/target" target
 export CONTAINERS_CONF=$work/containers.conf
 printf '[containers]\ndefault_ulimits = ["nofile=1024:1024", "nproc=1024:1024"]\n' >"$CONTAINERS_CONF"
 
-# With storage of its own, podman leaves the machine's images and volumes alone.
+# With storage of its own, podman leaves the machine's images and volumes alone. Unlike crun, runc works with any cgroup layout.
 podman() {
     command podman --storage-driver vfs --root "$work/storage" --runroot "$work/run" --tmpdir "$work/tmp" \
-        --cgroup-manager cgroupfs --events-backend none "$@"
+        --runtime runc --cgroup-manager cgroupfs --events-backend none "$@"
 }
 
 echo "The README's first signature, in the image"
