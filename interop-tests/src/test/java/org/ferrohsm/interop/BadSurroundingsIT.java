@@ -58,7 +58,7 @@ class BadSurroundingsIT {
     @Test
     void a_store_of_an_unknown_kind_is_named() {
         Home home = new Home(folder).with("FERROHSM_STORE", "papyrus:scroll");
-        refused(home, "papyrus:scroll");
+        refused(home, "Unknown store type \"papyrus:...\"");
     }
 
     @Test

@@ -144,7 +144,7 @@ class DaemonIT {
             assertTrue(daemon.awaits("kept").contains("nobody-of-this-name"));
             home.configure("daemon.allow = daemon\n");
             home.run("sh", "-c", "kill -HUP " + daemon.pid()).succeeded();
-            daemon.awaits("again");
+            daemon.awaits("reloaded");
             home.pkcs11Tool("-L").succeeded().says("served");
         }
     }

@@ -103,10 +103,12 @@ class OneChainIT {
     @Test
     void a_record_taken_away_is_found() {
         try (Store store = new Store(home.store())) {
-            store.change("CREATE TEMP TABLE taken AS SELECT * FROM audit WHERE seq = ?", 4);
+            Object record =
+                    store.column("SELECT record FROM audit WHERE seq = 4").get(0);
+            Object mac = store.column("SELECT mac FROM audit WHERE seq = 4").get(0);
             store.change("DELETE FROM audit WHERE seq = ?", 4);
             Outcome verdict = home.ferrohsm("audit", "verify");
-            store.change("INSERT INTO audit SELECT * FROM taken");
+            store.change("INSERT INTO audit (seq, record, mac) VALUES (4, ?, ?)", record, mac);
             verdict.failed().says("4");
         }
     }
