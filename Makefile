@@ -40,10 +40,11 @@ demo-deps:
 
 build: $(BUILT)  ## compiles and packages what changed
 
+# The times in modular jars depend on the time zone, and two builds must be equal.
 $(BUILT): $(SOURCES) | build-deps
 	@echo "Building with $(JDK); the first build takes some minutes and downloads about 200 MB"
 	@rm -rf target/java
-	@$(MVN) -DskipTests -Dmaven.test.skip -Dspotless.check.skip -pl $$(echo $(PRODUCT) | tr ' ' ,) package
+	@TZ=UTC $(MVN) -DskipTests -Dmaven.test.skip -Dspotless.check.skip -pl $$(echo $(PRODUCT) | tr ' ' ,) package
 	@touch $@
 
 dist: $(BUILT)  ## builds a relocatable tree in dist/
