@@ -49,6 +49,13 @@ public interface StoreWriter extends StoreReader {
      */
     void updateObject(ObjectRow row);
 
+    /**
+     * Replaces the bytes and columns of an object without changing its version or position, for a row that is only re-encrypted.
+     *
+     * @throws StoreConflictException if there is no such object or it has another version
+     */
+    void rewriteObject(ObjectRow row);
+
     /** Removes an object; false if there is none. */
     boolean deleteObject(UUID token, UUID object);
 

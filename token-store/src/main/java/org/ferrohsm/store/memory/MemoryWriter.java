@@ -112,10 +112,20 @@ final class MemoryWriter extends MemoryReader implements StoreWriter {
     @Override
     public void updateObject(ObjectRow row) {
         Rows.check(row, 2);
+        replaceObject(row, row.version() - 1);
+    }
+
+    @Override
+    public void rewriteObject(ObjectRow row) {
+        Rows.check(row, 1);
+        replaceObject(row, row.version());
+    }
+
+    private void replaceObject(ObjectRow row, long storedVersion) {
         ready();
         ObjectRow held = objects(row.token()).get(row.id());
-        if (held == null || held.version() != row.version() - 1) {
-            throw conflict("There is no object " + row.id() + " of version " + (row.version() - 1) + ".");
+        if (held == null || held.version() != storedVersion) {
+            throw conflict("There is no object " + row.id() + " of version " + storedVersion + ".");
         }
         ownObjects(row.token()).replace(copy(row));
         changed();

@@ -151,12 +151,22 @@ final class PostgresWriter extends PostgresReader implements StoreWriter {
     @Override
     public void updateObject(ObjectRow row) {
         Rows.check(row, 2);
+        replaceObject(row, row.version() - 1);
+    }
+
+    @Override
+    public void rewriteObject(ObjectRow row) {
+        Rows.check(row, 1);
+        replaceObject(row, row.version());
+    }
+
+    private void replaceObject(ObjectRow row, long storedVersion) {
         List<@Nullable Object> parameters = new ArrayList<>();
         Collections.addAll(parameters, row.version(), row.isPrivate(), row.sealed());
         INDEXES.forEach(column -> parameters.add(row.indexes().get(column)));
-        Collections.addAll(parameters, row.token(), row.id(), row.version() - 1);
+        Collections.addAll(parameters, row.token(), row.id(), storedVersion);
         if (change(UPDATE_OBJECT, parameters.toArray()) == 0) {
-            throw conflict("There is no object " + row.id() + " of version " + (row.version() - 1) + ".");
+            throw conflict("There is no object " + row.id() + " of version " + storedVersion + ".");
         }
     }
 

@@ -82,6 +82,16 @@ final class SqliteWriter extends SqliteReader implements StoreWriter {
     @Override
     public void updateObject(ObjectRow row) {
         Rows.check(row, 2);
+        replaceObject(row, row.version() - 1);
+    }
+
+    @Override
+    public void rewriteObject(ObjectRow row) {
+        Rows.check(row, 1);
+        replaceObject(row, row.version());
+    }
+
+    private void replaceObject(ObjectRow row, long storedVersion) {
         int updated = update(
                 UPDATE_OBJECT,
                 ObjectColumns.withValues(
@@ -91,9 +101,9 @@ final class SqliteWriter extends SqliteReader implements StoreWriter {
                         row.sealed(),
                         row.token(),
                         row.id(),
-                        row.version() - 1));
+                        storedVersion));
         if (updated == 0) {
-            throw conflict("There is no object " + row.id() + " of version " + (row.version() - 1) + ".");
+            throw conflict("There is no object " + row.id() + " of version " + storedVersion + ".");
         }
     }
 

@@ -113,6 +113,27 @@ public interface ObjectContract extends StoreFixture {
     }
 
     @Test
+    default void a_rewritten_object_keeps_its_version_and_position() {
+        TokenRow token = token(1);
+        ObjectRow first = object(token, Map.of(IndexColumn.LABEL, bytes("old")));
+        ObjectRow second = new ObjectRow(
+                token.id(), first.id(), 1, first.isPrivate(), bytes("second"), Map.of(IndexColumn.LABEL, bytes("new")));
+        change(writer -> {
+            writer.insertToken(token);
+            writer.insertObject(first);
+        });
+        var found = store().read(reader -> reader.findObjects(token.id(), first.indexes(), 0, 9));
+        change(writer -> writer.rewriteObject(second));
+        assertThrows(StoreConflictException.class, () -> change(writer -> writer.rewriteObject(next(second, "third"))));
+        assertEquals(found, store().read(reader -> reader.findObjects(token.id(), second.indexes(), 0, 9)));
+        assertArrayEquals(
+                bytes("second"),
+                store().read(reader -> reader.object(token.id(), first.id()))
+                        .orElseThrow()
+                        .sealed());
+    }
+
+    @Test
     default void an_update_of_no_object_is_a_conflict() {
         TokenRow token = token(1);
         change(writer -> writer.insertToken(token));
