@@ -8,10 +8,8 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
-import org.ferrohsm.core.anchor.Anchors;
 import org.ferrohsm.core.audit.Anchoring;
 import org.ferrohsm.core.audit.AuditLog;
-import org.ferrohsm.core.audit.AuditSettings;
 import org.ferrohsm.core.audit.Checkpoints;
 import org.ferrohsm.core.audit.Pruning;
 import org.ferrohsm.core.audit.UsageLeases;
@@ -29,7 +27,6 @@ import org.ferrohsm.core.object.ObjectResolver;
 import org.ferrohsm.core.policy.Policy;
 import org.ferrohsm.core.policy.Profile;
 import org.ferrohsm.core.quota.Quota;
-import org.ferrohsm.core.seal.PinKdf;
 import org.ferrohsm.core.seal.RootKey;
 import org.ferrohsm.core.seal.RootLabel;
 import org.ferrohsm.core.seal.SealKeySource;
@@ -56,28 +53,20 @@ import org.ferrohsm.core.service.StagedBackups;
 import org.ferrohsm.core.session.Application;
 import org.ferrohsm.core.session.Caller;
 import org.ferrohsm.core.session.UsedIvs;
-import org.ferrohsm.core.token.KeyBindings;
 import org.ferrohsm.core.token.KeyStates;
-import org.ferrohsm.core.token.LastRows;
-import org.ferrohsm.core.token.ObjectSealer;
-import org.ferrohsm.core.token.ObjectWriter;
-import org.ferrohsm.core.token.PinGuard;
 import org.ferrohsm.core.token.Slots;
 import org.ferrohsm.core.token.StateRoot;
-import org.ferrohsm.core.token.TokenAccess;
-import org.ferrohsm.core.token.TokenAdmin;
 import org.ferrohsm.core.token.Transactions;
 import org.ferrohsm.store.api.StoreException;
 import org.ferrohsm.store.api.TokenStore;
 
-/** Everything of one store, wired by hand: what a door opens, and closes when it is done. */
+/** Everything of one store, wired by hand: what an interface opens, and closes when it is done. */
 public final class HsmRuntime implements AutoCloseable {
     private final HsmConfig config;
     private final TokenStore store;
     private final RootKey root;
     private final Engines engines = new Engines();
-    private final AuditLog audit;
-    private final UsageLeases leases;
+    private final AuditParts auditing;
     private final Gate gate;
     private final StateRoot stateRoot;
     private final SlotService slots;
@@ -98,8 +87,7 @@ public final class HsmRuntime implements AutoCloseable {
     private final GovernanceService governance;
     private final AwaitedCalls awaited;
     private final SavedCalls saved;
-    private final Anchoring anchoring;
-    private final Checkpoints checkpoints;
+
     private final AuditWorker worker;
     private final LazyClientServices clientServices;
     private final Set<Application> applications = ConcurrentHashMap.newKeySet();
@@ -115,29 +103,14 @@ public final class HsmRuntime implements AutoCloseable {
         this.store = store;
         this.root = root;
         SecureRandom random = engines.random();
-        AuditSettings settings = config.auditSettings(root, clock, nanos, random);
-        audit = AuditLog.open(store, settings);
-        anchoring = new Anchoring(
-                store,
-                audit,
-                settings,
-                engines,
-                Anchors.of(config.anchors(), config.anchorSettings(engines, clock)),
-                config.anchorSpool(),
-                config.anchorWhenAway());
-        anchoring.requireNewest();
-        checkpoints = new Checkpoints(store, audit, settings, engines, anchoring);
-        leases = new UsageLeases(audit, config.leaseTerms(), nanos);
-        stateRoot = new StateRoot(root, random);
-        Transactions transactions = new Transactions(store);
-        ObjectSealer sealer = new ObjectSealer(random);
-        Slots directory = new Slots(transactions, root, random);
-        KeyBindings bindings = new KeyBindings(root, random);
-        KeyStates keyStates = new KeyStates(transactions, bindings, random);
-        ObjectWriter writer = new ObjectWriter(transactions, directory, sealer, stateRoot, bindings, audit, Quota.NONE);
-        LastRows rows = new LastRows(transactions, directory, stateRoot, audit);
-        PinGuard pins = new PinGuard(store, root, new PinKdf(root, config.pinCost(), random), config.pinTries(), clock);
-        TokenAdmin admin = new TokenAdmin(transactions, directory, pins, stateRoot, audit, random);
+        auditing = AuditParts.open(config, store, config.auditSettings(root, clock, nanos, random), engines);
+        AuditLog audit = auditing.log();
+        UsageLeases leases = auditing.leases();
+        TokenParts tokens = new TokenParts(config, store, root, audit, clock, random);
+        Transactions transactions = tokens.transactions;
+        Slots directory = tokens.directory;
+        KeyStates keyStates = tokens.keyStates;
+        stateRoot = tokens.stateRoot;
         MechanismTable mechanisms = Families.table(engines);
         ObjectResolver resolver = new ObjectResolver();
         Ballot ballot = new Ballot(engines);
@@ -150,23 +123,13 @@ public final class HsmRuntime implements AutoCloseable {
         saved = new SavedCalls(governed, mechanisms, gate, random);
         ObjectKeeper keeper = new ObjectKeeper(gate, mechanisms, engines, keyStates, clock);
         slots = new SlotService(
-                directory, admin, gate, mechanisms, config.tokenProfile(), config.showsFreeSlot(), clock);
+                directory, tokens.admin, gate, mechanisms, config.tokenProfile(), config.showsFreeSlot(), clock);
         sessions = new SessionService(
                 directory,
-                admin,
+                tokens.admin,
                 gate,
-                (application, token) -> new TokenAccess(
-                        application.caller().actor(),
-                        token,
-                        transactions,
-                        rows,
-                        root,
-                        directory,
-                        profile -> policies.apply(profile).with(config.gcmIv()),
-                        sealer,
-                        writer.within(application.quota()),
-                        mechanisms,
-                        application.handles()));
+                (application, token) -> tokens.access(
+                        application, token, profile -> policies.apply(profile).with(config.gcmIv()), mechanisms));
         objects = new ObjectService(resolver, mechanisms, keeper, random);
         imports = new KeyImport(mechanisms, objects);
         officer = new OfficerService(resolver, keeper);
@@ -180,11 +143,11 @@ public final class HsmRuntime implements AutoCloseable {
         messageSigning = new MessageSigningService(gate);
         health = new HealthService(transactions, directory, stateRoot);
         seals = new SealService(store, root, config.seals(), governed, audit);
-        backups =
-                new BackupService(store, root, stateRoot, random, checkpoints, StoreConsent.toBackup(governed, audit));
+        backups = new BackupService(
+                store, root, stateRoot, random, auditing.checkpoints(), StoreConsent.toBackup(governed, audit));
         stagedBackups = new StagedBackups(backups, config.stagingFolder());
         clientServices = new LazyClientServices(() -> ClientServices.of(this, governed, directory, gate, leases, time));
-        worker = new AuditWorker(checkpoints, anchoring, audit);
+        worker = auditing.startWorker();
     }
 
     /**
@@ -296,19 +259,19 @@ public final class HsmRuntime implements AutoCloseable {
     }
 
     public AuditLog auditLog() {
-        return audit;
+        return auditing.log();
     }
 
     public Anchoring anchoring() {
-        return anchoring;
+        return auditing.anchoring();
     }
 
     public Pruning pruning() {
-        return new Pruning(store, audit, checkpoints, anchoring);
+        return auditing.pruning(store);
     }
 
     public Checkpoints checkpoints() {
-        return checkpoints;
+        return auditing.checkpoints();
     }
 
     public StateRoot stateRoot() {
@@ -402,11 +365,10 @@ public final class HsmRuntime implements AutoCloseable {
         }
         try {
             clientServices.endLogins();
-            leases.closeAll();
-            audit.refusals().closeAll();
+            auditing.recordCounts();
         } finally {
             worker.close();
-            audit.close();
+            auditing.log().close();
             root.close();
             store.close();
         }

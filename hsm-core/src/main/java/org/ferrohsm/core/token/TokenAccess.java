@@ -3,14 +3,12 @@
 package org.ferrohsm.core.token;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import org.ferrohsm.core.attribute.AttributeSet;
 import org.ferrohsm.core.attribute.AttributeValue;
@@ -32,12 +30,10 @@ import org.jspecify.annotations.Nullable;
  * application shares nothing of it but the store.
  */
 public final class TokenAccess implements AutoCloseable {
-    private final Actor actor;
+
     private final UUID token;
     private final Transactions store;
-    private final RootKey root;
-    private final Slots slots;
-    private final Function<Profile, Policy> policies;
+    private final LoginState state;
     private final ObjectWriter writer;
     private final Handles handles;
     private final ObjectCache cache;
@@ -46,20 +42,6 @@ public final class TokenAccess implements AutoCloseable {
     private final SessionObjects sessionObjects = new SessionObjects();
     private final AtomicInteger sessions = new AtomicInteger();
     private final AtomicInteger readOnlySessions = new AtomicInteger();
-    /** A lock of its own: who notices may hold a session's monitor, which a logout waits for under this object's. */
-    private final Object renewal = new Object();
-
-    private volatile TokenKeys publicKeys;
-    private volatile Policy policy;
-    private volatile @Nullable Login login;
-    private volatile Noticed noticed = new Noticed(-1, null);
-    private final AtomicLong logouts = new AtomicLong();
-
-    /** {@code actor} is the application and, where one is known, the name of who logged in. */
-    private record Login(Holder holder, byte[] mark, Actor actor, TokenKeys keys) {}
-
-    /** The store's revision at which the login stood, or nobody had logged in. */
-    private record Noticed(long revision, @Nullable Login login) {}
 
     /** Damaged objects that are on record: each once, however often it is asked for. */
     private final Set<UUID> damaged = ConcurrentHashMap.newKeySet();
@@ -77,24 +59,38 @@ public final class TokenAccess implements AutoCloseable {
             ObjectWriter writer,
             MechanismTable table,
             HandleSource handleSource) {
-        this.actor = actor;
+
         this.token = token;
         this.store = store;
-        this.root = root;
-        this.slots = slots;
-        this.policies = policies;
+
         this.writer = writer;
         this.provided = new ProvidedObjects(table);
         handles = new Handles(handleSource);
         cache = new ObjectCache(store, rows::get, sealer);
         search = new Search(store, sealer);
-        Initialisation present = slots.initialisation(token);
-        publicKeys = TokenKeys.beforeLogin(root, token, present);
-        policy = rules(present);
+        state = new LoginState(
+                actor,
+                token,
+                store,
+                root,
+                slots,
+                profile -> policies.apply(profile).remembering(new StoredUses(this)),
+                new Cleanup());
     }
 
-    private Policy rules(Initialisation present) {
-        return policies.apply(present.profile()).remembering(new StoredUses(this));
+    private final class Cleanup implements LoginState.Listener {
+        @Override
+        public void loggedOut() {
+            search.forget();
+            sessionObjects.privates().forEach(TokenAccess.this::dropSessionObject);
+            handles.forgetPrivate();
+            cache.closePrivate();
+        }
+
+        @Override
+        public void reinitialised() {
+            cache.clear();
+        }
     }
 
     public UUID token() {
@@ -103,9 +99,7 @@ public final class TokenAccess implements AutoCloseable {
 
     /** Who is logged in, or null. */
     public @Nullable Holder holder() {
-        notice();
-        Login now = login;
-        return now == null ? null : now.holder;
+        return state.holder();
     }
 
     /** What who is logged in may do, or null. */
@@ -116,8 +110,7 @@ public final class TokenAccess implements AutoCloseable {
 
     /** What audit records call the application, with the name of who has logged in by name. */
     public Actor actor() {
-        Login now = login;
-        return now == null ? actor : now.actor;
+        return state.actor();
     }
 
     /** Whether private objects can be seen: the SO cannot (PKCS#11 3.2 section 5.6.8). */
@@ -127,13 +120,12 @@ public final class TokenAccess implements AutoCloseable {
 
     /** The rules of the token's security profile. */
     public Policy policy() {
-        notice();
-        return policy;
+        return state.policy();
     }
 
     /** What changes once a login of the holder is taken away. */
     public byte[] mark(Holder holder) {
-        return store.read(tx -> LoginMark.of(tx, token, holder));
+        return state.mark(holder);
     }
 
     /**
@@ -144,8 +136,7 @@ public final class TokenAccess implements AutoCloseable {
      */
     public void login(Holder holder, byte[] mark, Initialisation initialisation, SecretBytes tokenKey) {
 
-        login = new Login(
-                holder, mark, actor.as(holder.name()), TokenKeys.afterLogin(root, token, initialisation, tokenKey));
+        state.login(holder, mark, initialisation, tokenKey);
         search.forget();
     }
 
@@ -153,69 +144,23 @@ public final class TokenAccess implements AutoCloseable {
      * Another process may have initialised the token anew or taken the login away, which ends it here too. Asked for at every step:
      * nothing is read while the store's revision has not moved.
      */
-    @SuppressWarnings("ReferenceEquality")
     public void notice() {
-        long revision = store.revision();
-        Noticed last = noticed;
-        if (last.revision == revision && last.login == login) {
-            return;
-        }
-        Initialisation present = slots.initialisation(token);
-        if (!agree(present)) {
-            synchronized (renewal) {
-                renew(present);
-            }
-        }
-        Login now = login;
-        if (now != null && !Arrays.equals(mark(now.holder), now.mark)) {
-            synchronized (renewal) {
-                if (login == now) {
-                    logout();
-                }
-            }
-        }
-        noticed = new Noticed(revision, login == now ? now : null);
-    }
-
-    private boolean agree(Initialisation present) {
-        Login now = login;
-        return present.equals(publicKeys.initialisation())
-                && (now == null || present.equals(now.keys.initialisation()));
-    }
-
-    private void renew(Initialisation present) {
-        if (!agree(present)) {
-            logout();
-            cache.clear();
-            policy = rules(present);
-            publicKeys = TokenKeys.beforeLogin(root, token, present);
-        }
+        state.notice();
     }
 
     /** Logs out: private objects and their handles are gone. */
     public void logout() {
-        Login before = login;
-        login = null;
-        logouts.incrementAndGet();
-        search.forget();
-        sessionObjects.privates().forEach(this::dropSessionObject);
-        handles.forgetPrivate();
-        cache.closePrivate();
-        if (before != null) {
-            before.keys.close();
-        }
+        state.logout();
     }
 
     /** How many logins have ended as far as is known here: with each ends what it has begun. */
     public long logouts() {
-        return logouts.get();
+        return state.logouts();
     }
 
     /** The keys of the present login. */
     public TokenKeys keys() {
-        notice();
-        Login now = login;
-        return now == null ? publicKeys : now.keys;
+        return state.keys();
     }
 
     /** The object behind a handle, or null if the handle means nothing here and now. */
@@ -377,7 +322,7 @@ public final class TokenAccess implements AutoCloseable {
         if (!readWrite) {
             readOnlySessions.decrementAndGet();
         }
-        if (sessions.decrementAndGet() == 0 && login != null) {
+        if (sessions.decrementAndGet() == 0 && state.hasLogin()) {
             logout();
         }
     }
@@ -398,7 +343,6 @@ public final class TokenAccess implements AutoCloseable {
 
     @Override
     public void close() {
-        logout();
-        publicKeys.close();
+        state.close();
     }
 }

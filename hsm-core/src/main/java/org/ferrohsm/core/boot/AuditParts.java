@@ -1,0 +1,49 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.core.boot;
+
+import org.ferrohsm.core.anchor.Anchors;
+import org.ferrohsm.core.audit.Anchoring;
+import org.ferrohsm.core.audit.AuditLog;
+import org.ferrohsm.core.audit.AuditSettings;
+import org.ferrohsm.core.audit.Checkpoints;
+import org.ferrohsm.core.audit.Pruning;
+import org.ferrohsm.core.audit.UsageLeases;
+import org.ferrohsm.core.engine.Engines;
+import org.ferrohsm.store.api.TokenStore;
+
+/** The audit log of an open store, with its anchors, checkpoints and usage leases. */
+record AuditParts(AuditLog log, Anchoring anchoring, Checkpoints checkpoints, UsageLeases leases) {
+    /** Refuses a store that is older than its anchors. */
+    static AuditParts open(HsmConfig config, TokenStore store, AuditSettings settings, Engines engines) {
+        AuditLog log = AuditLog.open(store, settings);
+        Anchoring anchoring = new Anchoring(
+                store,
+                log,
+                settings,
+                engines,
+                Anchors.of(config.anchors(), config.anchorSettings(engines, settings.clock())),
+                config.anchorSpool(),
+                config.anchorWhenAway());
+        anchoring.requireNewest();
+        return new AuditParts(
+                log,
+                anchoring,
+                new Checkpoints(store, log, settings, engines, anchoring),
+                new UsageLeases(log, config.leaseTerms(), settings.nanos()));
+    }
+
+    AuditWorker startWorker() {
+        return new AuditWorker(checkpoints, anchoring, log);
+    }
+
+    Pruning pruning(TokenStore store) {
+        return new Pruning(store, log, checkpoints, anchoring);
+    }
+
+    /** Records the exact counts of open leases and repeated refusals. */
+    void recordCounts() {
+        leases.closeAll();
+        log.refusals().closeAll();
+    }
+}

@@ -1,0 +1,73 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.core.boot;
+
+import java.security.SecureRandom;
+import java.time.Clock;
+import java.util.UUID;
+import java.util.function.Function;
+import org.ferrohsm.core.audit.AuditLog;
+import org.ferrohsm.core.mechanism.MechanismTable;
+import org.ferrohsm.core.policy.Policy;
+import org.ferrohsm.core.policy.Profile;
+import org.ferrohsm.core.quota.Quota;
+import org.ferrohsm.core.seal.PinKdf;
+import org.ferrohsm.core.seal.RootKey;
+import org.ferrohsm.core.session.Application;
+import org.ferrohsm.core.token.KeyBindings;
+import org.ferrohsm.core.token.KeyStates;
+import org.ferrohsm.core.token.LastRows;
+import org.ferrohsm.core.token.ObjectSealer;
+import org.ferrohsm.core.token.ObjectWriter;
+import org.ferrohsm.core.token.PinGuard;
+import org.ferrohsm.core.token.Slots;
+import org.ferrohsm.core.token.StateRoot;
+import org.ferrohsm.core.token.TokenAccess;
+import org.ferrohsm.core.token.TokenAdmin;
+import org.ferrohsm.core.token.Transactions;
+import org.ferrohsm.store.api.TokenStore;
+
+/** What reads and writes the tokens of an open store, below the services. */
+final class TokenParts {
+    final Transactions transactions;
+    final Slots directory;
+    final StateRoot stateRoot;
+    final KeyStates keyStates;
+    final TokenAdmin admin;
+
+    private final RootKey root;
+    private final ObjectSealer sealer;
+    private final ObjectWriter writer;
+    private final LastRows rows;
+
+    TokenParts(HsmConfig config, TokenStore store, RootKey root, AuditLog audit, Clock clock, SecureRandom random) {
+        this.root = root;
+        stateRoot = new StateRoot(root, random);
+        transactions = new Transactions(store);
+        sealer = new ObjectSealer(random);
+        directory = new Slots(transactions, root, random);
+        KeyBindings bindings = new KeyBindings(root, random);
+        keyStates = new KeyStates(transactions, bindings, random);
+        writer = new ObjectWriter(transactions, directory, sealer, stateRoot, bindings, audit, Quota.NONE);
+        rows = new LastRows(transactions, directory, stateRoot, audit);
+        PinGuard pins = new PinGuard(store, root, new PinKdf(root, config.pinCost(), random), config.pinTries(), clock);
+        admin = new TokenAdmin(transactions, directory, pins, stateRoot, audit, random);
+    }
+
+    /** One application's view of a token. */
+    TokenAccess access(
+            Application application, UUID token, Function<Profile, Policy> policies, MechanismTable mechanisms) {
+        return new TokenAccess(
+                application.caller().actor(),
+                token,
+                transactions,
+                rows,
+                root,
+                directory,
+                policies,
+                sealer,
+                writer.within(application.quota()),
+                mechanisms,
+                application.handles());
+    }
+}

@@ -1,0 +1,162 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.core.token;
+
+import java.util.Arrays;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
+import org.ferrohsm.core.audit.Actor;
+import org.ferrohsm.core.policy.Policy;
+import org.ferrohsm.core.policy.Profile;
+import org.ferrohsm.core.seal.RootKey;
+import org.ferrohsm.core.secret.SecretBytes;
+import org.jspecify.annotations.Nullable;
+
+/** Who is logged in to a token in one application, and the keys and rules that apply. Other processes can end a login. */
+final class LoginState {
+    /** Drops what depended on a login, or on the token's earlier initialisation. */
+    interface Listener {
+        void loggedOut();
+
+        void reinitialised();
+    }
+
+    /** {@code actor} is the application and, where one is known, the name of who logged in. */
+    private record Login(Holder holder, byte[] mark, Actor actor, TokenKeys keys) {}
+
+    /** The store's revision at which the login was valid, or nobody had logged in. */
+    private record Noticed(long revision, @Nullable Login login) {}
+
+    private final Actor actor;
+    private final UUID token;
+    private final Transactions store;
+    private final RootKey root;
+    private final Slots slots;
+    private final Function<Profile, Policy> policies;
+    private final Listener listener;
+    private final AtomicLong logouts = new AtomicLong();
+
+    /** Separate from the TokenAccess monitor: a logout holds that while it waits for sessions, which may be in {@link #notice}. */
+    private final Object renewal = new Object();
+
+    private volatile TokenKeys publicKeys;
+    private volatile Policy policy;
+    private volatile @Nullable Login login;
+    private volatile Noticed noticed = new Noticed(-1, null);
+
+    LoginState(
+            Actor actor,
+            UUID token,
+            Transactions store,
+            RootKey root,
+            Slots slots,
+            Function<Profile, Policy> policies,
+            Listener listener) {
+        this.actor = actor;
+        this.token = token;
+        this.store = store;
+        this.root = root;
+        this.slots = slots;
+        this.policies = policies;
+        this.listener = listener;
+        Initialisation present = slots.initialisation(token);
+        publicKeys = TokenKeys.beforeLogin(root, token, present);
+        policy = policies.apply(present.profile());
+    }
+
+    @Nullable
+    Holder holder() {
+        notice();
+        Login now = login;
+        return now == null ? null : now.holder;
+    }
+
+    Actor actor() {
+        Login now = login;
+        return now == null ? actor : now.actor;
+    }
+
+    Policy policy() {
+        notice();
+        return policy;
+    }
+
+    TokenKeys keys() {
+        notice();
+        Login now = login;
+        return now == null ? publicKeys : now.keys;
+    }
+
+    /** Does not ask the store. */
+    boolean hasLogin() {
+        return login != null;
+    }
+
+    byte[] mark(Holder holder) {
+        return store.read(tx -> LoginMark.of(tx, token, holder));
+    }
+
+    void login(Holder holder, byte[] mark, Initialisation initialisation, SecretBytes tokenKey) {
+        login = new Login(
+                holder, mark, actor.as(holder.name()), TokenKeys.afterLogin(root, token, initialisation, tokenKey));
+    }
+
+    @SuppressWarnings("ReferenceEquality")
+    void notice() {
+        long revision = store.revision();
+        Noticed last = noticed;
+        if (last.revision == revision && last.login == login) {
+            return;
+        }
+        Initialisation present = slots.initialisation(token);
+        if (!agree(present)) {
+            synchronized (renewal) {
+                renew(present);
+            }
+        }
+        Login now = login;
+        if (now != null && !Arrays.equals(mark(now.holder), now.mark)) {
+            synchronized (renewal) {
+                if (login == now) {
+                    logout();
+                }
+            }
+        }
+        noticed = new Noticed(revision, login == now ? now : null);
+    }
+
+    private boolean agree(Initialisation present) {
+        Login now = login;
+        return present.equals(publicKeys.initialisation())
+                && (now == null || present.equals(now.keys.initialisation()));
+    }
+
+    private void renew(Initialisation present) {
+        if (!agree(present)) {
+            logout();
+            listener.reinitialised();
+            policy = policies.apply(present.profile());
+            publicKeys = TokenKeys.beforeLogin(root, token, present);
+        }
+    }
+
+    void logout() {
+        Login before = login;
+        login = null;
+        logouts.incrementAndGet();
+        listener.loggedOut();
+        if (before != null) {
+            before.keys.close();
+        }
+    }
+
+    long logouts() {
+        return logouts.get();
+    }
+
+    void close() {
+        logout();
+        publicKeys.close();
+    }
+}
