@@ -19,7 +19,9 @@ import org.ferrohsm.core.operation.OperationKind;
 import org.ferrohsm.core.operation.Output;
 import org.ferrohsm.core.policy.UsedNonces;
 import org.ferrohsm.core.secret.ClosedSecretException;
+import org.ferrohsm.core.session.RepeatedInit;
 import org.ferrohsm.core.session.Session;
+import org.ferrohsm.store.api.TokenStore;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -54,7 +56,29 @@ final class OperationFlow {
             long handle,
             Capability<F> capability,
             Opener<F> opener) {
+        long revision = session.access().store().recentRevision();
+        if (revision != TokenStore.NO_REVISION) {
+            synchronized (session) {
+                RepeatedInit.Init init = new RepeatedInit.Init(kind, call, handle, revision);
+                if (!session.runs(kind)
+                        && session.repeated()
+                                .defer(init, () -> begin(session, kind, call, handle, capability, opener))) {
+                    return;
+                }
+            }
+        }
+        begin(session, kind, call, handle, capability, opener);
+    }
+
+    private <F> void begin(
+            Session session,
+            OperationKind kind,
+            MechanismCall call,
+            long handle,
+            Capability<F> capability,
+            Opener<F> opener) {
         Mechanism mechanism = gate.mechanism(session, call.type());
+        long revision = session.access().store().recentRevision();
         F factory = capability.of(mechanism);
         synchronized (session) {
             session.refuseSecond(kind);
@@ -71,6 +95,12 @@ final class OperationFlow {
                 UsedNonces.Pair nonce = nonces.brought(session, key, call, kind.usage());
                 Operation operation = opener.open(factory, key, lease);
                 operation.uses(nonce);
+                if (revision != TokenStore.NO_REVISION
+                        && lease instanceof FreeUse
+                        && nonce == null
+                        && !asksForPin(key)) {
+                    session.repeated().succeeded(new RepeatedInit.Init(kind, call, handle, revision), key.version());
+                }
                 return operation;
             }));
         }

@@ -13,6 +13,8 @@ import java.util.concurrent.TimeUnit;
 import org.ferrohsm.core.ck.Ckf;
 import org.ferrohsm.core.ck.Cks;
 import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.core.operation.MessageOperation;
 import org.ferrohsm.core.operation.NonceSource;
 import org.ferrohsm.core.operation.Operation;
 import org.ferrohsm.core.operation.OperationKind;
@@ -32,6 +34,7 @@ public final class Session {
     private final Application application;
     private final MemoryCharge memory;
     private final TokenAccess access;
+    private final RepeatedInit repeated;
     private final long handle;
     private final long slot;
     private final boolean readWrite;
@@ -61,6 +64,7 @@ public final class Session {
             boolean asynchronous) {
         this.application = application;
         this.access = access;
+        this.repeated = new RepeatedInit(access);
         this.handle = handle;
         this.slot = slot;
         this.readWrite = readWrite;
@@ -88,6 +92,10 @@ public final class Session {
     /** The application's access to the session's token. */
     public TokenAccess access() {
         return access;
+    }
+
+    public RepeatedInit repeated() {
+        return repeated;
     }
 
     public long handle() {
@@ -144,8 +152,7 @@ public final class Session {
 
     /** Refuses a second operation of one kind, as {@link #begin} does. */
     public void refuseSecond(OperationKind kind) {
-        requireOpen();
-        if (operations.containsKey(kind)) {
+        if (runs(kind)) {
             throw Fault.OPERATION_ACTIVE.because("the session already has an active operation: " + kind);
         }
     }
@@ -156,8 +163,14 @@ public final class Session {
      * @throws org.ferrohsm.core.fault.HsmException OPERATION_NOT_INITIALIZED
      */
     public Operation running(OperationKind kind) {
-        access.notice();
+        try {
+            access.notice();
+        } catch (HsmException e) {
+            interrupt(kind, e.fault());
+            throw e;
+        }
         requireOpen();
+        repeated.run(kind);
         Operation operation = operations.get(kind);
         if (operation == null) {
             throw Fault.OPERATION_NOT_INITIALIZED.because(
@@ -166,10 +179,20 @@ public final class Session {
         return operation;
     }
 
+    /** A failed call ends its operation or message (section 5.2), also if the store failed before the call reached it. */
+    private void interrupt(OperationKind kind, Fault fault) {
+        Operation operation = operations.get(kind);
+        if (operation instanceof MessageOperation process) {
+            process.failMessage(fault);
+        } else if (operation == null || !operation.isAwaiting()) {
+            abort(kind, fault);
+        }
+    }
+
     /** Whether an operation of a kind is running. */
     public boolean runs(OperationKind kind) {
         requireOpen();
-        return operations.containsKey(kind);
+        return operations.containsKey(kind) || repeated.isDeferred(kind);
     }
 
     /** All running operations. */
@@ -185,6 +208,7 @@ public final class Session {
 
     /** Ends an operation without a result; nothing happens if none is running. */
     public void abort(OperationKind kind, Fault fault) {
+        repeated.cancel(kind);
         Operation operation = operations.remove(kind);
         if (operation != null) {
             operation.fail(fault);

@@ -50,7 +50,7 @@ public final class KeyStates {
         if (known == null || known.revision != revision) {
             known = new Seen(
                     revision,
-                    store.read(tx -> tx.entry(token, STAMP))
+                    store.lookup(tx -> tx.entry(token, STAMP))
                             .map(bytes -> new BigInteger(1, bytes).longValue())
                             .orElse(NEVER_CHANGED));
             seen.put(token, known);

@@ -38,7 +38,7 @@ public final class LastRows {
      */
     Optional<ObjectRow> get(UUID token, UUID object) {
         if (slots.governance(token) == null) {
-            return store.read(tx -> tx.object(token, object));
+            return store.lookup(tx -> tx.object(token, object));
         }
         while (true) {
             Found found = store.read(tx -> {

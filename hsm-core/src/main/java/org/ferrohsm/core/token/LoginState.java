@@ -5,6 +5,7 @@ package org.ferrohsm.core.token;
 import java.util.Arrays;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import org.ferrohsm.core.audit.Actor;
 import org.ferrohsm.core.policy.Policy;
@@ -93,6 +94,12 @@ final class LoginState {
         return login != null;
     }
 
+    /** Passes on the keys, and whether they are a user's, without asking the store whether the login is still valid. */
+    void withKnownKeys(BiConsumer<TokenKeys, Boolean> work) {
+        Login now = login;
+        work.accept(now == null ? publicKeys : now.keys, now != null && now.holder.role() == Role.USER);
+    }
+
     byte[] mark(Holder holder) {
         return store.read(tx -> LoginMark.of(tx, token, holder));
     }
@@ -116,7 +123,7 @@ final class LoginState {
             }
         }
         Login now = login;
-        if (now != null && !Arrays.equals(mark(now.holder), now.mark)) {
+        if (now != null && !Arrays.equals(store.lookup(tx -> LoginMark.of(tx, token, now.holder)), now.mark)) {
             synchronized (renewal) {
                 if (login == now) {
                     logout();

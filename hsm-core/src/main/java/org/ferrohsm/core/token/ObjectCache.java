@@ -71,7 +71,7 @@ final class ObjectCache {
             return known.object;
         }
         if (known != null) {
-            OptionalLong version = store.read(reader -> reader.objectVersion(keys.token(), id));
+            OptionalLong version = store.lookup(reader -> reader.objectVersion(keys.token(), id));
             if (version.isPresent() && version.getAsLong() == known.object.version()) {
                 known.goodAt = revision;
                 known.wanted = true;

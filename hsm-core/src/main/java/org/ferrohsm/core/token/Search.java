@@ -21,6 +21,7 @@ import org.ferrohsm.core.object.VersionId;
 import org.ferrohsm.store.api.IndexColumn;
 import org.ferrohsm.store.api.ObjectPosition;
 import org.ferrohsm.store.api.ObjectRow;
+import org.ferrohsm.store.api.TokenStore;
 
 /**
  * Finds a token's stored objects. What the index columns cover is not opened: the keyed columns are equal only for equal
@@ -68,6 +69,19 @@ final class Search {
             keep(template, known);
         }
         return known.found;
+    }
+
+    /**
+     * Runs a search for one name before a remote store has been asked for its revision, so that one round trip does both.
+     * {@link #find} only uses the answer if the revision has not changed.
+     */
+    void prefetch(Template template, TokenKeys keys, boolean privatesToo) {
+        long revision = store.recentRevision();
+        if (revision != TokenStore.NO_REVISION
+                && (template.contains(Cka.CKA_ID) || template.contains(Cka.CKA_LABEL))
+                && !answers.containsKey(template)) {
+            keep(template, new Answer(revision, look(template, keys, privatesToo)));
+        }
     }
 
     private void keep(Template template, Answer answer) {
@@ -128,14 +142,14 @@ final class Search {
         List<ObjectPosition> page = List.of();
         do {
             long after = page.isEmpty() ? 0 : page.get(PAGE - 1).position();
-            page = store.read(reader -> reader.findObjects(keys.token(), columns, after, PAGE));
+            page = store.lookup(reader -> reader.findObjects(keys.token(), columns, after, PAGE));
             page.forEach(visitor);
         } while (page.size() == PAGE);
     }
 
     private boolean opens(ObjectPosition position, Template uncovered, TokenKeys keys) {
-        ObjectRow row =
-                store.read(reader -> reader.object(keys.token(), position.id())).orElse(null);
+        ObjectRow row = store.lookup(reader -> reader.object(keys.token(), position.id()))
+                .orElse(null);
         if (row == null) {
             return false;
         }

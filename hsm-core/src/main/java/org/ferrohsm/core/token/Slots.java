@@ -173,7 +173,7 @@ public final class Slots {
         if (last != null && last.revision == revision) {
             return last;
         }
-        Seen now = store.read(reader -> reader.token(token)
+        Seen now = store.lookup(reader -> reader.token(token)
                         .map(row -> new Seen(
                                 revision,
                                 open(row),
@@ -194,7 +194,7 @@ public final class Slots {
         if (last != null && last.revision == revision) {
             return last;
         }
-        Listing now = store.read(reader -> last != null && last.storedFree == storedFree(reader)
+        Listing now = store.lookup(reader -> last != null && last.storedFree == storedFree(reader)
                 ? new Listing(revision, last.storedFree, last.contents)
                 : list(reader, revision));
         listing = now;

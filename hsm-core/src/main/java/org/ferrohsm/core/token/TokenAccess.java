@@ -258,6 +258,7 @@ public final class TokenAccess implements AutoCloseable {
         AttributeValue onToken = template.get(Cka.CKA_TOKEN);
         List<Long> found = new ArrayList<>();
         if (onToken == null || onToken.asBoolean()) {
+            state.withKnownKeys((keys, isUser) -> search.prefetch(template, keys, isUser));
             search.find(template, keys(), seesPrivate()).forEach(ref -> found.add(handles.of(ref)));
             provided.matching(template, this::policy).forEach(object -> found.add(handles.of(ref(object))));
         }
@@ -268,6 +269,13 @@ public final class TokenAccess implements AutoCloseable {
                     .forEach(object -> found.add(handles.of(ref(object))));
         }
         return found.stream().mapToLong(Long::longValue).toArray();
+    }
+
+    /** Whether the application has neither changed nor dropped the key behind a handle. The store is not asked. */
+    public boolean stillHas(long handle, long version) {
+        ObjectRef ref = handles.object(handle);
+        HsmObject object = ref == null ? null : sessionObjects.get(ref.id());
+        return ref != null && (ref.onToken() || (object != null && object.version() == version));
     }
 
     /** The session that owns a session object; -1 for a stored one. */

@@ -41,6 +41,24 @@ public final class Transactions {
         }
     }
 
+    /** See {@link TokenStore#recentRevision}. */
+    public long recentRevision() {
+        return store.recentRevision();
+    }
+
+    /**
+     * See {@link TokenStore#lookup}.
+     *
+     * @throws HsmException DEVICE_ERROR
+     */
+    public <T> T lookup(Function<? super StoreReader, T> work) {
+        try {
+            return store.lookup(work);
+        } catch (StoreException e) {
+            throw fault(e);
+        }
+    }
+
     /**
      * Writes durably, all or nothing.
      *

@@ -10,19 +10,25 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import org.ferrohsm.core.attribute.AttributeValue;
 import org.ferrohsm.core.attribute.Template;
 import org.ferrohsm.core.boot.HsmAudit;
 import org.ferrohsm.core.boot.HsmRuntime;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Ckf;
+import org.ferrohsm.core.ck.Ckm;
 import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.ck.Cku;
 import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.core.mechanism.MechanismCall;
+import org.ferrohsm.core.operation.OperationKind;
 import org.ferrohsm.core.session.Session;
 import org.ferrohsm.store.api.StoreException;
 import org.ferrohsm.store.fixture.Background;
@@ -53,12 +59,12 @@ class ClusterTest {
         network = new FaultyNetwork(server.port());
         token = new GovernedToken(folder, Map.of("store", url, "node", "near"));
         near = token.fixture;
-        // Time flies during an outage, so that no test has to wait for a node to give up.
+        // Its time stands still, as in a paused machine, but flies during an outage so that no test has to wait.
         far = new HsmFixture(
                 folder,
                 Map.of("store", PostgresServer.at(url, network.port()), "node", "far"),
                 Clock.systemUTC(),
-                () -> System.nanoTime() + skipped.addAndGet(network.isDown() ? 10_000_000_000L : 0));
+                () -> skipped.addAndGet(network.isDown() ? 10_000_000_000L : 0));
         nearSession = token.user();
         farSession = far.login(token.slot);
     }
@@ -85,6 +91,93 @@ class ClusterTest {
         assertEquals("OK", sign(1, key));
         near.hsm.objects().destroy(nearSession, key[0]);
         assertEquals("KEY_HANDLE_INVALID", sign(1, key));
+    }
+
+    @Test
+    void a_repeated_init_does_not_let_a_destroyed_key_sign() {
+        long[] key = key("repeated", "");
+        Session session = far.open(token.slot);
+        signInTwoCalls(session, key[1]);
+        signInTwoCalls(session, key[1]);
+        near.hsm.objects().destroy(nearSession, key[0]);
+        assertEquals("OK", signInit(session, key[1]));
+        assertEquals("OPERATION_ACTIVE", signInit(session, key[1]));
+        assertEquals("KEY_HANDLE_INVALID", finish(session));
+        assertEquals("KEY_HANDLE_INVALID", signInit(session, key[1]));
+    }
+
+    @Test
+    void a_repeated_init_can_be_cancelled() {
+        long key = key("cancelled", "")[1];
+        Session session = far.open(token.slot);
+        signInTwoCalls(session, key);
+        assertEquals("OK", signInit(session, key));
+        far.hsm.crypto().cancel(session, OperationKind.SIGN);
+        assertEquals("OPERATION_NOT_INITIALIZED", finish(session));
+    }
+
+    @Test
+    void an_outage_after_the_init_ends_the_operation_so_that_the_session_can_start_another() {
+        long key = key("interrupted", "")[1];
+        Session session = far.open(token.slot);
+        // The second Init is a repeated one.
+        for (int round = 0; round < 2; round++) {
+            assertEquals("OK", signInit(session, key));
+            network.disconnect();
+            String answer = finish(session);
+            network.reconnect(server.port());
+            assertEquals("DEVICE_ERROR", answer);
+            signInTwoCalls(session, key);
+        }
+    }
+
+    @Test
+    void common_calls_need_few_round_trips() {
+        long key = key("counted", "")[1];
+        Session session = far.open(token.slot);
+        long slot = near.newToken("counted");
+        Session plain = far.login(slot);
+        Session neighbour = near.login(slot);
+        Consumer<HsmFixture> create = node -> node.aesKey(
+                node.equals(far) ? plain : neighbour, 32, Template.builder().put(Cka.CKA_TOKEN, true));
+        AtomicLong ids = new AtomicLong();
+        Runnable search = () -> far.hsm
+                .objects()
+                .search(
+                        session,
+                        Template.builder()
+                                .put(Cka.CKA_ID, new byte[] {(byte) ids.incrementAndGet()})
+                                .build());
+        assertEquals(
+                Map.of("signature", 1, "signature after a change", 2, "search", 1, "new key", 6),
+                Map.of(
+                        "signature",
+                        network.roundTrips(() -> signInTwoCalls(session, key)),
+                        "signature after a change",
+                        network.roundTrips(() -> {
+                            create.accept(near);
+                            signInTwoCalls(session, key);
+                        }),
+                        "search",
+                        network.roundTrips(() -> assertEquals("OK", call(search))),
+                        "new key",
+                        network.roundTrips(() -> assertEquals("OK", call(() -> create.accept(far))))));
+    }
+
+    @Test
+    void a_search_finds_a_key_that_another_node_has_just_created_and_not_one_that_it_has_destroyed() {
+        Template name = Template.builder()
+                .put(Cka.CKA_CLASS, Cko.CKO_PRIVATE_KEY)
+                .put(Cka.CKA_LABEL, AttributeValue.of("sought"))
+                .build();
+        List<Integer> found = new ArrayList<>();
+        Runnable search = () -> found.add(far.hsm.objects().search(farSession, name).length);
+        call(search);
+        long key = token.key(nearSession, "sought", "");
+        call(search);
+        near.hsm.objects().destroy(nearSession, key);
+        call(search);
+        assertEquals(List.of(0, 1, 0), found);
     }
 
     @Test
@@ -138,7 +231,7 @@ class ClusterTest {
                 session, 32, Template.builder().put(Cka.CKA_TOKEN, true).put(Cka.CKA_DESTROYABLE, false));
         // Only readers fail on this view, so a deletion would succeed.
         sql("ALTER TABLE object RENAME TO hidden; CREATE VIEW object AS SELECT * FROM hidden"
-                + " WHERE 1 / (current_setting('transaction_read_only') = 'off')::int = 1");
+                + " WHERE 1 / (current_setting('idle_in_transaction_session_timeout') = '5s')::int = 1");
         String answer = answer(() -> far.hsm.objects().destroy(session, key));
         sql("DROP VIEW object; ALTER TABLE hidden RENAME TO object");
 
@@ -157,6 +250,29 @@ class ClusterTest {
     private String sign(int node, long[] key) {
         HsmFixture fixture = node == 0 ? near : far;
         return answer(() -> GovernedToken.sign(fixture, fixture.open(token.slot), key[node], "data"));
+    }
+
+    private void signInTwoCalls(Session session, long key) {
+        assertEquals("OK", signInit(session, key));
+        assertEquals("OK", finish(session));
+    }
+
+    private String signInit(Session session, long key) {
+        return call(() -> far.hsm.crypto().signInit(session, MechanismCall.of(Ckm.CKM_ECDSA_SHA256), key));
+    }
+
+    private String finish(Session session) {
+        return call(() -> far.hsm.crypto().sign(session, new byte[32], 64));
+    }
+
+    /** As the far node's daemon would serve it. */
+    private String call(Runnable work) {
+        far.hsm.beginCall();
+        try {
+            return answer(work);
+        } finally {
+            far.hsm.endCall();
+        }
     }
 
     private String login(int node, long slot, String pin) {

@@ -14,6 +14,9 @@ import java.util.function.Function;
  * <p>Safe for use by many threads, and by many processes where the implementation is on disk.
  */
 public interface TokenStore extends AutoCloseable {
+    /** Not the number of any revision. */
+    long NO_REVISION = -1;
+
     /**
      * A number that changes with every commit, by this process or any other, before the commit's writer is told of its
      * success, and that never returns to an earlier value. Ask first, then read: what was read is right for as long as the
@@ -22,6 +25,14 @@ public interface TokenStore extends AutoCloseable {
      * <p>A local store answers without a system call. A remote one needs a round trip, but see {@link #beginCall}.
      */
     long revision();
+
+    /**
+     * The {@link #revision} that a remote store reported moments ago, without asking it again. It may be out of date, so it can only
+     * be used to plan work. It is {@link #NO_REVISION} if there is no such answer, and always where asking costs nothing.
+     */
+    default long recentRevision() {
+        return NO_REVISION;
+    }
 
     /**
      * Says that this thread starts to serve a client's call. Until {@link #endCall}, {@link #revision} may be late for commits
@@ -39,6 +50,14 @@ public interface TokenStore extends AutoCloseable {
      * @throws StoreException if the store cannot be read
      */
     <T> T read(Function<? super StoreReader, T> work);
+
+    /**
+     * A {@link #read} of a few rows outside the audit log, which saves a remote store round trips. The snapshot may be as old as the
+     * last answer of {@link #revision}, and {@code work} may run twice.
+     */
+    default <T> T lookup(Function<? super StoreReader, T> work) {
+        return read(work);
+    }
 
     /**
      * Runs {@code work} alone (no other writer, in any process, runs meanwhile) and commits it durably before it returns;

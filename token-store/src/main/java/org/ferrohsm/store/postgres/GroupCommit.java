@@ -9,7 +9,6 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,7 +29,7 @@ final class GroupCommit implements AutoCloseable {
         }
     }
 
-    private final Supplier<WriteTransaction> begin;
+    private final Function<RowCache, WriteTransaction> begin;
     private final Semaphore turn = new Semaphore(1, true);
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(task -> {
         Thread thread = new Thread(task, "ferrohsm-store");
@@ -43,8 +42,11 @@ final class GroupCommit implements AutoCloseable {
 
     private volatile @Nullable Group open;
 
+    /** What the last transaction read. Guarded by {@link #turn}. */
+    private RowCache rows = new RowCache();
+
     @SuppressWarnings("FutureReturnValueIgnored")
-    GroupCommit(Supplier<WriteTransaction> begin) {
+    GroupCommit(Function<RowCache, WriteTransaction> begin) {
         this.begin = begin;
         long period = Timeouts.KEEPALIVE.toMillis();
         timer.scheduleWithFixedDelay(this::keepAlive, period, period, TimeUnit.MILLISECONDS);
@@ -65,7 +67,8 @@ final class GroupCommit implements AutoCloseable {
         try {
             Group group = open;
             if (group == null) {
-                group = new Group(begin.get());
+                rows = rows.next();
+                group = new Group(begin.apply(rows));
                 open = group;
             }
             group.writers++;

@@ -6,9 +6,12 @@ import org.jspecify.annotations.Nullable;
 
 /** The latest commit that this node has seen, and the revision that its caches go by. */
 final class History {
+    /** A state of the store, and the rows that have been read from it. */
+    record Revision(long number, RowCache rows) {}
+
     private @Nullable Commit latest;
     private long revisions;
-    private volatile long revision;
+    private volatile Revision revision = new Revision(0, new RowCache());
 
     synchronized @Nullable Commit latest() {
         return latest;
@@ -16,10 +19,14 @@ final class History {
 
     /** Counted here and not by the database, so that it never returns to an earlier value. */
     long revision() {
+        return revision.number;
+    }
+
+    Revision current() {
         return revision;
     }
 
-    /** A revision for uncommitted data: nobody else gets it, so nobody else trusts what is cached under it. */
+    /** A revision for uncommitted or outdated data: nobody else gets it, so nobody else trusts what is cached under it. */
     synchronized long privateRevision() {
         return ++revisions;
     }
@@ -27,7 +34,7 @@ final class History {
     synchronized void saw(Commit commit) {
         if (latest == null || commit.number() > latest.number()) {
             if (latest == null || commit.lastChange() != latest.lastChange()) {
-                revision = ++revisions;
+                revision = new Revision(++revisions, revision.rows.next());
             }
             latest = commit;
         }

@@ -26,7 +26,9 @@ public final class PostgresMaintenance {
     static Migration migrate(Schema schema, PostgresUrl url, List<String> roles, Consumer<StoreReader> beforeUpgrade) {
         try (Session session = connect(url)) {
             Migration done = schema.migrate(
-                    session, url, () -> beforeUpgrade.accept(new PostgresWriter(session, new WriteBuffer(), 0)));
+                    session,
+                    url,
+                    () -> beforeUpgrade.accept(new PostgresWriter(url, session, new WriteBuffer(new RowCache()), 0)));
             roles.forEach(role -> Schema.grant(session, url, role));
             return done;
         }

@@ -2,10 +2,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.store.postgres;
 
+import java.nio.ByteBuffer;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
@@ -19,6 +21,7 @@ import org.ferrohsm.store.api.AuditRow;
 import org.ferrohsm.store.api.IndexColumn;
 import org.ferrohsm.store.api.ObjectPosition;
 import org.ferrohsm.store.api.ObjectRow;
+import org.ferrohsm.store.api.StoreException;
 import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.TokenRow;
 import org.ferrohsm.store.support.Rows;
@@ -44,7 +47,15 @@ abstract class PostgresReader implements StoreReader {
 
     private record Listed(long position, UUID id, Optional<ObjectRow> row) {}
 
+    private final PostgresUrl url;
     private boolean ended;
+
+    PostgresReader(PostgresUrl url) {
+        this.url = url;
+    }
+
+    /** The revision that this transaction started from. */
+    abstract long revision();
 
     /** Sends a statement in this transaction. */
     abstract <T> List<T> send(
@@ -60,9 +71,23 @@ abstract class PostgresReader implements StoreReader {
         }
     }
 
+    /** A store that has lost commits may hold destroyed keys. Only a backup, which visits all objects, can read them. */
+    final void requireUsableObjects() {
+        if (url.acceptsLoss()) {
+            throw new StoreException(
+                    StoreException.Kind.INACCESSIBLE,
+                    "With accept-loss=true the store can only be backed up, because destroyed keys may be back; follow docs/runbooks/lost-database.md",
+                    null);
+        }
+    }
+
+    Optional<byte[]> value(RowKey key) {
+        return RowKey.fetch(this, List.of(key)).get(0);
+    }
+
     @Override
     public Optional<byte[]> entry(UUID scope, String name) {
-        return first("SELECT value FROM entry WHERE scope = ? AND name = ?", row -> row.getBytes(1), scope, name);
+        return value(RowKey.entry(scope, name));
     }
 
     @Override
@@ -78,22 +103,32 @@ abstract class PostgresReader implements StoreReader {
 
     @Override
     public Optional<TokenRow> token(UUID token) {
-        return first("SELECT id, slot, sealed FROM token WHERE id = ?", PostgresReader::tokenRow, token);
+        return value(RowKey.token(token))
+                .map(bytes -> new TokenRow(
+                        token,
+                        ByteBuffer.wrap(bytes).getInt(),
+                        Arrays.copyOfRange(bytes, Integer.BYTES, bytes.length)));
     }
 
     @Override
     public Optional<ObjectRow> object(UUID token, UUID object) {
-        return first(OBJECT, row -> objectRow(token, row), token, object);
+        requireUsableObjects();
+        return wholeObject(token, object);
+    }
+
+    private Optional<ObjectRow> wholeObject(UUID token, UUID object) {
+        return all(OBJECT, row -> objectRow(token, row), token, object).stream().findFirst();
     }
 
     @Override
     public OptionalLong objectVersion(UUID token, UUID object) {
-        return number("SELECT version FROM object WHERE token = ? AND id = ?", token, object);
+        return number(RowKey.version(token, object));
     }
 
     @Override
     public List<ObjectPosition> findObjects(UUID token, Map<IndexColumn, byte[]> equals, long after, int limit) {
         Rows.checkPage(after, limit);
+        requireUsableObjects();
         StringBuilder sql = new StringBuilder("SELECT position, id, version, private FROM object WHERE token = ?");
         List<Object> parameters = new ArrayList<>(List.of(token));
         for (IndexColumn column : INDEXES) {
@@ -128,7 +163,7 @@ abstract class PostgresReader implements StoreReader {
             page = all(OBJECTS, listed, token, after);
             for (Listed each : page) {
                 after = each.position;
-                each.row.or(() -> object(token, each.id)).ifPresent(visitor);
+                each.row.or(() -> wholeObject(token, each.id)).ifPresent(visitor);
             }
         } while (page.size() == PAGE);
     }
@@ -145,7 +180,7 @@ abstract class PostgresReader implements StoreReader {
 
     @Override
     public OptionalLong lastAudit() {
-        return number("SELECT seq FROM audit ORDER BY seq DESC LIMIT 1");
+        return number(RowKey.LAST_AUDIT);
     }
 
     @Override
@@ -162,12 +197,10 @@ abstract class PostgresReader implements StoreReader {
         return send(Timeouts.STATEMENT, sql, mapper, parameters);
     }
 
-    private <T> Optional<T> first(String sql, Session.RowMapper<T> mapper, Object... parameters) {
-        return all(sql, mapper, parameters).stream().findFirst();
-    }
-
-    private OptionalLong number(String sql, Object... parameters) {
-        return first(sql, row -> OptionalLong.of(row.getLong(1)), parameters).orElse(OptionalLong.empty());
+    private OptionalLong number(RowKey key) {
+        return value(key)
+                .map(bytes -> OptionalLong.of(ByteBuffer.wrap(bytes).getLong()))
+                .orElse(OptionalLong.empty());
     }
 
     private static String name(IndexColumn column) {

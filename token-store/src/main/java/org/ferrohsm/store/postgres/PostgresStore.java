@@ -23,6 +23,9 @@ public final class PostgresStore implements TokenStore {
     /** A call that waits for something has to see it eventually. Safety does not depend on this time. */
     private static final long CALL_REFRESH_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
+    /** See {@link #recentRevision}. Safety does not depend on this time either. */
+    private static final long RECENT_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+
     /** The client's call that a thread is serving, if any. */
     private static final class Call {
         boolean running;
@@ -46,10 +49,12 @@ public final class PostgresStore implements TokenStore {
     private final ThreadLocal<Call> call = ThreadLocal.withInitial(Call::new);
 
     private volatile boolean closed;
+    private volatile long lastAnswer;
 
     private PostgresStore(PostgresUrl url, Node node) {
         this.url = url;
         this.node = node;
+        lastAnswer = node.nanos().getAsLong() - RECENT_NANOS;
         primary = new Primary(url, node, history);
         readers = new SessionPool(primary, Timeouts.BULK);
         writer = new SessionPool(primary, Timeouts.SILENT_WRITER);
@@ -59,7 +64,7 @@ public final class PostgresStore implements TokenStore {
             return true;
         }));
         refresh.run();
-        commits = new GroupCommit(() -> new WriteTransaction(url, primary, history, writer, node.nanos()));
+        commits = new GroupCommit(rows -> new WriteTransaction(url, primary, history, writer, rows, node.nanos()));
     }
 
     /**
@@ -75,16 +80,31 @@ public final class PostgresStore implements TokenStore {
     @Override
     public long revision() {
         requireOpen();
-        if (transaction.current() instanceof PostgresWriter locked) {
+        StoreReader outer = transaction.current();
+        if (outer instanceof PostgresWriter locked) {
             return locked.revision();
         }
         Call current = call.get();
         if (!current.asked || node.nanos().getAsLong() - current.askedAt >= CALL_REFRESH_NANOS) {
             refresh.run();
-            current.asked = current.running;
-            current.askedAt = node.nanos().getAsLong();
+            answered(current);
         }
-        return history.revision();
+        long latest = history.revision();
+        // What the caller reads next comes from its snapshot, and must not be cached under a later revision.
+        return outer instanceof PostgresReader snapshot && snapshot.revision() != latest
+                ? history.privateRevision()
+                : latest;
+    }
+
+    private void answered(Call current) {
+        current.asked = current.running;
+        current.askedAt = node.nanos().getAsLong();
+        lastAnswer = current.askedAt;
+    }
+
+    @Override
+    public long recentRevision() {
+        return node.nanos().getAsLong() - lastAnswer < RECENT_NANOS ? history.revision() : NO_REVISION;
     }
 
     @Override
@@ -111,11 +131,38 @@ public final class PostgresStore implements TokenStore {
         }
         requireOpen();
         Timeouts.acquire(snapshots);
-        try (SnapshotReader reader = new SnapshotReader(primary, readers)) {
+        try (SnapshotReader reader = new SnapshotReader(url, primary, readers, history.revision())) {
             return transaction.run(reader, work);
         } finally {
             snapshots.release();
         }
+    }
+
+    @Override
+    public <T> T lookup(Function<? super StoreReader, T> work) {
+        if (transaction.current() != null) {
+            return read(work);
+        }
+        requireOpen();
+        Timeouts.acquire(snapshots);
+        OptimisticReader reader = new OptimisticReader(url, primary, readers, history);
+        try {
+            T result = transaction.run(reader, work);
+            if (reader.hasAsked()) {
+                answered(call.get());
+            }
+            if (reader.isConsistent()) {
+                return result;
+            }
+        } catch (RuntimeException e) {
+            if (reader.isConsistent()) {
+                throw e;
+            }
+        } finally {
+            reader.end();
+            snapshots.release();
+        }
+        return read(work);
     }
 
     @Override

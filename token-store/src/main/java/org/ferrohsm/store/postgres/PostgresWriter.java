@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.UUID;
 import org.ferrohsm.store.api.AuditRow;
 import org.ferrohsm.store.api.IndexColumn;
@@ -33,17 +34,35 @@ final class PostgresWriter extends PostgresReader implements StoreWriter {
     private final WriteBuffer buffer;
     private final long revision;
     private @Nullable StoreException failure;
-    private long nextRecord = -1;
+    private String savepoint = "";
+    private boolean hasSavepoint;
+
+    /** Whether the next statement depends on what is in the buffer. */
+    private boolean flushFirst;
+
     private boolean changedLog;
     private boolean changedData;
 
-    PostgresWriter(Session session, WriteBuffer buffer, long revision) {
+    PostgresWriter(PostgresUrl url, Session session, WriteBuffer buffer, long revision) {
+        super(url);
         this.session = session;
         this.buffer = buffer;
         this.revision = revision;
     }
 
-    /** The revision of what this writer started from. */
+    /** Sets a savepoint with the first statement, if there ever is one. */
+    void useSavepoint(String name) {
+        savepoint = name;
+    }
+
+    void rollBackToSavepoint() {
+        buffer.stored().clear();
+        if (hasSavepoint) {
+            session.execute("ROLLBACK TO " + savepoint);
+        }
+    }
+
+    @Override
     long revision() {
         return revision;
     }
@@ -68,8 +87,14 @@ final class PostgresWriter extends PostgresReader implements StoreWriter {
     <T> List<T> send(Duration timeout, String sql, Session.RowMapper<T> mapper, @Nullable Object... parameters) {
         requireOpen();
         requireSuccess();
+        List<@Nullable Object> all = new ArrayList<>();
+        String before = (savepoint.isEmpty() || hasSavepoint ? "" : "SAVEPOINT " + savepoint + "; ")
+                + (flushFirst ? buffer.drain(all) : "");
+        Collections.addAll(all, parameters);
+        hasSavepoint = !savepoint.isEmpty();
+        flushFirst = false;
         try {
-            return buffer.sendWith(session, timeout, sql, mapper, parameters);
+            return session.query(timeout, before + sql, mapper, all.toArray());
         } catch (StoreException e) {
             failure = e;
             throw e;
@@ -77,20 +102,42 @@ final class PostgresWriter extends PostgresReader implements StoreWriter {
     }
 
     @Override
-    public Optional<byte[]> entry(UUID scope, String name) {
+    Optional<byte[]> value(RowKey key) {
         requireOpen();
-        return buffer.entry(scope, name).or(() -> super.entry(scope, name));
+        return buffer.entry(key).or(() -> buffer.stored().get(key, this, () -> true));
+    }
+
+    @Override
+    public List<String> entryNames(UUID scope) {
+        flushFirst = true;
+        return super.entryNames(scope);
+    }
+
+    @Override
+    public OptionalLong lastAudit() {
+        requireOpen();
+        OptionalLong waiting = buffer.lastRecord();
+        return waiting.isPresent() ? waiting : super.lastAudit();
+    }
+
+    @Override
+    public List<AuditRow> audit(long fromSeq, int limit) {
+        flushFirst = true;
+        return super.audit(fromSeq, limit);
     }
 
     @Override
     public void putEntry(UUID scope, String name, byte[] value) {
         makeRoom();
-        buffer.put(scope, name, value);
+        buffer.put(RowKey.entry(scope, name), value);
         entryChanged(scope, name);
     }
 
     @Override
     public void removeEntry(UUID scope, String name) {
+        RowKey key = RowKey.entry(scope, name);
+        flushFirst = buffer.entry(key).isPresent();
+        buffer.stored().forget(key);
         if (count(Timeouts.STATEMENT, "DELETE FROM entry WHERE scope = ? AND name = ?", scope, name) > 0) {
             entryChanged(scope, name);
         }
@@ -99,6 +146,7 @@ final class PostgresWriter extends PostgresReader implements StoreWriter {
     @Override
     public void insertToken(TokenRow row) {
         Rows.check(row);
+        buffer.stored().forget(RowKey.token(row.id()));
         if (change(
                         "INSERT INTO token (id, slot, sealed) VALUES (?, ?, ?) ON CONFLICT DO NOTHING",
                         row.id(),
@@ -112,6 +160,7 @@ final class PostgresWriter extends PostgresReader implements StoreWriter {
     @Override
     public void updateToken(TokenRow row) {
         Rows.check(row);
+        buffer.stored().forget(RowKey.token(row.id()));
         if (change("UPDATE token SET sealed = ? WHERE id = ? AND slot = ?", row.sealed(), row.id(), row.slot()) == 0) {
             throw conflict("There is no token " + row.id() + " in slot " + row.slot() + ".");
         }
@@ -119,6 +168,7 @@ final class PostgresWriter extends PostgresReader implements StoreWriter {
 
     @Override
     public void deleteToken(UUID token) {
+        flushFirst = true;
         if (change("DELETE FROM token WHERE id = ?", token) > 0) {
             count(Timeouts.BULK, "DELETE FROM entry WHERE scope = ?", token);
             deleteObjects(token);
@@ -133,6 +183,7 @@ final class PostgresWriter extends PostgresReader implements StoreWriter {
     @Override
     public void insertObjects(List<ObjectRow> rows) {
         rows.forEach(row -> Rows.check(row, 1));
+        rows.forEach(row -> changing(row.token(), row.id()));
         List<Object> columns = new ArrayList<>();
         columns.add(rows.stream().map(row -> row.token().toString()).toArray(String[]::new));
         columns.add(rows.stream().map(row -> row.id().toString()).toArray(String[]::new));
@@ -161,6 +212,7 @@ final class PostgresWriter extends PostgresReader implements StoreWriter {
     }
 
     private void replaceObject(ObjectRow row, long storedVersion) {
+        changing(row.token(), row.id());
         List<@Nullable Object> parameters = new ArrayList<>();
         Collections.addAll(parameters, row.version(), row.isPrivate(), row.sealed());
         INDEXES.forEach(column -> parameters.add(row.indexes().get(column)));
@@ -172,11 +224,14 @@ final class PostgresWriter extends PostgresReader implements StoreWriter {
 
     @Override
     public boolean deleteObject(UUID token, UUID object) {
+        changing(token, object);
         return change("DELETE FROM object WHERE token = ? AND id = ?", token, object) > 0;
     }
 
     @Override
     public void deleteObjects(UUID token) {
+        requireUsableObjects();
+        buffer.stored().clear();
         changedData |= count(Timeouts.BULK, "DELETE FROM object WHERE token = ?", token) > 0;
     }
 
@@ -184,14 +239,12 @@ final class PostgresWriter extends PostgresReader implements StoreWriter {
     public void appendAudit(AuditRow row) {
         Rows.check(row);
         makeRoom();
-        if (nextRecord < 0) {
-            nextRecord = lastAudit().orElse(-1) + 1;
-        }
+        long nextRecord = lastAudit().orElse(-1) + 1;
         if (row.seq() != nextRecord) {
             throw conflict("The next audit record is number " + nextRecord + ", not " + row.seq() + ".");
         }
         buffer.append(row);
-        nextRecord++;
+
         changedLog = true;
     }
 
@@ -200,22 +253,27 @@ final class PostgresWriter extends PostgresReader implements StoreWriter {
         if (lastAudit().isPresent()) {
             throw conflict("The audit log already has records.");
         }
-        nextRecord = first.seq();
-        appendAudit(first);
+        Rows.check(first);
+        buffer.append(first);
+        changedLog = true;
     }
 
     @Override
     public void dropAudit(long before) {
-        changedLog |= count(
-                        Timeouts.STATEMENT,
-                        "DELETE FROM audit WHERE seq < ?",
-                        Math.min(before, lastAudit().orElse(0)))
-                > 0;
+        long end = Math.min(before, lastAudit().orElse(0));
+        flushFirst = true;
+        changedLog |= count(Timeouts.STATEMENT, "DELETE FROM audit WHERE seq < ?", end) > 0;
+    }
+
+    private void changing(UUID token, UUID object) {
+        requireUsableObjects();
+        buffer.stored().forget(RowKey.version(token, object));
     }
 
     private void makeRoom() {
         requireOpen();
         if (buffer.isFull()) {
+            flushFirst = true;
             send(Timeouts.STATEMENT, "", row -> true);
         }
     }

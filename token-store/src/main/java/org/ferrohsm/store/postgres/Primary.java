@@ -5,7 +5,11 @@ package org.ferrohsm.store.postgres;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
 import java.util.UUID;
+import java.util.function.IntFunction;
 import org.ferrohsm.store.api.Node;
 import org.ferrohsm.store.api.StoreException;
 import org.ferrohsm.store.api.StoreException.Kind;
@@ -80,7 +84,32 @@ final class Primary {
 
     /** Brings the history up to date. */
     void refresh(Session session) {
-        State state = state(session, Timeouts.PROBE, STATE);
+        requireLease(session, state(session, Timeouts.PROBE, STATE));
+    }
+
+    /** Runs a query, and then brings the history up to date, in one round trip. */
+    <T> List<T> refreshAfter(
+            Session session,
+            Duration timeout,
+            String sql,
+            Session.RowMapper<T> mapper,
+            @Nullable Object... parameters) {
+        List<T> rows = new ArrayList<>();
+        requireLease(session, state(session, slot -> {
+            @Nullable Object[] all = Arrays.copyOf(parameters, parameters.length + 1);
+            all[parameters.length] = slot;
+            List<State> states = new ArrayList<>();
+            session.queryEach(
+                    timeout,
+                    sql + "; " + STATE,
+                    result -> row -> result == 0 ? rows.add(mapper.map(row)) : states.add(State.of(row)),
+                    all);
+            return session.required(states);
+        }));
+        return rows;
+    }
+
+    private void requireLease(Session session, State state) {
         Lease held = lease;
         // The clocks of a suspended virtual machine stand still, but the server's does not.
         if (!isValid(held, session) || Math.abs(state.millis - held.serverMillis) >= Timeouts.LEASE.toMillis()) {
@@ -140,9 +169,13 @@ final class Primary {
     }
 
     private State state(Session session, Duration timeout, String sql) {
+        return state(session, slot -> session.one(timeout, sql, State::of, slot));
+    }
+
+    private State state(Session session, IntFunction<State> query) {
         Commit known = history.latest();
         long sent = node.clock().millis();
-        State state = session.one(timeout, sql, State::of, known == null ? 0 : known.slot());
+        State state = query.apply(known == null ? 0 : known.slot());
         long ahead = Math.max(0, sent - state.millis) + Math.min(0, node.clock().millis() - state.millis);
         if (!serves(session)) {
             session.close();

@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.IntFunction;
 import org.ferrohsm.store.api.StoreException;
 import org.ferrohsm.store.api.StoreException.Kind;
 import org.jspecify.annotations.Nullable;
@@ -50,6 +51,12 @@ final class Session implements AutoCloseable {
 
     /** Runs statements, and returns all their rows. */
     <T> List<T> query(Duration timeout, String sql, RowMapper<T> mapper, @Nullable Object... parameters) {
+        return queryEach(timeout, sql, result -> mapper, parameters);
+    }
+
+    /** The same with a mapper for each statement that returns rows, counted from 0. */
+    <T> List<T> queryEach(
+            Duration timeout, String sql, IntFunction<RowMapper<T>> mappers, @Nullable Object... parameters) {
         inUse.lock();
         try (PreparedStatement statement = connection.prepareStatement(sql)) {
             connection.setNetworkTimeout(Runnable::run, (int) timeout.toMillis());
@@ -59,9 +66,11 @@ final class Session implements AutoCloseable {
             boolean hasRows = statement.execute();
             requireReplicated(statement.getWarnings());
             List<T> values = new ArrayList<>();
+            int results = 0;
             for (; hasRows || statement.getUpdateCount() >= 0; hasRows = statement.getMoreResults()) {
                 if (hasRows) {
                     ResultSet rows = statement.getResultSet();
+                    RowMapper<T> mapper = mappers.apply(results++);
                     while (rows.next()) {
                         values.add(mapper.map(rows));
                     }
@@ -80,7 +89,10 @@ final class Session implements AutoCloseable {
 
     /** The same where there has to be a row. */
     <T> T one(Duration timeout, String sql, RowMapper<T> mapper, @Nullable Object... parameters) {
-        List<T> rows = query(timeout, sql, mapper, parameters);
+        return required(query(timeout, sql, mapper, parameters));
+    }
+
+    <T> T required(List<T> rows) {
         if (rows.isEmpty()) {
             throw new StoreException(
                     Kind.DAMAGED, "Rows were deleted from the store at " + host + "; restore it from a backup", null);

@@ -10,11 +10,19 @@ import org.jspecify.annotations.Nullable;
 final class SnapshotReader extends PostgresReader implements AutoCloseable {
     private final Primary primary;
     private final SessionPool pool;
+    private final long revision;
     private @Nullable Session session;
 
-    SnapshotReader(Primary primary, SessionPool pool) {
+    SnapshotReader(PostgresUrl url, Primary primary, SessionPool pool, long revision) {
+        super(url);
         this.primary = primary;
         this.pool = pool;
+        this.revision = revision;
+    }
+
+    @Override
+    long revision() {
+        return revision;
     }
 
     @Override

@@ -2,18 +2,19 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.store.postgres;
 
-import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.UUID;
+import java.util.OptionalLong;
 import org.ferrohsm.store.api.AuditRow;
 import org.jspecify.annotations.Nullable;
 
-/** Entries and audit records that have not been sent yet. They cannot conflict, so they can travel with the commit. */
+/**
+ * Entries and audit records that have not been sent yet, in front of the rows that the transaction has read. They cannot conflict,
+ * so they can travel with the commit, and an entry that many writers replace is sent once.
+ */
 final class WriteBuffer {
     private static final int MAX_BYTES = 1 << 20;
     private static final int ROW_BYTES = 128;
@@ -23,19 +24,42 @@ final class WriteBuffer {
     private static final String APPEND_RECORDS =
             "INSERT INTO audit (seq, record, mac) SELECT * FROM unnest(?::bigint[], ?::bytea[], ?::bytea[]);";
 
-    private record Key(UUID scope, String name) {}
-
-    private final Map<Key, byte[]> entries = new HashMap<>();
+    private final Map<RowKey, byte[]> entries = new HashMap<>();
     private final List<AuditRow> records = new ArrayList<>();
+    private final RowCache stored;
     private long bytes;
 
-    void put(UUID scope, String name, byte[] value) {
-        entries.put(new Key(scope, name), value.clone());
+    WriteBuffer(RowCache stored) {
+        this.stored = stored;
+    }
+
+    /** What the database has, without the changes that are waiting here. */
+    RowCache stored() {
+        return stored;
+    }
+
+    /** For going back to a savepoint: what was sent after it has to be sent again. */
+    WriteBuffer copy() {
+        WriteBuffer copy = new WriteBuffer(stored);
+        copy.entries.putAll(entries);
+        copy.records.addAll(records);
+        copy.bytes = bytes;
+        return copy;
+    }
+
+    void put(RowKey entry, byte[] value) {
+        entries.put(entry, value.clone());
         bytes += ROW_BYTES + value.length;
     }
 
-    Optional<byte[]> entry(UUID scope, String name) {
-        return Optional.ofNullable(entries.get(new Key(scope, name))).map(byte[]::clone);
+    Optional<byte[]> entry(RowKey key) {
+        return Optional.ofNullable(entries.get(key)).map(byte[]::clone);
+    }
+
+    OptionalLong lastRecord() {
+        return records.isEmpty()
+                ? OptionalLong.empty()
+                : OptionalLong.of(records.get(records.size() - 1).seq());
     }
 
     void append(AuditRow row) {
@@ -47,35 +71,27 @@ final class WriteBuffer {
         return bytes > MAX_BYTES;
     }
 
-    /** Sends everything, and then {@code sql}, in one round trip. */
-    <T> List<T> sendWith(
-            Session session,
-            Duration timeout,
-            String sql,
-            Session.RowMapper<T> mapper,
-            @Nullable Object... parameters) {
-        String before = "";
-        List<@Nullable Object> all = new ArrayList<>();
+    /** Empties the buffer into statements, and adds their parameters to {@code all}. */
+    String drain(List<@Nullable Object> all) {
+        String sql = "";
+
         if (!entries.isEmpty()) {
-            before += PUT_ENTRIES;
-            all.add(entries.keySet().stream().map(key -> key.scope.toString()).toArray(String[]::new));
-            all.add(entries.keySet().stream().map(Key::name).toArray(String[]::new));
+            sql += PUT_ENTRIES;
+            entries.keySet().forEach(stored::forget);
+            all.add(entries.keySet().stream().map(key -> key.scope().toString()).toArray(String[]::new));
+            all.add(entries.keySet().stream().map(RowKey::name).toArray(String[]::new));
             all.add(entries.values().toArray(byte[][]::new));
         }
         if (!records.isEmpty()) {
-            before += APPEND_RECORDS;
+            sql += APPEND_RECORDS;
+            stored.forget(RowKey.LAST_AUDIT);
             all.add(records.stream().mapToLong(AuditRow::seq).toArray());
             all.add(records.stream().map(AuditRow::record).toArray(byte[][]::new));
             all.add(records.stream().map(AuditRow::mac).toArray(byte[][]::new));
         }
-        Collections.addAll(all, parameters);
-        clear();
-        return session.query(timeout, before + sql, mapper, all.toArray());
-    }
-
-    void clear() {
         entries.clear();
         records.clear();
         bytes = 0;
+        return sql;
     }
 }

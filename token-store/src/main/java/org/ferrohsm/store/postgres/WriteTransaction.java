@@ -3,6 +3,9 @@
 package org.ferrohsm.store.postgres;
 
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.ferrohsm.store.api.StoreException;
@@ -25,7 +28,8 @@ final class WriteTransaction {
     private final LongSupplier nanos;
     private final Session session;
     private final Commit parent;
-    private final WriteBuffer buffer = new WriteBuffer();
+    private WriteBuffer buffer;
+    private int writers;
     private boolean changed;
     private boolean changedData;
 
@@ -33,7 +37,9 @@ final class WriteTransaction {
     private @Nullable StoreException failure;
 
     /** Waits for the lock. */
-    WriteTransaction(PostgresUrl url, Primary primary, History history, SessionPool pool, LongSupplier nanos) {
+    WriteTransaction(
+            PostgresUrl url, Primary primary, History history, SessionPool pool, RowCache rows, LongSupplier nanos) {
+        this.buffer = new WriteBuffer(rows);
         this.nanos = nanos;
         this.url = url;
         this.primary = primary;
@@ -55,11 +61,13 @@ final class WriteTransaction {
 
     /** Runs one writer's work, and undoes only that if it throws. */
     <T> T apply(Function<PostgresWriter, T> work) {
-        if (changed) {
-            control("SAVEPOINT writer");
-        }
+        WriteBuffer before = buffer.copy();
         PostgresWriter writer =
-                new PostgresWriter(session, buffer, changedData ? history.privateRevision() : history.revision());
+                new PostgresWriter(url, session, buffer, changedData ? history.privateRevision() : history.revision());
+        if (changed) {
+            // If setting it fails, a shared name would lead back to an earlier writer's savepoint.
+            writer.useSavepoint("writer" + ++writers);
+        }
         try {
             T result = work.apply(writer);
             writer.requireSuccess();
@@ -67,19 +75,17 @@ final class WriteTransaction {
             changedData |= writer.hasChangedData();
             return result;
         } catch (RuntimeException | Error e) {
-            buffer.clear();
-            if (changed) {
-                control("ROLLBACK TO writer");
-            }
+            buffer = before;
+            undo(writer);
             throw e;
         } finally {
             writer.end();
         }
     }
 
-    private void control(String sql) {
+    private void undo(PostgresWriter writer) {
         try {
-            buffer.sendWith(session, Timeouts.STATEMENT, sql, row -> true);
+            writer.rollBackToSavepoint();
         } catch (RuntimeException | Error e) {
             failure = e instanceof StoreException known
                     ? known
@@ -99,18 +105,11 @@ final class WriteTransaction {
             return;
         }
         Commit commit = parent.next(id, changedData);
+        List<@Nullable Object> parameters = new ArrayList<>();
         try {
-            buffer.sendWith(
-                            session,
-                            Timeouts.STATEMENT,
-                            COMMIT,
-                            Durability::of,
-                            commit.slot(),
-                            id,
-                            commit.number(),
-                            id,
-                            commit.lastChange())
-                    .get(0)
+            String changes = buffer.drain(parameters);
+            Collections.addAll(parameters, commit.slot(), id, commit.number(), id, commit.lastChange());
+            session.one(Timeouts.STATEMENT, changes + COMMIT, Durability::of, parameters.toArray())
                     .require(url, session.host());
             pool.giveBack(session);
         } catch (RuntimeException | Error e) {

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.UUID;
+import java.util.function.Consumer;
 import org.ferrohsm.store.api.AuditRow;
 import org.ferrohsm.store.api.IndexColumn;
 import org.ferrohsm.store.api.ObjectPosition;
@@ -22,6 +23,11 @@ import org.jspecify.annotations.Nullable;
 class SqliteReader implements StoreReader {
     private static final String SELECT_OBJECT = "SELECT version, private, sealed, " + ObjectColumns.NAMES
             + " FROM object WHERE token = (SELECT number FROM token WHERE id = ?) AND id = ?";
+
+    private static final int PAGE = 500;
+    private static final String SELECT_PAGE = "SELECT version, private, sealed, " + ObjectColumns.NAMES
+            + ", id, position FROM object INDEXED BY object_by_token"
+            + " WHERE token = (SELECT number FROM token WHERE id = ?) AND position > ? ORDER BY position LIMIT " + PAGE;
 
     private @Nullable Session session;
 
@@ -83,6 +89,24 @@ class SqliteReader implements StoreReader {
                         row -> new ObjectPosition(
                                 row.getLong(1), Session.uuid(row, 2), row.getLong(3), row.getInt(4) != 0),
                         ObjectColumns.selectParameters(token, equals, after, limit));
+    }
+
+    @Override
+    public void forEachObject(UUID token, Consumer<ObjectRow> visitor) {
+        int id = 4 + IndexColumn.values().length;
+        List<Long> positions = List.of();
+        do {
+            positions = session()
+                    .all(
+                            SELECT_PAGE,
+                            row -> {
+                                long position = row.getLong(id + 1);
+                                visitor.accept(objectRow(row, token, Session.uuid(row, id)));
+                                return position;
+                            },
+                            token,
+                            positions.isEmpty() ? 0L : positions.get(PAGE - 1));
+        } while (positions.size() == PAGE);
     }
 
     @Override

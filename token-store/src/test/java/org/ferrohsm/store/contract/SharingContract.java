@@ -8,12 +8,18 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.ferrohsm.store.api.ObjectRow;
 import org.ferrohsm.store.api.Scopes;
 import org.ferrohsm.store.api.StoreConflictException;
 import org.ferrohsm.store.api.StoreReader;
+import org.ferrohsm.store.api.StoreWriter;
 import org.ferrohsm.store.api.TokenRow;
 import org.ferrohsm.store.api.TokenStore;
 import org.ferrohsm.store.fixture.Background;
@@ -51,6 +57,60 @@ public interface SharingContract extends StoreFixture {
     }
 
     @Test
+    default void a_lookup_sees_one_state_even_if_the_other_opener_commits_between_its_reads() {
+        AtomicBoolean first = new AtomicBoolean(true);
+        assertTrue(second().<Boolean>lookup(reader -> {
+            boolean one = reader.entry(Scopes.STORE, "one").isPresent();
+            if (first.getAndSet(false)) {
+                new Background<>(() -> store().write(writer -> {
+                            writer.putEntry(Scopes.STORE, "one", new byte[1]);
+                            writer.putEntry(Scopes.STORE, "two", new byte[1]);
+                            return true;
+                        }))
+                        .get();
+            }
+            return one == reader.entry(Scopes.STORE, "two").isPresent();
+        }));
+    }
+
+    @Test
+    default void writers_and_lookups_see_every_change_to_rows_that_they_have_read_before() {
+        TokenRow token = Samples.token(1);
+        ObjectRow object = Samples.object(token);
+        Function<StoreReader, List<Object>> view = reader -> List.of(
+                reader.token(token.id()).map(row -> Arrays.toString(row.sealed())),
+                reader.entry(token.id(), "name").map(Arrays::toString),
+                reader.objectVersion(token.id(), object.id()));
+        List<Consumer<StoreWriter>> changes = List.of(
+                writer -> writer.insertToken(token),
+                writer -> writer.updateToken(new TokenRow(token.id(), 1, new byte[3])),
+                writer -> writer.putEntry(token.id(), "name", new byte[1]),
+                writer -> writer.removeEntry(token.id(), "name"),
+                writer -> {
+                    writer.putEntry(token.id(), "name", new byte[2]);
+                    writer.entryNames(token.id());
+                },
+                writer -> writer.insertObject(object),
+                writer -> writer.updateObject(Samples.next(object, "next")),
+                writer -> writer.deleteObject(token.id(), object.id()),
+                writer -> writer.insertObject(object),
+                writer -> writer.deleteObjects(token.id()),
+                writer -> writer.deleteToken(token.id()));
+        for (Consumer<StoreWriter> change : changes) {
+            List<Object> before = second().lookup(view);
+            List<Object> after = store().write(writer -> {
+                assertEquals(before, view.apply(writer));
+                change.accept(writer);
+                return view.apply(writer);
+            });
+            second().revision();
+            assertNotEquals(before, after);
+            assertEquals(after, second().read(view));
+            assertEquals(after, second().lookup(view));
+        }
+    }
+
+    @Test
     default void writers_of_both_openers_get_exactly_ten_of_ten_tries() {
         List<TokenStore> openers = List.of(store(), second());
         List<Boolean> granted = Background.all(
@@ -77,6 +137,7 @@ public interface SharingContract extends StoreFixture {
             for (TokenRow token : List.of(first, Samples.token(2))) {
                 queue.add(new Background<Long>(() -> store().write(next -> {
                             next.putEntry(Scopes.STORE, "slot " + token.slot(), new byte[0]);
+                            assertTrue(next.entryNames(Scopes.STORE).contains("first"));
                             next.insertToken(token);
                             return store().revision();
                         }))

@@ -10,11 +10,17 @@ import java.io.IOException;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
+import org.ferrohsm.store.api.ObjectRow;
 import org.ferrohsm.store.api.Scopes;
 import org.ferrohsm.store.api.StoreException.Kind;
+import org.ferrohsm.store.api.TokenRow;
 import org.ferrohsm.store.api.TokenStore;
+import org.ferrohsm.store.contract.Samples;
 import org.ferrohsm.store.fixture.Background;
 import org.ferrohsm.store.fixture.FaultyNetwork;
 import org.ferrohsm.store.fixture.FaultyNetwork.Failure;
@@ -135,6 +141,39 @@ class PostgresFailuresTest extends OnPostgres {
         assertRefused("has lost commits", newcomer::revision);
         assertRefused("has lost commits", () -> open(there));
         assertEquals(List.of("kept"), names(open(there + "&accept-loss=true")));
+    }
+
+    @Test
+    void a_store_that_accepts_a_loss_gives_its_objects_only_to_a_backup() {
+        TokenRow token = Samples.token(1);
+        ObjectRow key = Samples.object(token);
+        open(url).write(writer -> {
+            writer.insertToken(token);
+            writer.insertObject(key);
+            return true;
+        });
+        TokenStore salvage = open(url + "&accept-loss=true");
+        assertRefused("only be backed up", () -> salvage.lookup(tx -> tx.findObjects(token.id(), Map.of(), 0, 1)));
+        assertRefused("only be backed up", () -> salvage.read(tx -> tx.object(token.id(), key.id())));
+        assertRefused("only be backed up", () -> salvage.write(tx -> tx.deleteObject(token.id(), key.id())));
+        assertEquals(List.of(key.id()), salvage.read(tx -> {
+            List<UUID> ids = new ArrayList<>();
+            tx.forEachObject(token.id(), row -> ids.add(row.id()));
+            return ids;
+        }));
+    }
+
+    @Test
+    void all_nodes_resume_after_a_long_outage() {
+        AtomicLong nanos = new AtomicLong();
+        List<TokenStore> nodes =
+                List.of(open(remote, Clock.systemUTC(), nanos::get), open(remote, Clock.systemUTC(), nanos::get));
+        network.disconnect();
+        nodes.forEach(node -> assertRefused("Cannot use PostgreSQL", node::revision));
+        nanos.addAndGet(TimeUnit.MINUTES.toNanos(1));
+        network.reconnect(server.port());
+        nodes.forEach(node -> put(node, "back"));
+        assertEquals("2", server.sql("SELECT commits FROM " + PostgresServer.schema(url) + ".state"));
     }
 
     @Test

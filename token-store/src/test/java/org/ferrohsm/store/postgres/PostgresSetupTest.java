@@ -4,7 +4,6 @@ package org.ferrohsm.store.postgres;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -13,7 +12,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.ZoneOffset;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.ferrohsm.store.StoreCopy;
@@ -61,10 +64,19 @@ class PostgresSetupTest extends OnPostgres {
     @ParameterizedTest
     @ValueSource(ints = {1, -1})
     void a_clock_that_is_an_hour_off_stops_only_its_own_node(int hours) {
-        assertRefused(
-                hours > 0 ? " s ahead of" : " s behind",
-                () -> open(url, Clock.offset(Clock.systemUTC(), Duration.ofHours(hours)), System::nanoTime));
-        assertTrue(put(open(url), "right"));
+        AtomicLong offset = new AtomicLong();
+        InstantSource time = () -> Instant.now().plus(Duration.ofHours(offset.get()));
+        Clock clock = time.withZone(ZoneOffset.UTC);
+        TokenStore node = open(url, clock, System::nanoTime);
+        offset.set(hours);
+        String words = hours > 0 ? " s ahead of" : " s behind";
+        assertRefused(words, node::revision);
+        assertRefused(words, () -> put(node, "wrong"));
+        assertRefused(words, () -> open(url, clock, System::nanoTime));
+        put(open(url), "other");
+        offset.set(0);
+        put(node, "right");
+        assertEquals(List.of("other", "right"), names(node));
     }
 
     @Test
