@@ -66,6 +66,7 @@ packages runc          runc
 image dpkg-deb         dpkg
 pages curl             curl
 pages jq               jq
+seals /usr/lib/postgresql/*/bin/initdb postgresql
 seals curl             curl
 seals openssl          openssl
 seals swtpm            swtpm

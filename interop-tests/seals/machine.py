@@ -11,7 +11,8 @@ import time
 import urllib.request
 from pathlib import Path
 
-DIST = Path(__file__).resolve().parents[2] / "dist"
+HERE = Path(__file__).resolve().parent
+DIST = HERE.parents[1] / "dist"
 MODULE = DIST / "lib/libferrohsm-pkcs11.so"
 
 
@@ -25,7 +26,7 @@ def listens(port):
         return probe.connect_ex(("127.0.0.1", port)) == 0
 
 
-def wait_until(condition):
+def until(condition):
     deadline = time.monotonic() + 120
     while not condition():
         assert time.monotonic() < deadline, "timed out"
@@ -45,10 +46,10 @@ def stop(process):
 
 
 class Machine:
-    def __init__(self, test, settings=""):
+    def __init__(self, test, settings="", store="sqlite:~/store.db"):
         self.test = test
         self.home = Path(test.enterContext(tempfile.TemporaryDirectory(prefix="seals")))
-        self.write("ferrohsm.conf", "store = sqlite:~/store.db\nseal.folder = ~\ndaemon.socket = ~/daemon.sock\n"
+        self.write("ferrohsm.conf", f"store = {store}\nseal.folder = ~\ndaemon.socket = ~/daemon.sock\n"
                    "pin.argon2.memory-kib = 19456\npin.argon2.passes = 2\n" + settings)
         self.environment = {
             "HOME": str(self.home), "PATH": f"{DIST}/bin:{os.environ['PATH']}", "LANG": "C.UTF-8",
@@ -76,7 +77,7 @@ class Machine:
             process = subprocess.Popen(shlex.split(command), cwd=self.home, env=self.environment,
                                        stdin=subprocess.DEVNULL, stdout=out, stderr=out)
         self.test.addCleanup(stop, process)
-        wait_until(lambda: process.poll() is not None or ready())
+        until(lambda: process.poll() is not None or ready())
         self.test.assertIsNone(process.poll(), self.read(log))
         return process
 
@@ -88,6 +89,14 @@ class Machine:
 
     def daemon(self):
         return self.start("ferrohsm daemon", lambda: "serving" in self.read("daemon.log"), "daemon.log")
+
+    def signer(self, says="signing"):
+        return self.start(f"/usr/bin/python3 '{HERE}/signer.py' '{MODULE}'", lambda: says in self.read("signer.log"), "signer.log")
+
+    def stop_signer(self, signer):
+        stop(signer)
+        self.test.assertEqual(0, signer.returncode, self.read("signer.log"))
+        print(self.read("signer.log").splitlines()[-1], end="; ", flush=True)
 
     def make_key(self, kind, label):
         self.run("ferrohsm token init --label demo --so-pin env:SO_PIN --pin env:PIN")

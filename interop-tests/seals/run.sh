@@ -11,4 +11,4 @@ if ! cmp -s requirements.txt "$venv/requirements.txt"; then
     "$venv/bin/pip" install -q -r requirements.txt
     cp requirements.txt "$venv/"
 fi
-AWS_EC2_METADATA_DISABLED=true no_proxy=127.0.0.1,localhost PATH="$venv/bin:$PATH" exec python -B -m unittest -v -k "${1:-test}"
+PYTHONPATH=../cluster AWS_EC2_METADATA_DISABLED=true no_proxy=127.0.0.1,localhost PATH="$venv/bin:$PATH" exec python -B -m unittest -v -k "${1:-test}"

@@ -34,7 +34,7 @@ class Tpm(unittest.TestCase):
     def test_a_tpm_opens_the_store_after_a_reboot_but_not_after_it_is_cleared(self):
         run = self.machine.run
         self.machine.configure("chip", type="tpm", tcti=self.tcti)
-        run("ferrohsm seal add chip")
+        run("ferrohsm seal add chip && ferrohsm seal rotate-root --yes")
         run("ferrohsm seal remove default --yes", 8, "with only a TPM")
         run("rm .config/ferrohsm/seal.key")
         stop(self.tpm)
@@ -80,5 +80,5 @@ class OtherHsm(unittest.TestCase):
         run(f"{tool} -L", says="PIN count low")
         run(f"{tool} --pin 1234 -O && ferrohsm seal status", 13, "refused the PIN")
         self.assertNotIn("PIN count low", run(f"{tool} -L"))
-        run("echo 1234 >pin; ferrohsm seal rotate hsm")
+        run("echo 1234 >pin; ferrohsm seal rotate hsm && ferrohsm seal rotate-root --yes")
         run(f"{tool} --pin 1234 --delete-object --type secrkey --label seal && ferrohsm seal status", 13, "no AES key has this label")

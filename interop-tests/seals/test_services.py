@@ -3,14 +3,13 @@
 """Seals in key services."""
 import json
 import unittest
-from pathlib import Path
 
 import boto3
 import shamir_mnemonic
 
 import doubles
 import specification
-from machine import MODULE, Machine, free_port, listens, post, stop, wait_until
+from machine import Machine, free_port, listens, post, stop, until
 
 
 class Aws(unittest.TestCase):
@@ -39,7 +38,7 @@ class Aws(unittest.TestCase):
         post(f"{self.moto}/moto-api/reset-auth", b"inf")
         post(f"{self.moto}/moto-api/reset", {})
 
-    def test_two_shares_open_a_store_whose_kms_key_is_gone_and_seals_rotate_while_a_client_signs(self):
+    def test_two_shares_open_a_store_whose_kms_key_is_gone_and_the_root_key_is_rotated_while_a_client_signs(self):
         machine, run = self.machine, self.machine.run
         self.new_kms_key()
         run("ferrohsm seal init kms")
@@ -55,27 +54,28 @@ class Aws(unittest.TestCase):
         self.delete_kms_key()
         run("ferrohsm doctor", 15, "lost-seal.md")
         stop(daemon)
-        machine.daemon()
+        daemon = machine.daemon()
         run("ferrohsm token list", 13, "the daemon is sealed")
         machine.start("ferrohsm serve", lambda: listens(self.http) and "sealed" in machine.read("serve.log"), "serve.log")
         run(f"curl -s --fail-with-body http://127.0.0.1:{self.http}/health/ready", 22, "503")
-        signer = machine.start(f"/usr/bin/python3 '{Path('signer.py').resolve()}' '{MODULE}'",
-                               lambda: "sealed" in machine.read("signer.log"), "signer.log")
+        signer = machine.signer("sealed")
         run("ferrohsm seal unseal --secret file:c", says="1 of the 2")
         run("ferrohsm seal status", 13, "1 of the 2")
         run("ferrohsm seal unseal --secret file:a", says="is unsealed")
-        wait_until(lambda: "signing" in machine.read("signer.log") or signer.poll() is not None)
+        until(lambda: "signing" in machine.read("signer.log") or signer.poll() is not None)
 
+        run("ferrohsm seal rotate-root --yes --secret file:a --secret file:b", 8, "the seal kms cannot take")
         self.new_kms_key()
         run("ferrohsm seal rotate kms")
         run("ferrohsm seal rotate paper --threshold 2 --share d --share e --share f")
         run("ferrohsm seal remove kms --yes --secret file:a --secret file:b", 10, "rotated or removed")
-        run("ferrohsm seal status")
-        stop(signer)
-        self.assertEqual(0, signer.returncode, machine.read("signer.log"))
-        print(machine.read("signer.log").splitlines()[-1], end=" ", flush=True)
-        wait_until(lambda: "ready again" in machine.read("serve.log"))
+        run("ferrohsm seal rotate-root --yes --secret file:d --secret file:f")
+        run("ferrohsm seal status", says="has root key 2")
+        machine.stop_signer(signer)
+        until(lambda: "ready again" in machine.read("serve.log"))
         run("ferrohsm audit show --operation UNSEAL --output json", says="paper: shares 3=uid:")
+        stop(daemon)
+        run("ferrohsm key list --pin env:PIN", says="signer")
         run("ferrohsm audit verify")
 
 
@@ -119,6 +119,7 @@ class Others(unittest.TestCase):
         peer.run("ferrohsm client add hsm --owner ann --allow encrypt,decrypt --keys seal --so-pin env:SO_PIN")
         machine.write("token", peer.run("ferrohsm client token hsm --so-pin env:SO_PIN"))
         service = peer.start("ferrohsm serve", lambda: listens(port))
+        peer.run("ferrohsm seal rotate-root --yes")
         transit = dict(type="transit", address=f"https://127.0.0.1:{port}", key="seal", token_file="token")
         machine.configure("kms", **transit)
         machine.run("ferrohsm seal init kms", 13, "certif")
@@ -128,5 +129,5 @@ class Others(unittest.TestCase):
         machine.daemon()
         machine.run("ferrohsm seal status", 13, "cannot be reached")
         peer.start("ferrohsm serve", lambda: listens(port))
-        wait_until(lambda: "is unsealed" in machine.read("daemon.log"))
+        until(lambda: "is unsealed" in machine.read("daemon.log"))
         machine.run("ferrohsm seal rotate kms")

@@ -11,9 +11,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import org.ferrohsm.core.boot.HsmConfig;
+import org.ferrohsm.core.boot.HsmRuntime;
 import org.ferrohsm.core.boot.HsmSeals;
+import org.ferrohsm.core.secret.SecretBytes;
 import org.junit.jupiter.api.Test;
 
 class SealTest extends CliTest {
@@ -65,6 +68,43 @@ class SealTest extends CliTest {
         run(0, "backup restore @backup --store sqlite:@new.db --secret file:@b --secret file:@c");
         Files.move(folder.resolve("away"), folder.resolve("seal.key"));
         assertTrue(run(0, "token list --store sqlite:@new.db").contains("demo"));
+    }
+
+    @Test
+    void every_seal_has_to_take_a_new_root_key() throws IOException {
+        run(0, "seal add paper" + SHARES);
+        run(0, "seal add spare --type file");
+        run(14, "seal rotate-root");
+        assertTrue(run(8, "seal rotate-root --yes --secret file:@a --secret env:PIN")
+                .contains("needs 2 of 3 shares"));
+        Files.delete(folder.resolve("seal.key"));
+        assertTrue(run(8, "seal rotate-root --yes").contains("the seal default cannot take"));
+        run(0, "seal remove default --yes");
+        assertTrue(run(0, "seal rotate-root --yes --secret file:@a --secret file:@c")
+                .contains("root key 2"));
+        assertEquals(3, entry()[0]);
+        run(0, "backup create @backup");
+        assertFalse(run(0, "backup verify @backup --secret file:@a --secret file:@b")
+                .contains("cannot be restored"));
+    }
+
+    @Test
+    void an_interrupted_rotation_is_reported_and_can_be_finished_in_a_copy_or_a_restored_backup() {
+        operator.makesToken("demo");
+        try (HsmRuntime runtime = HsmRuntime.open(HsmConfig.load(operator.environment()))) {
+            runtime.seals().rotation().start(runtime.newApplication("test"), SecretBytes.adopt(new byte[0]));
+        }
+        assertTrue(run(0, "seal status").contains("root key 1 stays valid"));
+        assertTrue(operator.runs("doctor").out().contains("ferrohsm seal rotate-root"));
+        run(0, "seal add spare --type file");
+        run(0, "backup create @backup");
+        run(0, "backup restore @backup --store sqlite:@restored.db");
+        run(0, "store copy sqlite:@copy.db");
+        for (String store : List.of(" --store sqlite:@restored.db", " --store sqlite:@copy.db")) {
+            assertTrue(run(0, "seal rotate-root" + store).contains("had already started"));
+            assertTrue(run(0, "token list" + store).contains("demo"));
+            run(0, "audit verify" + store);
+        }
     }
 
     @Test

@@ -203,6 +203,7 @@ public final class FerroHsm {
                         new SealChange.Add(run),
                         new SealChange.Rotate(run),
                         new SealChange.Remove(run),
+                        new SealRotateRoot(run),
                         new SealUnseal(run)));
         nouns.put(
                 BackupCommand.class,

@@ -24,7 +24,7 @@ abstract class SealChange extends Verb {
     private static final String TYPES =
             "file, credential, passphrase or shares; other types come from NAME.conf in seal.folder";
     private static final String OLD_COPIES =
-            " Earlier backups and copies of the store still open with the old seal, and have the same root key.";
+            " Earlier backups and copies of the store still open with the old seal, and reveal the current root key. To revoke it, run `ferrohsm seal rotate-root`.";
 
     @Parameters(paramLabel = "NAME", description = "the seal's name")
     String name = "";

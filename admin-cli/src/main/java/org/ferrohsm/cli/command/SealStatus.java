@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import org.ferrohsm.cli.doctor.SealFindings;
 import org.ferrohsm.cli.output.CliException;
 import org.ferrohsm.cli.output.ExitCode;
@@ -37,7 +38,7 @@ public final class SealStatus extends Verb {
     private ExitCode ofDaemon(Hsm daemon) {
         try (daemon) {
             SealOperations seals = daemon.admin().seals();
-            return show(seals.status(), SealFindings.checkIfAllowed(seals));
+            return show(seals.status(), SealFindings.checkIfAllowed(seals), seals::root);
         }
     }
 
@@ -49,13 +50,19 @@ public final class SealStatus extends Verb {
                     "there is no store yet: `ferrohsm token init` creates one with a key file, and `ferrohsm seal init` with another seal");
         }
         try (HsmHost host = HsmHost.start(config, reason -> {}, System::nanoTime)) {
-            return show(host.status(), host.check());
+            return show(
+                    host.status(),
+                    host.check(),
+                    () -> host.runtime().seals().rotation().status());
         } catch (HsmException e) {
             throw Hsm.openFailure(e);
         }
     }
 
-    private ExitCode show(SealOperations.Status status, List<SealOperations.Check> checks) {
+    private ExitCode show(
+            SealOperations.Status status,
+            List<SealOperations.Check> checks,
+            Supplier<SealOperations.RootStatus> rootKey) {
         List<String> lines =
                 new ArrayList<>(List.of(status.sealed() ? "The store is sealed." : "The store is unsealed."));
         List<Map<String, Object>> rows = new ArrayList<>();
@@ -80,7 +87,27 @@ public final class SealStatus extends Verb {
                     .strip());
         }
         lines.addAll(progress(status));
-        invocation.output().statement(lines, new TreeMap<>(Map.of("sealed", status.sealed(), "seals", rows)));
+        Map<String, Object> fields = new TreeMap<>(Map.of("sealed", status.sealed(), "seals", rows));
+        if (!status.sealed()) {
+            SealOperations.RootStatus root = rootKey.get();
+            lines.add(
+                    root.rotating()
+                            ? "The " + SealFindings.unfinished(root)
+                                    + ". If it was interrupted, run `ferrohsm seal rotate-root` again."
+                            : "The store has root key " + root.version() + ".");
+            fields.put(
+                    "rootKey",
+                    new TreeMap<>(Map.of(
+                            "version",
+                            root.version(),
+                            "rotating",
+                            root.rotating(),
+                            "done",
+                            root.done(),
+                            "total",
+                            root.total())));
+        }
+        invocation.output().statement(lines, fields);
         if (status.sealed()) {
             return ExitCode.DAMAGED;
         }

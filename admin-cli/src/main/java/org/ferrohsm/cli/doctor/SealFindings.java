@@ -24,6 +24,13 @@ public final class SealFindings {
         }
     }
 
+    /** Describes a rotation that has not ended. */
+    public static String unfinished(SealOperations.RootStatus root) {
+        return "rotation to root key " + root.version() + " has re-encrypted "
+                + (root.total() == 0 ? "no" : root.done() + " of about " + root.total()) + " rows, and root key "
+                + (root.version() - 1) + " stays valid until it ends";
+    }
+
     public static List<Finding> of(SealOperations operations) {
         List<Finding> findings = new ArrayList<>();
         for (SealOperations.Check check : checkIfAllowed(operations)) {
@@ -35,7 +42,13 @@ public final class SealFindings {
                                     "repair or replace it before the next restart: docs/runbooks/lost-seal.md")
                             : Finding.ok("seal " + check.name(), check.detail()));
         }
-        List<SealOperations.Seal> seals = operations.status().seals();
+        SealOperations.Status status = operations.status();
+        SealOperations.RootStatus root = status.sealed() ? null : operations.root();
+        if (root != null && root.rotating()) {
+            findings.add(Finding.warning(
+                    "root key", "the " + unfinished(root), "if it was interrupted: ferrohsm seal rotate-root"));
+        }
+        List<SealOperations.Seal> seals = status.seals();
         List<String> files = seals.stream()
                 .filter(seal -> seal.type().equals("file"))
                 .map(SealOperations.Seal::name)

@@ -25,6 +25,7 @@ import org.ferrohsm.core.seal.Hkdf;
 import org.ferrohsm.core.seal.HostJce;
 import org.ferrohsm.core.seal.RootEntry;
 import org.ferrohsm.core.seal.RootKey;
+import org.ferrohsm.core.seal.RootKeys;
 import org.ferrohsm.core.seal.RootLabel;
 import org.ferrohsm.core.seal.SealKeySource;
 import org.ferrohsm.core.secret.SecretBytes;
@@ -38,12 +39,14 @@ import org.ferrohsm.store.api.StoreReader;
 public final class BackupFile implements AutoCloseable {
     private static final byte[] TITLE = "ferrohsm-backup 1\n".getBytes(US_ASCII);
 
+    private final RootEntry seals;
     private final RootKey root;
     private final SecretBytes key;
     private final DataInputStream in;
     private final RowInput rows;
 
-    private BackupFile(RootKey root, SecretBytes key, DataInputStream in) {
+    private BackupFile(RootEntry seals, RootKey root, SecretBytes key, DataInputStream in) {
+        this.seals = seals;
         this.root = root;
         this.key = key;
         this.in = in;
@@ -120,9 +123,10 @@ public final class BackupFile implements AutoCloseable {
             boolean opened = false;
             try {
                 Header header = Header.read(in, file);
-                RootKey root = RootKey.unwrap(header.root, seal, file.toString());
+                RootEntry seals = RootEntry.parse(header.root, file.toString());
+                RootKey root = seal.open(seals, file.toString());
                 opened = true;
-                return new BackupFile(root, key(root, header.id), in);
+                return new BackupFile(seals, root, key(root, header.id), in);
             } finally {
                 if (!opened) {
                     in.close();
@@ -138,9 +142,9 @@ public final class BackupFile implements AutoCloseable {
                 root.key(RootLabel.BACKUP), Binding.of("ferrohsm backup file").with(id));
     }
 
-    /** The root key of the store that was backed up, lent until this is closed. */
-    public RootKey root() {
-        return root;
+    /** The root keys of the store that was backed up, which the caller has to close. */
+    public RootKeys keys() {
+        return RootKeys.of(seals, root);
     }
 
     /** Gives every row to {@code sink}; to be called once, before {@link #log}. */

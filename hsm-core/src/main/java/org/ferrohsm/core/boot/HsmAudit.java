@@ -6,6 +6,7 @@ import java.util.OptionalLong;
 import org.ferrohsm.core.engine.Engines;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.seal.RootKey;
+import org.ferrohsm.core.seal.rotation.LayeredStore;
 import org.ferrohsm.core.service.AuditService;
 import org.ferrohsm.core.token.StateRoot;
 import org.ferrohsm.core.token.Transactions;
@@ -17,13 +18,13 @@ import org.jspecify.annotations.Nullable;
 /** The audit log of a store without the rest of it: can be shown and verified where tokens can no longer be used. */
 public final class HsmAudit implements AutoCloseable {
     private final TokenStore store;
-    private final @Nullable RootKey root;
+
     private final @Nullable String stateUnknown;
     private final AuditService service;
 
     private HsmAudit(HsmConfig config, TokenStore store, @Nullable RootKey root, @Nullable String stateUnknown) {
         this.store = store;
-        this.root = root;
+
         this.stateUnknown = stateUnknown;
         this.service = new AuditService(
                 store, root == null ? null : new StateRoot(root, new Engines().random()), config.auditKeyFolder());
@@ -56,8 +57,8 @@ public final class HsmAudit implements AutoCloseable {
             return new HsmAudit(config, store, null, null);
         }
         try {
-            RootKey root = RootKey.open(store, config.unsealer(), new Engines().random());
-            return new HsmAudit(config, store, root, null);
+            LayeredStore unsealed = StoreOpener.unseal(config, store, config.unsealer(), System::nanoTime);
+            return new HsmAudit(config, unsealed, unsealed.innerKey(), null);
         } catch (HsmException e) {
             return new HsmAudit(config, store, null, String.valueOf(e.getMessage()));
         }
@@ -74,9 +75,7 @@ public final class HsmAudit implements AutoCloseable {
 
     @Override
     public void close() {
-        if (root != null) {
-            root.close();
-        }
+
         store.close();
     }
 }

@@ -36,13 +36,13 @@ import org.ferrohsm.core.governance.ledger.GovernanceTime;
 import org.ferrohsm.core.governance.ledger.Ledger;
 import org.ferrohsm.core.seal.RootKey;
 import org.ferrohsm.core.seal.SealKeySource;
+import org.ferrohsm.core.seal.rotation.LayeredStore;
 import org.ferrohsm.core.token.StateRoot;
 import org.ferrohsm.core.token.Transactions;
 import org.ferrohsm.store.api.Scopes;
 import org.ferrohsm.store.api.StoreException;
 import org.ferrohsm.store.api.StoreWriter;
 import org.ferrohsm.store.api.TokenRow;
-import org.ferrohsm.store.api.TokenStore;
 
 /**
  * Fills an empty store from a backup, in one transaction. A log that went on after the backup cannot be continued without
@@ -86,14 +86,14 @@ public final class HsmRestore {
         List<Path> written = new ArrayList<>();
         boolean done = false;
         try (BackupFile backup = BackupFile.open(file, seals);
-                TokenStore store = config.openStore()) {
-            Restored restored = new Transactions(store).write(tx -> restore(tx, store, backup, manifest, written));
+                LayeredStore store = new LayeredStore(config.openStore(), backup.keys(), seals, nanos, random)) {
+            Restored restored = store.restore(tx -> restore(tx, store, backup, manifest, written));
             done = true;
             return restored;
         } catch (RuntimeException e) {
             // The new log may exist, and could never be verified without these files.
             done = StoreException.isInDoubt(e);
-            throw e;
+            throw e instanceof StoreException failure ? Transactions.fault(failure) : e;
         } finally {
             if (!done) {
                 written.forEach(HsmRestore::remove);
@@ -102,7 +102,7 @@ public final class HsmRestore {
     }
 
     private Restored restore(
-            StoreWriter tx, TokenStore store, BackupFile backup, Manifest manifest, List<Path> written) {
+            StoreWriter tx, LayeredStore store, BackupFile backup, Manifest manifest, List<Path> written) {
         if (!tx.entryNames(Scopes.STORE).isEmpty()) {
             throw Fault.ARGUMENTS_BAD.because(
                     "the store " + store.location()
@@ -111,7 +111,7 @@ public final class HsmRestore {
         backup.rows(RowSink.into(tx));
         LastStates states = new LastStates(backup.log());
         Path oldLog = keep(states, written);
-        RootKey root = backup.root();
+        RootKey root = store.innerKey();
         try (AuditLog audit = AuditLog.begin(tx, store, config.auditSettings(root, clock, nanos, random), written)) {
             record(tx, root, audit, manifest, states);
             return new Restored(

@@ -31,6 +31,7 @@ import org.ferrohsm.core.seal.RootKey;
 import org.ferrohsm.core.seal.RootLabel;
 import org.ferrohsm.core.seal.SealKeySource;
 import org.ferrohsm.core.seal.admin.SealService;
+import org.ferrohsm.core.seal.rotation.LayeredStore;
 import org.ferrohsm.core.service.AwaitedCalls;
 import org.ferrohsm.core.service.BackupService;
 import org.ferrohsm.core.service.CryptoService;
@@ -64,7 +65,7 @@ import org.ferrohsm.store.api.TokenStore;
 public final class HsmRuntime implements AutoCloseable {
     private final HsmConfig config;
     private final TokenStore store;
-    private final RootKey root;
+
     private final Engines engines = new Engines();
     private final AuditParts auditing;
     private final Gate gate;
@@ -93,15 +94,11 @@ public final class HsmRuntime implements AutoCloseable {
     private final Set<Application> applications = ConcurrentHashMap.newKeySet();
 
     private HsmRuntime(
-            HsmConfig config,
-            TokenStore store,
-            RootKey root,
-            Clock clock,
-            LongSupplier nanos,
-            Function<Profile, Policy> policies) {
+            HsmConfig config, LayeredStore store, Clock clock, LongSupplier nanos, Function<Profile, Policy> policies) {
         this.config = config;
         this.store = store;
-        this.root = root;
+        store.requireGenuineRotation();
+        RootKey root = store.innerKey();
         SecureRandom random = engines.random();
         auditing = AuditParts.open(config, store, config.auditSettings(root, clock, nanos, random), engines);
         AuditLog audit = auditing.log();
@@ -142,9 +139,14 @@ public final class HsmRuntime implements AutoCloseable {
         messages = new MessageService(gate, nonces);
         messageSigning = new MessageSigningService(gate);
         health = new HealthService(transactions, directory, stateRoot);
-        seals = new SealService(store, root, config.seals(), governed, audit);
+        seals = new SealService(store, config.seals(), governed, audit, nanos, random);
         backups = new BackupService(
-                store, root, stateRoot, random, auditing.checkpoints(), StoreConsent.toBackup(governed, audit));
+                store,
+                () -> store.keys().current(),
+                stateRoot,
+                random,
+                auditing.checkpoints(),
+                StoreConsent.toBackup(governed, audit));
         stagedBackups = new StagedBackups(backups, config.stagingFolder());
         clientServices = new LazyClientServices(() -> ClientServices.of(this, governed, directory, gate, leases, time));
         worker = auditing.startWorker();
@@ -187,8 +189,9 @@ public final class HsmRuntime implements AutoCloseable {
         TokenStore store = StoreOpener.open(config, clock, nanos);
         boolean opened = false;
         try {
-            RootKey root = RootKey.open(store, seals, new Engines().random());
-            HsmRuntime runtime = new HsmRuntime(config, store, root, clock, nanos, policies);
+            LayeredStore unsealed = StoreOpener.unseal(config, store, seals, nanos);
+            store = unsealed;
+            HsmRuntime runtime = new HsmRuntime(config, unsealed, clock, nanos, policies);
             opened = true;
             return runtime;
         } catch (StoreException e) {
@@ -369,7 +372,7 @@ public final class HsmRuntime implements AutoCloseable {
         } finally {
             worker.close();
             auditing.log().close();
-            root.close();
+            seals.close();
             store.close();
         }
     }

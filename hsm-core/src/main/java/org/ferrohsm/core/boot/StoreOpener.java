@@ -2,11 +2,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.boot;
 
+import java.security.SecureRandom;
 import java.time.Clock;
 import java.util.Optional;
 import java.util.function.LongSupplier;
+import org.ferrohsm.core.engine.Engines;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.core.seal.RootKeys;
+import org.ferrohsm.core.seal.SealKeySource;
+import org.ferrohsm.core.seal.rotation.LayeredStore;
 import org.ferrohsm.core.token.Transactions;
 import org.ferrohsm.store.StoreCopy;
 import org.ferrohsm.store.Stores;
@@ -33,6 +38,12 @@ final class StoreOpener {
             store.close();
             throw e;
         }
+    }
+
+    /** Opens the root key with {@code seals}. The result takes {@code raw} over. */
+    static LayeredStore unseal(HsmConfig config, TokenStore raw, SealKeySource seals, LongSupplier nanos) {
+        SecureRandom random = new Engines().random();
+        return new LayeredStore(raw, RootKeys.open(raw, seals, random), config.unsealer(), nanos, random);
     }
 
     static TokenStore openAny(HsmConfig config, Clock clock, LongSupplier nanos) {

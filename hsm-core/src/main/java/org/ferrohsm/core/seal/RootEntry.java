@@ -23,31 +23,51 @@ public final class RootEntry {
     public static final int MAX_LENGTH = MAX_SEALS * (SealSlot.MAX_WRAPPED_KEY + 256);
 
     private static final byte WITH_SLOTS = 2;
+    private static final byte ROTATED = 3;
 
     private final byte[] bytes;
     private final List<SealSlot> slots;
 
-    private RootEntry(byte[] bytes, List<SealSlot> slots) {
+    /** The envelope of the earlier root keys; empty if there are none. */
+    private final byte[] earlierKeys;
+
+    private RootEntry(byte[] bytes, List<SealSlot> slots, byte[] earlierKeys) {
+        this.earlierKeys = earlierKeys;
         this.bytes = bytes;
         this.slots = List.copyOf(slots);
     }
 
-    /** An entry with these seals. The default seal alone keeps format 1, which every release can read. */
+    /** The entry of a store that has its first root key. The default seal alone keeps format 1, which every release can read. */
     public static RootEntry of(List<SealSlot> slots, RootKey root) {
-        if (slots.size() == 1 && slots.get(0).name().equals(SealSlot.DEFAULT)) {
-            return new RootEntry(slots.get(0).wrappedRoot(), slots);
+        return of(slots, new byte[0], root);
+    }
+
+    /** This entry with other seals. */
+    public RootEntry with(List<SealSlot> others, RootKey root) {
+        return of(others, earlierKeys, root);
+    }
+
+    static RootEntry of(List<SealSlot> slots, byte[] earlierKeys, RootKey root) {
+        boolean rotated = earlierKeys.length > 0;
+        if (!rotated && isOnlyDefault(slots)) {
+            return new RootEntry(slots.get(0).wrappedRoot(), slots, earlierKeys);
         }
-        ByteBuffer out = ByteBuffer.allocate(MAX_LENGTH).put(WITH_SLOTS).put((byte) slots.size());
+        ByteBuffer out = ByteBuffer.allocate(MAX_LENGTH)
+                .put(rotated ? ROTATED : WITH_SLOTS)
+                .put((byte) slots.size());
         for (SealSlot slot : slots) {
             SealFields.put(out, slot.name().getBytes(StandardCharsets.US_ASCII));
             SealFields.put(out, slot.type().toString().getBytes(StandardCharsets.US_ASCII));
             SealFields.put(out, slot.wrappedKey());
             SealFields.put(out, slot.wrappedRoot());
         }
+        if (rotated) {
+            SealFields.put(out, earlierKeys);
+        }
         out.put(HmacSha256.of(
                 root.key(RootLabel.STATE),
                 Binding.of("ferrohsm seals").with(SealFields.written(out)).bytes()));
-        return new RootEntry(SealFields.written(out), slots);
+        return new RootEntry(SealFields.written(out), slots, earlierKeys);
     }
 
     /**
@@ -57,9 +77,10 @@ public final class RootEntry {
      * @throws HsmException DEVICE_ERROR
      */
     public static RootEntry parse(byte[] bytes, String location) {
-        if (bytes.length < 2 || bytes[0] != WITH_SLOTS) {
+        if (bytes.length < 2 || (bytes[0] != WITH_SLOTS && bytes[0] != ROTATED)) {
             WrappedRoot.parse(bytes, location);
-            return new RootEntry(bytes, List.of(new SealSlot(SealSlot.DEFAULT, SealType.FILE, new byte[0], bytes)));
+            return new RootEntry(
+                    bytes, List.of(new SealSlot(SealSlot.DEFAULT, SealType.FILE, new byte[0], bytes)), new byte[0]);
         }
         ByteBuffer in = ByteBuffer.wrap(bytes).position(2);
         int count = bytes[1];
@@ -68,10 +89,14 @@ public final class RootEntry {
             SealSlot slot = slot(in, location);
             slots.put(slot.name(), slot);
         }
-        if (count < 1 || slots.size() != count || in.remaining() != HmacSha256.LENGTH) {
+        byte[] earlierKeys = bytes[0] == ROTATED ? SealFields.take(in) : new byte[0];
+        if (count < 1
+                || (bytes[0] == ROTATED && earlierKeys.length == 0)
+                || slots.size() != count
+                || in.remaining() != HmacSha256.LENGTH) {
             throw WrappedRoot.damaged(location);
         }
-        return new RootEntry(bytes, List.copyOf(slots.values()));
+        return new RootEntry(bytes, List.copyOf(slots.values()), earlierKeys);
     }
 
     private static SealSlot slot(ByteBuffer in, String location) {
@@ -94,10 +119,30 @@ public final class RootEntry {
      * @throws HsmException DEVICE_ERROR
      */
     public void verify(RootKey root, String location) {
-        if (!slots.get(0).root().storeId().equals(root.storeId())
-                || !MessageDigest.isEqual(bytes, of(slots, root).bytes)) {
+        if (!isOf(root)) {
             throw WrappedRoot.damaged(location);
         }
+    }
+
+    /** Whether {@link #verify} would succeed. */
+    public boolean isOf(RootKey root) {
+        return slots.get(0).root().storeId().equals(root.storeId())
+                && version() == root.version()
+                && (version() == RootKey.FIRST_VERSION) == (earlierKeys.length == 0)
+                && MessageDigest.isEqual(bytes, with(slots, root).bytes);
+    }
+
+    /** The version of the root key. */
+    public int version() {
+        return slots.get(0).root().version();
+    }
+
+    public boolean isEncodedAs(byte[] stored) {
+        return Arrays.equals(bytes, stored);
+    }
+
+    byte[] earlierKeys() {
+        return earlierKeys;
     }
 
     /** Stores this entry in place of {@code expected}, or in an empty store if that is null; false if the store has another. */
@@ -109,9 +154,12 @@ public final class RootEntry {
         return true;
     }
 
-    /** Whether this is format 1. */
     public boolean hasOnlyDefaultSeal() {
-        return bytes[0] != WITH_SLOTS;
+        return isOnlyDefault(slots);
+    }
+
+    private static boolean isOnlyDefault(List<SealSlot> slots) {
+        return slots.size() == 1 && slots.get(0).name().equals(SealSlot.DEFAULT);
     }
 
     public List<SealSlot> slots() {

@@ -13,19 +13,25 @@ import org.ferrohsm.core.secret.SecretBytes;
 import org.ferrohsm.store.api.Scopes;
 import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.TokenStore;
+import org.jspecify.annotations.Nullable;
 
 /** A store's root key, which each of its seals wraps, and the keys derived from it. */
 public final class RootKey implements AutoCloseable {
-    static final String ENTRY = "root";
-    private static final int LENGTH = 32;
-    private static final int FIRST_VERSION = 1;
+    /** The name of the {@link RootEntry} among the store's own entries. */
+    public static final String ENTRY = "root";
+
+    static final int LENGTH = 32;
+    static final int FIRST_VERSION = 1;
 
     private final UUID storeId;
     private final int version;
     private final SecretBytes root;
     private final Map<RootLabel, SecretBytes> keys = new EnumMap<>(RootLabel.class);
 
-    private RootKey(UUID storeId, int version, SecretBytes root) {
+    /** The key of the seal that people opened to get this one. They cannot be asked again when the root key is rotated. */
+    private @Nullable SealKey enteredKey;
+
+    RootKey(UUID storeId, int version, SecretBytes root) {
         this.storeId = storeId;
         this.version = version;
         this.root = root.copy();
@@ -43,17 +49,20 @@ public final class RootKey implements AutoCloseable {
      * @throws org.ferrohsm.store.api.StoreException if the store cannot be read or written
      */
     public static RootKey open(TokenStore store, SealKeySource source, SecureRandom random) {
+        return unwrap(findOrCreate(store, source, random), source, store.location());
+    }
+
+    static byte[] findOrCreate(TokenStore store, SealKeySource source, SecureRandom random) {
         Optional<byte[]> entry = store.read(RootKey::find);
         if (entry.isPresent()) {
-            return unwrap(entry.get(), source, store.location());
+            return entry.get();
         }
         try (SealKey seal = source.loadOrCreate(random)) {
-            byte[] wrapped = store.write(tx -> find(tx).orElseGet(() -> {
+            return store.write(tx -> find(tx).orElseGet(() -> {
                 byte[] made = create(seal, random);
                 tx.putEntry(Scopes.STORE, ENTRY, made);
                 return made;
             }));
-            return unwrap(wrapped, source, store.location());
         }
     }
 
@@ -74,6 +83,32 @@ public final class RootKey implements AutoCloseable {
         try (SecretBytes root = SecretBytes.random(LENGTH, random)) {
             return new RootKey(storeId, FIRST_VERSION, root);
         }
+    }
+
+    /** A new random key for the same store. */
+    public RootKey successor(SecureRandom random) {
+        try (SecretBytes next = SecretBytes.random(LENGTH, random)) {
+            return new RootKey(storeId, Math.addExact(version, 1), next);
+        }
+    }
+
+    /** A copy that is wiped separately. */
+    public RootKey copy() {
+        RootKey copy = new RootKey(storeId, version, root);
+        return enteredKey == null ? copy : copy.remembering(enteredKey);
+    }
+
+    RootKey remembering(SealKey entered) {
+        enteredKey = new SealKey(entered.bytes().copy(), entered.origin());
+        return this;
+    }
+
+    Optional<SealKey> enteredKey() {
+        return Optional.ofNullable(enteredKey);
+    }
+
+    SecretBytes secret() {
+        return root;
     }
 
     /** Returns this key if it {@linkplain RootEntry#verify verifies} the entry that it came from, and otherwise wipes it. */
@@ -116,6 +151,9 @@ public final class RootKey implements AutoCloseable {
     public void close() {
         root.close();
         keys.values().forEach(SecretBytes::close);
+        if (enteredKey != null) {
+            enteredKey.close();
+        }
     }
 
     /** Like {@link #wrapped}, but empty for a new store. */

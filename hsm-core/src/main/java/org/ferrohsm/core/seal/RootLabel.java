@@ -17,7 +17,9 @@ public enum RootLabel {
     /** Seals backups. */
     BACKUP("backup"),
     /** Tells which nonces key values have encrypted with, without telling the values. */
-    NONCE("nonce");
+    NONCE("nonce"),
+    /** Encrypts every row once more, after the root key has been rotated. */
+    OUTER("outer");
 
     private final String label;
 

@@ -4,6 +4,7 @@ package org.ferrohsm.core.seal;
 
 import java.security.SecureRandom;
 import java.util.HexFormat;
+import java.util.Optional;
 import java.util.UUID;
 import org.ferrohsm.core.fault.Fault;
 
@@ -51,8 +52,22 @@ public record SealSlot(String name, SealType type, byte[] wrappedKey, byte[] wra
                 throw Fault.DEVICE_ERROR.because(
                         "the key from " + provider.location() + " is not the one that the seal was made with");
             }
-            return RootKey.unwrap(wrappedRoot, key, "the seal " + name);
+            RootKey opened = RootKey.unwrap(wrappedRoot, key, "the seal " + name);
+            return type.isManual() ? opened.remembering(key) : opened;
         }
+    }
+
+    /** The root key in this seal, if people entered its passphrase or shares to get {@code earlier}. */
+    public Optional<RootKey> reopen(RootKey earlier) {
+        return earlier.enteredKey()
+                .filter(root()::isSealedWith)
+                .map(key -> RootKey.unwrap(wrappedRoot, key, "the seal " + name));
+    }
+
+    /** This seal with another root key, and the passphrase or shares that were entered to get {@code opened}. */
+    public SealSlot rewrap(RootKey opened, RootKey next, SecureRandom random) {
+        SealKey key = opened.enteredKey().filter(root()::isSealedWith).orElseThrow();
+        return new SealSlot(name, type, wrappedKey, next.wrap(key, random));
     }
 
     /** Identifies the seal key without revealing it. */

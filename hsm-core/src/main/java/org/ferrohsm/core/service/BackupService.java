@@ -17,6 +17,7 @@ import java.security.SecureRandom;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Supplier;
 import org.ferrohsm.core.audit.AuditSource;
 import org.ferrohsm.core.audit.Checkpoints;
 import org.ferrohsm.core.audit.StoreSource;
@@ -45,7 +46,10 @@ import org.jspecify.annotations.Nullable;
 /** Writes all tokens with their log to a file, and says of such a file whether it can be relied on. */
 public final class BackupService {
     private final TokenStore store;
-    private final RootKey root;
+
+    /** The current root key in this thread's transaction. */
+    private final Supplier<RootKey> root;
+
     private final StateRoot stateRoot;
     private final SecureRandom random;
     private final Checkpoints checkpoints;
@@ -53,13 +57,14 @@ public final class BackupService {
 
     public BackupService(
             TokenStore store,
-            RootKey root,
+            Supplier<RootKey> root,
             StateRoot stateRoot,
             SecureRandom random,
             Checkpoints checkpoints,
             StoreConsent consent) {
         this.store = store;
         this.root = root;
+
         this.stateRoot = stateRoot;
         this.random = random;
         this.checkpoints = checkpoints;
@@ -131,7 +136,7 @@ public final class BackupService {
             stateRoot.verify(tx, token.id());
         }
         try (AuditSource log = new StoreSource(store, null)) {
-            return BackupFile.write(tx, log, root, random, out, progress);
+            return BackupFile.write(tx, log, root.get(), random, out, progress);
         }
     }
 

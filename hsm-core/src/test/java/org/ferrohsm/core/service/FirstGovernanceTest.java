@@ -21,6 +21,8 @@ import org.ferrohsm.core.boot.HsmConfig;
 import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.governance.approval.RequestState;
+import org.ferrohsm.core.seal.rotation.LayeredStore;
+import org.ferrohsm.core.seal.rotation.Rotations;
 import org.ferrohsm.core.session.Session;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -62,6 +64,16 @@ class FirstGovernanceTest {
     @Test
     void what_was_open_approved_and_counted_still_is() throws IOException {
         FirstGovernance.unpack(folder);
+        assertGoesOn();
+    }
+
+    @Test
+    void it_still_is_under_a_new_root_key() throws IOException {
+        FirstGovernance.unpack(folder);
+        try (HsmFixture fixture = FirstGovernance.open(folder)) {
+            Rotations.rotate(
+                    (LayeredStore) fixture.hsm.store(), fixture.hsm.config().seals());
+        }
         assertGoesOn();
     }
 

@@ -37,7 +37,12 @@ public interface SealOperations {
     /** The result of trying a seal; {@code detail} is its location or its problem. */
     record Check(String name, Health health, String detail) {}
 
+    /** The root key. While it is {@code rotating}, the one before it is still valid, and about {@code done} of {@code total} rows have the new one. */
+    record RootStatus(long version, boolean rotating, long done, long total) {}
+
     Status status();
+
+    RootStatus root();
 
     /** Tries every seal that needs no people. For officers. */
     List<Check> check();
@@ -53,4 +58,10 @@ public interface SealOperations {
 
     /** Removes a seal, provided that another one opens: by itself, or with {@code secret}. */
     void remove(String name, SecretBytes secret);
+
+    /** Starts to replace the root key. Every seal has to open: {@code secret} has the passphrases and shares of all that need people. */
+    void rotateRoot(SecretBytes secret);
+
+    /** Re-encrypts some rows under the new root key. Call it until the rotation has ended, with pauses for other writers. */
+    RootStatus reencrypt();
 }

@@ -21,7 +21,22 @@ record LocalSeals(LocalAdministration hsm) implements SealOperations {
 
     @Override
     public SealOperations.Status unseal(SecretBytes secret) {
-        return status();
+        return hsm.runtime().seals().unseal(hsm.application().caller(), secret);
+    }
+
+    @Override
+    public SealOperations.RootStatus root() {
+        return hsm.runtime().seals().rotation().status();
+    }
+
+    @Override
+    public void rotateRoot(SecretBytes secret) {
+        hsm.runtime().seals().rotation().start(hsm.application(), secret);
+    }
+
+    @Override
+    public SealOperations.RootStatus reencrypt() {
+        return hsm.runtime().seals().rotation().step(hsm.application());
     }
 
     @Override

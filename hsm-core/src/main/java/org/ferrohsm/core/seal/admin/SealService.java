@@ -2,61 +2,102 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.seal.admin;
 
+import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 import org.ferrohsm.core.admin.SealOperations;
+import org.ferrohsm.core.audit.AuditAction;
 import org.ferrohsm.core.audit.AuditEvent;
 import org.ferrohsm.core.audit.AuditLog;
 import org.ferrohsm.core.fault.Fault;
-import org.ferrohsm.core.governance.Asker;
 import org.ferrohsm.core.governance.Governance;
-import org.ferrohsm.core.governance.StoreConsent;
 import org.ferrohsm.core.seal.RootEntry;
 import org.ferrohsm.core.seal.RootKey;
+import org.ferrohsm.core.seal.RootKeys;
 import org.ferrohsm.core.seal.SealSlot;
 import org.ferrohsm.core.seal.SealType;
 import org.ferrohsm.core.seal.provider.Ceremony;
 import org.ferrohsm.core.seal.provider.SealProviders;
-import org.ferrohsm.core.seal.provider.ShareDigests;
+import org.ferrohsm.core.seal.rotation.LayeredStore;
 import org.ferrohsm.core.secret.SecretBytes;
-import org.ferrohsm.core.service.Gate;
 import org.ferrohsm.core.session.Application;
+import org.ferrohsm.core.session.Caller;
 import org.ferrohsm.core.token.Transactions;
-import org.ferrohsm.store.api.TokenStore;
 
 /** Changes the seals of an open store. Providers are called outside transactions, so programs never wait for them. */
-public final class SealService {
-    private final TokenStore store;
-    private final RootKey root;
+public final class SealService implements AutoCloseable {
+    private final LayeredStore store;
     private final SealProviders providers;
-    private final Governance governance;
-    private final AuditLog audit;
+    private final SealChanges changes;
+    private final RootRotation rotation;
 
-    public SealService(TokenStore store, RootKey root, SealProviders providers, Governance governance, AuditLog audit) {
+    /** Collects shares for a root key that another node has rotated. */
+    private final Ceremony unsealing;
+
+    public SealService(
+            LayeredStore store,
+            SealProviders providers,
+            Governance governance,
+            AuditLog audit,
+            LongSupplier nanos,
+            SecureRandom random) {
         this.store = store;
-        this.root = root;
         this.providers = providers;
-        this.governance = governance;
-        this.audit = audit;
+        changes = new SealChanges(store, governance, audit);
+        rotation = new RootRotation(changes, providers, random);
+        unsealing = new Ceremony(providers, nanos);
+    }
+
+    public RootRotation rotation() {
+        return rotation;
     }
 
     public SealOperations.Status status() {
+        Optional<RootEntry> unopened = unopened();
         return new SealOperations.Status(
-                false,
-                entry().slots().stream()
-                        .map(slot -> ShareDigests.summary(slot, 0))
-                        .toList());
+                unopened.isPresent(),
+                unsealing.progress(unopened.orElseGet(() -> changes.keys().entry())));
+    }
+
+    /** See {@link SealOperations#unseal}: an open store is sealed again if it cannot get a new root key. */
+    public SealOperations.Status unseal(Caller caller, SecretBytes secret) {
+        synchronized (unsealing) {
+            unopened()
+                    .ifPresent(entry -> unsealing
+                            .enter(entry.slots(), secret, caller.account())
+                            .ifPresent(root -> {
+                                try (root) {
+                                    store.offer(root.verifying(entry, store.location()));
+                                }
+                                unsealing.close();
+                                changes.audit()
+                                        .append(AuditEvent.of(AuditAction.UNSEAL)
+                                                .actor(caller.actor())
+                                                .detail("seal", unsealing.outcome())
+                                                .build());
+                            }));
+        }
+        return status();
+    }
+
+    private Optional<RootEntry> unopened() {
+        return new Transactions(store).read(tx -> store.unopenedSeals());
     }
 
     /** See {@link SealOperations#check}. */
     public List<SealOperations.Check> check() {
-        return entry().slots().stream().map(providers::check).toList();
+        unsealing.forgetExpired();
+        return unopened().orElseGet(() -> changes.keys().entry()).slots().stream()
+                .map(providers::check)
+                .toList();
     }
 
     /** See {@link SealOperations#add}. */
     public void add(Application application, String name, Optional<String> type, SecretBytes secret) {
-        RootEntry before = entryToChange(application);
+        RootKeys keys = changes.keysToChange(application);
+        RootEntry before = keys.entry();
         if (before.slot(name).isPresent()) {
             throw Fault.ARGUMENTS_BAD.because("the store already has a seal named " + name
                     + ": choose another name, or use `ferrohsm seal rotate`");
@@ -64,17 +105,18 @@ public final class SealService {
         if (before.slots().size() == RootEntry.MAX_SEALS) {
             throw Fault.ARGUMENTS_BAD.because("a store can have " + RootEntry.MAX_SEALS + " seals: remove one first");
         }
-        SealProviders.NewSeal added = providers.create(name, providers.typeOf(name, type), secret, root);
+        SealProviders.NewSeal added = providers.create(name, providers.typeOf(name, type), secret, keys.current());
         List<SealSlot> after = new ArrayList<>(before.slots());
         after.add(added.slot());
-        commit(application, before, after, "add " + added.describe());
+        commit(application, keys, after, "add " + added.describe());
     }
 
     /** See {@link SealOperations#rotate}. */
     public void rotate(Application application, String name, SecretBytes secret) {
-        RootEntry before = entryToChange(application);
+        RootKeys keys = changes.keysToChange(application);
+        RootEntry before = keys.entry();
         SealSlot old = slot(before, name);
-        SealProviders.NewSeal next = providers.create(name, old.type(), secret, root);
+        SealProviders.NewSeal next = providers.create(name, old.type(), secret, keys.current());
         if (next.slot().fingerprint().equals(old.fingerprint())) {
             throw Fault.ARGUMENTS_BAD.because("the key in " + next.location()
                     + " is never overwritten, because backups and other stores may need it:"
@@ -82,12 +124,13 @@ public final class SealService {
         }
         List<SealSlot> after = new ArrayList<>(before.slots());
         after.set(after.indexOf(old), next.slot());
-        commit(application, before, after, "rotate " + next.describe());
+        commit(application, keys, after, "rotate " + next.describe());
     }
 
     /** See {@link SealOperations#remove}. */
     public void remove(Application application, String name, SecretBytes secret) {
-        RootEntry before = entryToChange(application);
+        RootKeys keys = changes.keysToChange(application);
+        RootEntry before = keys.entry();
         SealSlot old = slot(before, name);
         List<SealSlot> after = new ArrayList<>(before.slots());
         after.remove(old);
@@ -104,7 +147,7 @@ public final class SealService {
                     "no other seal has been shown to open the store, not counting TPMs: give a passphrase or"
                             + " enough shares with --secret, or repair a seal (see `ferrohsm seal status`)");
         }
-        commit(application, before, after, "remove the " + old.type() + " seal " + name);
+        commit(application, keys, after, "remove the " + old.type() + " seal " + name);
     }
 
     private boolean anyOpens(List<SealSlot> slots, SecretBytes secret) {
@@ -118,22 +161,13 @@ public final class SealService {
         }
     }
 
-    private void commit(Application application, RootEntry before, List<SealSlot> slots, String change) {
-        RootEntry after = RootEntry.of(slots, root);
-        Asker asker = Gate.asker(application);
-        StoreConsent consent = StoreConsent.toSealChange(governance, audit, change);
-        consent.require(asker);
-        consent.record(asker, event -> describe(event, change, after), tx -> {
-            if (!after.replace(tx, before)) {
-                throw Fault.OPERATION_ACTIVE.because(
-                        "somebody else has just changed the seals: check them, and try again");
-            }
-        });
+    private void commit(Application application, RootKeys before, List<SealSlot> slots, String change) {
+        changes.commit(application, before.entry(), before.entry().with(slots, before.current()), change, List.of());
     }
 
     /** Completes a record of {@link AuditAction#SEAL_CHANGE}. */
     public static AuditEvent.Builder describe(AuditEvent.Builder event, String change, RootEntry after) {
-        event.detail("change", change);
+        event.detail("change", change).detail("root-key", after.version());
         after.slots()
                 .forEach(slot -> event.detail(
                         "seal-" + (after.slots().indexOf(slot) + 1),
@@ -141,16 +175,9 @@ public final class SealService {
         return event;
     }
 
-    /** Officers can fetch a backup, so a seal of their own would give them the root key. */
-    private RootEntry entryToChange(Application application) {
-        application.caller().requireOwner("change seals");
-        return entry();
-    }
-
-    private RootEntry entry() {
-        RootEntry entry = RootEntry.parse(new Transactions(store).read(RootKey::wrapped), store.location());
-        entry.verify(root, store.location());
-        return entry;
+    @Override
+    public void close() {
+        unsealing.close();
     }
 
     private static SealSlot slot(RootEntry entry, String name) {

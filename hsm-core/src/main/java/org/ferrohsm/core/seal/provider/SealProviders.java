@@ -92,6 +92,12 @@ public final class SealProviders {
     /** Tests a seal by opening it: a service can be healthy and still refuse to decrypt. */
     public SealOperations.Check check(SealSlot slot) {
         try {
+            if (!settings.allowed().allows(slot)) {
+                return new SealOperations.Check(
+                        slot.name(),
+                        SealOperations.Health.FAILED,
+                        settings.allowed() + " does not allow it, so the store would not open after a restart");
+            }
             if (slot.type().isManual()) {
                 return new SealOperations.Check(slot.name(), SealOperations.Health.MANUAL, needs(slot));
             }

@@ -55,7 +55,7 @@ class SealsFuzzTest {
         try {
             RootEntry entry = RootEntry.parse(input, "the input");
             assertThrows(HsmException.class, () -> entry.verify(STRANGER, "the input"));
-            RootEntry again = RootEntry.of(entry.slots(), STRANGER);
+            RootEntry again = entry.with(entry.slots(), STRANGER);
             if (!again.hasOnlyDefaultSeal()) {
                 int body = input.length - HmacSha256.LENGTH;
                 assertArrayEquals(Arrays.copyOf(input, body), Arrays.copyOf(again.bytes(), body));

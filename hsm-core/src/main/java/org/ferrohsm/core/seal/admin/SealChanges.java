@@ -1,0 +1,46 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.core.seal.admin;
+
+import java.util.List;
+import org.ferrohsm.core.audit.AuditLog;
+import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.core.governance.Asker;
+import org.ferrohsm.core.governance.Governance;
+import org.ferrohsm.core.governance.StoreConsent;
+import org.ferrohsm.core.seal.RootEntry;
+import org.ferrohsm.core.seal.RootKey;
+import org.ferrohsm.core.seal.RootKeys;
+import org.ferrohsm.core.seal.rotation.LayeredStore;
+import org.ferrohsm.core.service.Gate;
+import org.ferrohsm.core.session.Application;
+import org.ferrohsm.core.token.Transactions;
+import org.ferrohsm.store.api.StoreWriter;
+
+/** Replaces the store's root entry, with the approvals and the audit record in the same transaction. */
+record SealChanges(LayeredStore store, Governance governance, AuditLog audit) {
+    RootKeys keys() {
+        return new Transactions(store).read(tx -> store.keys());
+    }
+
+    /** Officers can fetch a backup, so a seal of their own would give them the root key. */
+    RootKeys keysToChange(Application application) {
+        application.caller().requireOwner("change seals");
+        return keys();
+    }
+
+    /** {@code keys} are those that this process needs to follow the change. */
+    void commit(Application application, RootEntry before, RootEntry after, String change, List<RootKey> keys) {
+        Asker asker = Gate.asker(application);
+        StoreConsent consent = StoreConsent.toSealChange(governance, audit, change);
+        consent.require(asker);
+        keys.forEach(store::offer);
+        consent.record(asker, event -> SealService.describe(event, change, after), tx -> replace(tx, before, after));
+    }
+
+    static void replace(StoreWriter tx, RootEntry before, RootEntry after) {
+        if (!after.replace(tx, before)) {
+            throw Fault.OPERATION_ACTIVE.because("somebody else has just changed the seals: check them, and try again");
+        }
+    }
+}

@@ -1,0 +1,159 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.core.seal.rotation;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.LongSupplier;
+import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.core.seal.RootEntry;
+import org.ferrohsm.core.seal.RootKey;
+import org.ferrohsm.core.seal.RootKeys;
+import org.ferrohsm.core.seal.SealKeySource;
+import org.ferrohsm.store.api.StoreException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The root keys that this process has. A new one only ever comes from a seal: if it could be computed from the old one, a thief of
+ * that could follow too. Old ones are kept for snapshots that are still being read.
+ */
+final class KnownKeys implements AutoCloseable {
+    private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(2);
+
+    private final String location;
+    private final SealKeySource seals;
+    private final LongSupplier nanos;
+    private final List<RootKey> offered = new CopyOnWriteArrayList<>();
+    private final List<RootKeys> verified = new CopyOnWriteArrayList<>();
+    private final AtomicReference<RootKeys> latest;
+
+    private @Nullable MissingRootKeyException lastFailure;
+    private long failedAt;
+
+    /** Takes {@code keys} over. */
+    KnownKeys(RootKeys keys, String location, SealKeySource seals, LongSupplier nanos) {
+        this.location = location;
+        this.seals = seals;
+        this.nanos = nanos;
+        latest = new AtomicReference<>(keys);
+        verified.add(keys);
+        offered.add(keys.current());
+    }
+
+    /** The newest keys that are known to be committed. */
+    RootKeys latest() {
+        return Objects.requireNonNull(latest.get());
+    }
+
+    void committed(RootKeys keys) {
+        RootKeys before = latest();
+        while (keys.stage() > before.stage() && !latest.compareAndSet(before, keys)) {
+            before = latest();
+        }
+    }
+
+    /** Adds a copy of a key, which is used once an entry turns out to be its own. */
+    void offer(RootKey key) {
+        offered.add(key.copy());
+    }
+
+    /**
+     * The keys of a stored entry, or null if a seal has to be opened for them. Never waits.
+     *
+     * @param floor what {@link #latest} was before the entry's transaction began
+     */
+    @Nullable
+    RootKeys find(byte[] stored, RootKeys floor) {
+        RootKeys keys = verify(stored, floor);
+        if (keys != null && keys.stage() < floor.stage()) {
+            throw replaced(null);
+        }
+        return keys;
+    }
+
+    private @Nullable RootKeys verify(byte[] stored, RootKeys floor) {
+        for (RootKeys keys : verified) {
+            if (keys.entry().isEncodedAs(stored)) {
+                return keys;
+            }
+        }
+        RootEntry entry = parse(stored);
+        for (RootKey key : offered) {
+            if (entry.isOf(key)) {
+                RootKeys keys = RootKeys.of(entry, key);
+                if (!keys.hasSameFirstKey(floor)) {
+                    keys.close();
+                    throw replaced(null);
+                }
+                verified.add(0, keys);
+                return keys;
+            }
+        }
+        if (entry.version() <= floor.current().version()) {
+            throw replaced(null);
+        }
+        return null;
+    }
+
+    /** Like {@link #find}, but opens a seal if necessary. That can take seconds, so the caller must not hold the write lock. */
+    RootKeys obtain(byte[] stored, RootKeys floor) {
+        RootKeys keys = find(stored, floor);
+        return keys != null ? keys : unseal(stored, floor);
+    }
+
+    private synchronized RootKeys unseal(byte[] stored, RootKeys floor) {
+        RootKeys keys = find(stored, floor);
+        if (keys != null) {
+            return keys;
+        }
+        if (lastFailure != null
+                && lastFailure.entry.isEncodedAs(stored)
+                && nanos.getAsLong() - failedAt < RETRY_NANOS) {
+            throw lastFailure;
+        }
+        RootEntry entry = parse(stored);
+        try {
+            offered.add(open(entry));
+        } catch (HsmException e) {
+            failedAt = nanos.getAsLong();
+            lastFailure = new MissingRootKeyException(entry, e);
+            throw lastFailure;
+        }
+        return Objects.requireNonNull(find(stored, floor));
+    }
+
+    private RootKey open(RootEntry entry) {
+        return entry.slots().stream()
+                .flatMap(slot -> offered.stream().map(slot::reopen))
+                .flatMap(Optional::stream)
+                .findFirst()
+                .map(key -> key.verifying(entry, location))
+                .orElseGet(() -> seals.open(entry, location));
+    }
+
+    private RootEntry parse(byte[] stored) {
+        try {
+            return RootEntry.parse(stored, location);
+        } catch (HsmException e) {
+            throw replaced(e);
+        }
+    }
+
+    StoreException replaced(@Nullable Throwable cause) {
+        return new StoreException(
+                StoreException.Kind.DAMAGED,
+                "the root key of " + location
+                        + " is damaged, or an earlier one has been put back: restore the store from a backup",
+                cause);
+    }
+
+    @Override
+    public void close() {
+        offered.forEach(RootKey::close);
+        verified.forEach(RootKeys::close);
+    }
+}
