@@ -183,6 +183,15 @@ bool jvm_exists(void)
     return created() != NULL;
 }
 
+bool jvm_has_sunpkcs11(void)
+{
+    void *wrapper = dlopen("libj2pkcs11.so", RTLD_LAZY | RTLD_NOLOAD);
+    if (wrapper != NULL) {
+        dlclose(wrapper);
+    }
+    return wrapper != NULL;
+}
+
 bool jvm_start(struct jvm *jvm, const char *folder, const char *jar)
 {
     jvm->vm = created();

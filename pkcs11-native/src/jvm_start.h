@@ -18,4 +18,7 @@ bool jvm_start(struct jvm *jvm, const char *folder, const char *jar);
 /* Whether this process has, or has inherited from its parent, a JVM that somebody else started. */
 bool jvm_exists(void);
 
+/* Whether this is a Java program that uses the JDK's PKCS#11 provider. */
+bool jvm_has_sunpkcs11(void);
+
 #endif

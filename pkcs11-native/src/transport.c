@@ -18,6 +18,8 @@
 #include "embedded.h"
 #include "environment.h"
 #include "functions.h"
+#include "identity.h"
+#include "jvm_start.h"
 #include "lifecycle.h"
 #include "names.h"
 #include "privatedaemon.h"
@@ -134,6 +136,20 @@ static CK_RV open_store(const struct settings *settings)
     return rv;
 }
 
+/*
+ * SunPKCS11 calls ciphers inside a JNI critical region, which blocks garbage collection. A token in the same JVM then runs out of
+ * memory or deadlocks, so a private daemon takes its place if one can start.
+ */
+static bool open_beside_sunpkcs11(const struct settings *settings)
+{
+    if (!jvm_has_sunpkcs11() || environment_is_foreign() || (settings_store_file(settings) != NULL && owner_of(settings) != geteuid())) {
+        return false;
+    }
+    debug("this program uses SunPKCS11, which cannot safely share its JVM with a token: trying a private daemon");
+    identity_prepare();
+    return open_private_daemon(settings) == CKR_OK;
+}
+
 static CK_RV follow(const struct settings *settings)
 {
     /* Who names a store means that one, and not whichever a daemon that happens to run serves. */
@@ -146,7 +162,7 @@ static CK_RV follow(const struct settings *settings)
         }
     }
     if (settings->mode != MODE_AUTO || !may_be_private(settings)) {
-        return open_embedded(settings);
+        return open_beside_sunpkcs11(settings) ? CKR_OK : open_embedded(settings);
     }
     if (has_no_store(settings)) {
         later = *settings;

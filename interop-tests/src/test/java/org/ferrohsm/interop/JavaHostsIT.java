@@ -15,8 +15,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Java programs that use the library through SunPKCS11, and so have a JVM before the library looks for one. */
 class JavaHostsIT {
@@ -28,13 +26,16 @@ class JavaHostsIT {
     private Home home;
 
     @BeforeEach
-    void a_token_with_two_entries_by_keytool() {
+    void a_token() {
         home = new Home(folder, "daemon.linger-seconds = 60").withQuickJava();
         home.newToken("java");
         home.write(
                 "p11.cfg",
                 ("name = FerroHSM\nlibrary = " + home.product().library() + "\nslotListIndex = 0\n")
                         .getBytes(StandardCharsets.UTF_8));
+    }
+
+    private void generateTwoEntries() {
         onToken("keytool", "-genkeypair", "-alias", "rsa", "-keyalg", "RSA", "-keysize", "2048", "-dname", "CN=rsa")
                 .succeeded();
         onToken("keytool", "-genkeypair", "-alias", "ec", "-keyalg", "EC", "-groupname", "secp256r1", "-dname", "CN=ec")
@@ -48,6 +49,7 @@ class JavaHostsIT {
 
     @Test
     void keytool_lists_its_entries_and_jarsigner_signs_with_one() {
+        generateTwoEntries();
         onToken("keytool", "-list").succeeded().says("contains 2 entries").says("rsa, PrivateKeyEntry");
         home.run(tool("jar"), "cf", "a.jar", "p11.cfg").succeeded();
         onToken("jarsigner", "a.jar", "ec").succeeded();
@@ -56,23 +58,26 @@ class JavaHostsIT {
         onToken("keytool", "-list").succeeded().says("contains 1 entry");
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"last", "first"})
-    void a_tls_server_and_its_clients_share_a_jvm_with_the_token(String place) throws URISyntaxException {
-        program(SunPkcs11Tls.class, place).succeeded().says("25 handshakes");
+    @Test
+    void a_tls_server_and_its_clients_share_a_jvm_with_the_token_if_no_daemon_can_start() throws URISyntaxException {
+        generateTwoEntries();
+        home.endPrivateDaemons();
+        home.with("FERROHSM_JAVA_HOME", "/nonexistent");
+
+        program(SunPkcs11Tls.class, "-XX:+UseG1GC", "last").succeeded().says("25 handshakes");
+        program(SunPkcs11Tls.class, "-XX:+UseG1GC", "first").succeeded().says("25 handshakes");
     }
 
     @Test
-    void authenticated_ciphers_encrypt_once_with_an_iv() throws URISyntaxException {
-        program(SunPkcs11Ciphers.class).succeeded().says("8 messages");
+    void ciphers_use_each_iv_once_and_work_in_a_small_heap() throws URISyntaxException {
+        program(SunPkcs11Ciphers.class, "-XX:+UseSerialGC -Xmx48m").succeeded().says("8 messages");
     }
 
-    /** Runs a program that needs nothing but the JDK, with no other JVM to be had. */
-    private Outcome program(Class<?> type, String... arguments) throws URISyntaxException {
+    /** Runs a program that needs nothing but the JDK. */
+    private Outcome program(Class<?> type, String options, String... arguments) throws URISyntaxException {
         Path classes =
                 Path.of(type.getProtectionDomain().getCodeSource().getLocation().toURI());
-        home.endPrivateDaemons();
-        home.with("FERROHSM_JAVA_HOME", "/nonexistent");
+        home.with("JDK_JAVA_OPTIONS", options);
         List<String> line =
                 new ArrayList<>(List.of(tool("java"), "-cp", classes.toString(), type.getName(), "p11.cfg", Home.PIN));
         line.addAll(List.of(arguments));
