@@ -133,10 +133,11 @@ bool jvm_options(struct jvm_options *options, const struct java *java, const cha
     add(options, "-Djava.library.path=%s/native", folder);
     add(options, "-Dorg.sqlite.lib.path=%s/native", folder);
     add(options, "-Dorg.sqlite.tmpdir=%s/native", folder);
-    /* What the SQLite binding logs to, and the plainest dates and numbers: looking for others takes 100 ms. */
+    /* What the SQLite binding logs to, and the plainest dates and numbers: looking for others takes 100 ms. Linux has no HOST
+       provider, so Java uses its built-in formats without searching the jars. */
     add(options, "-Dslf4j.provider=org.slf4j.nop.NOPServiceProvider");
     add(options, "-Dslf4j.internal.verbosity=WARN");
-    add(options, "-Djava.locale.providers=SPI");
+    add(options, "-Djava.locale.providers=HOST");
     /* The host's signals and its console are its own. */
     add(options, "-Xrs");
     add(options, "-Xlog:disable");

@@ -61,7 +61,7 @@ public final class ChildJvm {
                 "-XX:Tier3InvocationThreshold=1000",
                 "-XX:+UseSerialGC",
                 "-XX:-UsePerfData",
-                "-Djava.locale.providers=SPI",
+                "-Djava.locale.providers=HOST",
                 "-cp",
                 CLASS_PATH));
         if (System.getProperty(NATIVE) != null) {

@@ -2,7 +2,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.boot;
 
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.text.Setting;
@@ -48,18 +51,13 @@ final class ConfigFile {
 
     /** The key of this name; an unknown one is refused with the nearest that there is. */
     static ConfigKey key(String where, String name) {
-        ConfigKey nearest = ConfigKey.STORE;
-        int least = Integer.MAX_VALUE;
         for (ConfigKey key : ConfigKey.values()) {
             if (key.key().equals(name)) {
                 return key;
             }
-            int distance = distance(key.key(), name);
-            if (distance < least) {
-                least = distance;
-                nearest = key;
-            }
         }
+        ConfigKey nearest =
+                Collections.min(List.of(ConfigKey.values()), Comparator.comparingInt(key -> distance(key.key(), name)));
         throw Fault.ARGUMENTS_BAD.because(where + " has the unknown key \"" + UrlPasswords.hide(name)
                 + "\"; did you mean \"" + nearest.key() + "\"?");
     }
