@@ -6,6 +6,7 @@
 
 PREFIX ?= /usr/local
 DESTDIR ?=
+PART := all
 
 # Asked for when needed: deps may just have installed it.
 JDK = $(shell scripts/build-java.sh)
@@ -104,9 +105,9 @@ frameworks: dist  ## restarts Spring Boot, Tomcat, Vert.x and WSS4J applications
 		scripts/publish.sh "$$url" -Dmaven.javadoc.skip && interop-tests/frameworks/run.sh "$$url" $(APPLICATIONS)
 
 # On the second JDK runs what depends on one: see the profile second-jdk in the poms.
-test: | deps  ## every check and test, on JDK 17 and, where there is one, on 25
+test: | deps  ## every check and test, on JDK 17 and, where there is one, on 25; PART selects some (CONTRIBUTING.md)
 	@echo "Testing on $(JDK)$(if $(JDK25), and $(JDK25),; no JDK 25 found (JAVA25_HOME, /usr/lib/jvm))"
-	@LC_ALL=C.UTF-8 JAVA_HOME=$(JDK) scripts/test.sh $(if $(JDK25),"-Dsecond.java.home=$(JDK25)")
+	@LC_ALL=C.UTF-8 JAVA_HOME=$(JDK) SECOND_JAVA_HOME="$(JDK25)" scripts/test.sh $(PART)
 
 containers: | deps  ## exchanges keys and signatures with a SoftHSM2 in a container, in an engine of its own where none runs
 	@scripts/containers.sh env $(MVN) -Dspotless.check.skip -Ddaemon.skip -pl interop-tests -am verify -Dtest=None -Dit.test=OtherMachineIT \

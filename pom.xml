@@ -49,6 +49,11 @@
     <test.jvm.access>-XX:+EnableDynamicAgentLoading --enable-native-access=ALL-UNNAMED</test.jvm.access>
     <!-- How many test classes run at once, each in a JVM of its own: most wait for a disk or another program half of the time. -->
     <test.forks>2</test.forks>
+    <!-- scripts/test.sh switches parts of the tests off. -->
+    <skipTests>false</skipTests>
+    <modules.skip>${skipTests}</modules.skip>
+    <programs.skip>false</programs.skip>
+    <daemon.skip>false</daemon.skip>
     <!-- Whether jars name those beside them, as under dist/; in a repository they do not lie there. -->
     <jar.classpath>true</jar.classpath>
 
@@ -492,6 +497,7 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.5.4</version>
           <configuration>
+            <skipTests>${modules.skip}</skipTests>
             <jvm>${test.java.home}/bin/java</jvm>
             <forkCount>${test.forks}</forkCount>
             <argLine>${test.jvm.quick} ${test.jvm.access} ${test.jvm.args}</argLine>
@@ -528,6 +534,9 @@
                 <goal>integration-test</goal>
                 <goal>verify</goal>
               </goals>
+              <configuration>
+                <skipITs>${programs.skip}</skipITs>
+              </configuration>
             </execution>
           </executions>
         </plugin>
@@ -610,6 +619,7 @@
                   <goal>test</goal>
                 </goals>
                 <configuration>
+                  <skipTests>${skipTests}</skipTests>
                   <jvm>${second.java.home}/bin/java</jvm>
                   <argLine>${test.jvm.second} ${test.jvm.access} ${test.jvm.args}</argLine>
                   <excludedGroups>one-jdk</excludedGroups>

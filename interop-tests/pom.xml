@@ -178,8 +178,6 @@
   </build>
 
   <properties>
-    <skipTests>false</skipTests>
-    <daemon.skip>false</daemon.skip>
     <!-- These tests often wait for a daemon, a server or a terminal. -->
     <test.forks>3</test.forks>
   </properties>

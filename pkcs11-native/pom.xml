@@ -43,7 +43,7 @@
               <goal>exec</goal>
             </goals>
             <configuration>
-              <skip>${skipTests}</skip>
+              <skip>${modules.skip}</skip>
               <executable>make</executable>
               <arguments>
                 <argument>-s</argument>
@@ -69,10 +69,6 @@
       </plugin>
     </plugins>
   </build>
-
-  <properties>
-    <skipTests>false</skipTests>
-  </properties>
 
   <profiles>
     <profile>

@@ -2,22 +2,41 @@
 # SPDX-FileCopyrightText: The FerroHSM authors
 # SPDX-License-Identifier: Apache-2.0
 #
-# test.sh [MAVEN-OPTION...]: runs every check and test with the JDK in JAVA_HOME.
+# test.sh [PART]: runs every check and test, or one part of them, with the JDKs in JAVA_HOME and SECOND_JAVA_HOME.
 #
 # The Java compiler uses one core, so the C tests and the format check run alongside it.
 set -eu
 cd "$(dirname "$0")/.."
+
+part=${1:-all}
+second=${SECOND_JAVA_HOME:+-Dsecond.java.home=$SECOND_JAVA_HOME}
+case $part in
+    all) set -- verify ${second:+"$second"} ;;
+    modules) set -- package ;;
+    programs) set -- verify -Dmodules.skip -Ddaemon.skip ;;
+    daemon) set -- verify -Dmodules.skip -Dprograms.skip ;;
+    second-jdk) set -- verify -Dmodules.skip -Dprograms.skip -Ddaemon.skip "${second:?install JDK 25, or set JAVA25_HOME}" ;;
+    *) echo "unknown part \"$part\": use modules, programs, daemon or second-jdk" >&2; exit 2 ;;
+esac
+
+# Once is enough, and the shortest part has time for it.
+check_format() {
+    case $part in
+        all | daemon) nice mvn -q -B -ntp -pl '!ferrohsm-bom' spotless:check ;;
+    esac
+}
+
 rm -rf ./*/target/*-reports
 mkdir -p target
 
 # Tests in every module load these libraries.
 make -s -j "$(nproc)" -C pkcs11-native all
 
-nice mvn -q -B -ntp -pl '!ferrohsm-bom' spotless:check >target/format.log 2>&1 || { cat target/format.log; exit 1; } &
+check_format >target/format.log 2>&1 || { cat target/format.log; exit 1; } &
 format=$!
 
 status=0
-scripts/test-progress.sh target/test.log mvn -B -ntp -T 2 -Dspotless.check.skip verify "$@" || status=$?
+scripts/test-progress.sh target/test.log mvn -B -ntp -T 2 -Dspotless.check.skip "$@" || status=$?
 if ! wait "$format"; then
     echo 'The format check failed: see target/format.log, and run `make format`.'
     status=1

@@ -8,6 +8,16 @@ jobs:
   test:
     runs-on: ubuntu-24.04
     timeout-minutes: 90
+    strategy:
+      fail-fast: false
+      matrix:
+        part: [modules, programs, daemon, second-jdk]
     steps:
       - uses: actions/checkout@v4
-      - run: bash .ci/run
+      - uses: actions/setup-java@v4
+        with:
+          distribution: temurin
+          java-version: |
+            25
+            17
+      - run: JAVA25_HOME=$JAVA_HOME_25_X64 make test PART=${{ matrix.part }}

@@ -20,6 +20,7 @@ class StoryIT {
         new Home(folder)
                 .byDefault()
                 .withQuickJava()
+                .withOptimisingCompiler()
                 .run(SCRIPT.toString(), Product.built().root().toString())
                 .succeeded()
                 .says("Verified OK")

@@ -45,6 +45,7 @@ class TerminalIT {
     @BeforeAll
     static void governed() {
         home = new Home(folder)
+                .withOptimisingCompiler()
                 .with("PIN", Home.PIN)
                 .with("SO_PIN", Home.SO_PIN)
                 .with("TERM", "xterm")
