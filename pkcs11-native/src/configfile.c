@@ -23,7 +23,7 @@ static const char *const paths[] = {
     "seal.key.file", "seal.folder", "seal.credentials.folder", "audit.key.folder", "audit.anchor.folder", "audit.anchor.s3.key.file",
     "node.folder", "serve.folder", "serve.kms.socket"};
 
-/* In every locale of the host: isspace() may take a part of a letter for one. */
+/* Independent of the host's locale: isspace() could match one byte of a multibyte character. */
 static bool is_blank(char character)
 {
     return character == ' ' || (character >= '\t' && character <= '\r');
@@ -34,7 +34,7 @@ static bool ends_with(const char *text, size_t length, const char *end)
     return length >= strlen(end) && memcmp(text + length - strlen(end), end, strlen(end)) == 0;
 }
 
-/* Without the blanks around it, those among them that editors and mail put there. */
+/* Trims white space, including the kinds that editors and mail programs insert. */
 static char *strip(char *text)
 {
     while (is_blank(*text)) {
@@ -54,7 +54,7 @@ static char *strip(char *text)
     return text;
 }
 
-/* Where a comment begins, else the end. */
+/* Returns the start of the comment, or the end of the text. */
 static const char *comment(const char *text)
 {
     const char *at = text;
@@ -64,7 +64,7 @@ static const char *comment(const char *text)
     return at;
 }
 
-/* The second of the quotes around `written`; NULL if there are none, or if there is more than a comment behind them. */
+/* Returns the closing quote; NULL if the value is not quoted, or if anything but a comment follows. */
 static const char *closing_quote(const char *written)
 {
     const char *end = *written == '"' || *written == '\'' ? strchr(written + 1, *written) : NULL;
@@ -100,7 +100,7 @@ static bool is_among(const char *const names[], size_t count, const char *name)
     return false;
 }
 
-/* Whether a value is a path that is not absolute, or a URL of one. */
+/* Whether a value is a relative path, or a URL with one. */
 static bool is_relative(const char *value)
 {
     static const char *const kinds[] = {"sqlite:", "file:", "git:"};

@@ -6,28 +6,28 @@
 #include <limits.h>
 #include <stdbool.h>
 
-/* What stands behind a key, and what of it counts: no quotes around it, no comment behind it. Both are empty where the file is silent. */
+/* A value as written, and without its quotes and comment. Both are empty if the file does not set the key. */
 struct config_value {
     char written[PATH_MAX];
     char value[PATH_MAX];
 };
 
-/* What the library itself has to know of a configuration file; org.ferrohsm.core.boot.ConfigFile reads the whole. */
+/* The settings that the C library needs. org.ferrohsm.core.boot.ConfigFile reads all of them. */
 struct config_file {
     struct config_value mode;
     struct config_value socket;
     struct config_value store;
     struct config_value profile;
-    /* Whether Java will refuse it: a line that is none, an unknown key, a key twice. */
+    /* Whether Java will reject the file: it has a malformed line, or an unknown or duplicate key. */
     bool odd;
-    /* Whether it names files by paths that mean others in another working folder. */
+    /* Whether it has relative paths. */
     bool relative;
 };
 
-/* Takes the text apart, which it changes. */
+/* Parses the text in place. */
 void config_file_parse(struct config_file *file, char *text);
 
-/* The value that `written` has, as org.ferrohsm.core.text.Setting reads it. False if it is too long. */
+/* Reads a value as org.ferrohsm.core.text.Setting does. False if it is too long. */
 bool config_value_of(char value[PATH_MAX], const char *written);
 
 #endif

@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: The FerroHSM authors
 // SPDX-License-Identifier: Apache-2.0
 /*
- * The transport to a daemon. Each call takes a connection that no other call uses, so that threads need not wait for each other;
- * the first message on each is the application's C_Initialize, which is how the daemon knows whose it is.
+ * The transport to a daemon. Each call has a connection to itself, so threads do not wait for each other. Every connection
+ * starts with the application's C_Initialize message, which tells the daemon who it belongs to.
  */
 #include "daemon.h"
 
@@ -25,26 +25,26 @@
 /* An error: id, signature and a return value. */
 #define ERROR_SIZE ((size_t) 17)
 #define REASON_MAX ((size_t) 4096)
-/* Which may have to start a daemon. */
+/* The connector may have to start a daemon. */
 #define CONNECTOR_STACK ((size_t) 256 << 10)
 
-/* One connection. A host may close our descriptor and get its number for a file of its own: hence which file it was. */
+/* One connection. It records the file's identity, because the host may close our descriptor and reuse the number. */
 struct link {
     int fd;
     bool in_use;
-    /* Whether it has been connected, also while it is in use. */
+    /* Whether it is connected; stays true while it is in use. */
     bool made;
     dev_t device;
     ino_t inode;
     unsigned long epoch;
-    struct eagerness eager;
+    struct spin_state spin;
 };
 
 static pthread_mutex_t lock = PTHREAD_MUTEX_INITIALIZER;
 static pthread_cond_t given_back = PTHREAD_COND_INITIALIZER;
-/* Guarded by the lock, as is what follows. A link with descriptor 0 is none: we keep clear of the standard ones. */
+/* The lock guards this and the following variables. Descriptor 0 means unused, since we avoid the standard descriptors. */
 static struct link links[MOST_LINKS];
-/* Moves when the application ends; links of before are not used any more. */
+/* Incremented when the application ends, which invalidates existing links. */
 static unsigned long epoch;
 static daemon_connector connect_daemon;
 /* The application's C_Initialize message. */
@@ -65,7 +65,7 @@ static void drop(struct link *link)
     memset(link, 0, sizeof *link);
 }
 
-/* The connections are the parent's; while a child holds them the daemon would not notice that the parent is gone. */
+/* Closes the parent's connections. Otherwise the daemon would not notice when the parent exits. */
 static void in_child(void)
 {
     pthread_mutex_init(&lock, NULL);
@@ -93,7 +93,7 @@ static unsigned char *introduction_copy(size_t *length)
     return copy;
 }
 
-/* Says whose connection this is; there is nothing to say before C_Initialize. */
+/* Identifies the application on a new connection. Does nothing before C_Initialize. */
 static CK_RV introduce(int fd)
 {
     unsigned char answer[64];
@@ -146,14 +146,14 @@ static CK_RV connect_link(struct link *link)
     return CKR_OK;
 }
 
-/* Whether a connection that lay idle is still there: nothing can have come on it but its end. */
+/* An idle connection only becomes readable when the daemon closes it. */
 static bool is_alive(const struct link *link)
 {
     char byte;
     return is_ours(link) && recv(link->fd, &byte, 1, MSG_PEEK | MSG_DONTWAIT) < 0 && errno == EAGAIN;
 }
 
-/* Whether a connection is in use that will be given back. */
+/* Whether another thread is using a connection, which it will release. */
 static bool is_another_made(void)
 {
     for (size_t i = 0; i < MOST_LINKS; i++) {
@@ -164,7 +164,7 @@ static bool is_another_made(void)
     return false;
 }
 
-/* A link that is idle, or else an unused place for one, or else NULL. */
+/* Returns an idle link, or else an unused slot, or else NULL. */
 static struct link *find(void)
 {
     struct link *place = NULL;
@@ -193,7 +193,7 @@ static struct link *reserve(void)
     return link;
 }
 
-/* One that is made already, after waiting for it; NULL if there is none. */
+/* Waits for an existing connection; NULL if there is none. */
 static struct link *reserve_made(void)
 {
     pthread_mutex_lock(&lock);
@@ -231,7 +231,10 @@ static void mark_made(struct link *link)
     pthread_mutex_unlock(&lock);
 }
 
-/* A program that has given up its rights, or gone into another root folder, since it began makes no new connection: its threads share. */
+/*
+ * A program that has dropped privileges or called chroot cannot open new connections, so its threads share the existing
+ * ones.
+ */
 static CK_RV take(struct link **taken)
 {
     CK_RV rv = CKR_OK;
@@ -301,10 +304,10 @@ static CK_RV remember(const struct message *message, size_t length)
     return CKR_OK;
 }
 
-/* Says why a call has failed, as Java does where it is in the process. False if the connection is of no more use. */
+/* Logs why a call failed, as an embedded token would. False if the connection is broken. */
 static bool explain(int fd, size_t call, const struct message *error)
 {
-    /* The return value stands behind the signature. */
+    /* The return value follows the signature. */
     size_t place = 8 + strlen(RESPONSE_ERROR) + 4;
     const char *result = name_of_result(protocol_call(error->data + place));
     unsigned char request[] = {0, 0, CALL_C_FailureReason >> 8, CALL_C_FailureReason & 0xff, 0, 0, 0, 0};
@@ -313,7 +316,7 @@ static bool explain(int fd, size_t call, const struct message *error)
     bool answered = answer.data != NULL && protocol_send(fd, request, sizeof request)
         && protocol_receive(fd, &answer, REASON_MAX, &length) == CKR_OK;
     if (answered && protocol_call(answer.data) == CALL_C_FailureReason) {
-        /* Behind the signature: a length and the words. */
+        /* After the signature: a length and the text. */
         const size_t words = 8 + strlen(RESPONSE_C_FailureReason) + 4;
         if (length > words) {
             size_t count = protocol_call(answer.data + words - 4);
@@ -334,7 +337,7 @@ CK_RV daemon_call(struct message *message, size_t request, size_t *response)
         debug("lost the connection to the daemon: check that it is running");
         return rv;
     }
-    /* What was not sent was not done: another connection may have better luck. What was sent may have been done. */
+    /* A call that was not sent can be retried on another connection. One that was sent may have taken effect. */
     if (!protocol_send(link->fd, message->data, request)) {
         give_back(link, false);
         rv = take(&link);
@@ -350,7 +353,7 @@ CK_RV daemon_call(struct message *message, size_t request, size_t *response)
     bool usable = true;
     rv = call == CALL_C_Initialize ? remember(message, request) : CKR_OK;
     if (rv == CKR_OK) {
-        protocol_await(link->fd, &link->eager);
+        protocol_await(link->fd, &link->spin);
         rv = protocol_receive(link->fd, message, MESSAGE_MAX, response);
         if (rv == CKR_OK && *response >= ERROR_SIZE && protocol_call(message->data) == CALL_ERROR && debug_wanted()) {
             usable = explain(link->fd, call, message);

@@ -9,10 +9,10 @@
 
 /* The transport to a daemon over a Unix socket, see docs/spec/wire.md, "Daemon"; the functions are those of transport.h. */
 
-/* Makes a connection on which both sides have agreed on the protocol: CKR_OK and its descriptor. Any thread may call it. */
+/* Connects and negotiates the protocol; returns CKR_OK and the descriptor. Any thread may call it. */
 typedef CK_RV (*daemon_connector)(int *fd);
 
-/* Fails as the connector does. Later connections are made by it, too. */
+/* Returns the connector's result. The connector also makes all later connections. */
 CK_RV daemon_open(daemon_connector connector);
 CK_RV daemon_call(struct message *message, size_t request, size_t *response);
 void daemon_close(void);

@@ -13,7 +13,7 @@
 #include <time.h>
 #include <unistd.h>
 
-/* What a daemon says last that cannot open the store. No other process could. */
+/* Starts the last line of a daemon that cannot open the store. Embedded mode would fail too. */
 #define REFUSAL "ferrohsm: cannot serve: "
 
 /* See bin/ferrohsm. */
@@ -95,7 +95,7 @@ static bool is_left(char log[PATH_MAX])
     return is_old && daemon_log_process(with_suffix(log, ".log")) == 0 && daemon_log_process(with_suffix(log, ".starting")) == 0;
 }
 
-/* Of Java's reports of crashes none is kept longer. */
+/* Deletes an expired JVM crash report. */
 static void remove_old_report(const char *folder, const char *name)
 {
     char path[PATH_MAX];

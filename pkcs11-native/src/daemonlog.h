@@ -8,27 +8,27 @@
 #include <sys/types.h>
 
 /*
- * What a private daemon says. Its process holds a lock on the file as long as it lives, and stands in the first line, before the store.
- * The file's name ends in ".starting" until the daemon serves, in ".log" from then on.
+ * A private daemon's log. The daemon locks it while it runs, and the first line has its process id and store. The name ends
+ * in ".starting" until the daemon is ready, and in ".log" afterwards.
  */
 
-/* For so many seconds after a failure nobody tries again. */
+/* How long to wait after a failed start before trying again. */
 #define FAILURE_SECONDS 30
 #define REASON_MAX 600
 
-/* A new one, locked by a description that the daemon is to inherit; -1 with errno. */
+/* Creates and locks a log, for the daemon to inherit. Returns -1 and sets errno on failure. */
 int daemon_log_make(int folder, const char *name);
 
-/* The process of the daemon, 0 if it has ended. */
+/* The daemon's process id, or 0 if it has exited. */
 pid_t daemon_log_process(const char *path);
 
 /*
- * The last line of a daemon that ended before it served. False if none did a short time ago, or if its reason may have gone since; but
- * who has `waited` for it takes any. `*refused` if Java could start, but not open the store.
+ * Gets the last line of a daemon that failed to start. False if none failed recently or the cause may have been fixed,
+ * unless the caller `waited` for that daemon. Sets `*refused` if Java started but could not open the store.
  */
 bool daemon_log_failure(const char *path, bool waited, char reason[REASON_MAX], bool *refused);
 
-/* Removes what daemons have left in the folder that were killed or could not start. */
+/* Removes the files of daemons that were killed or failed to start. */
 void daemon_log_sweep(const char *folder);
 
 #endif

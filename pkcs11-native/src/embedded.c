@@ -20,19 +20,19 @@
 #include "protocol.h"
 #include "stack.h"
 
-/* HotSpot puts its guard pages into the stack of a thread that comes to it, and Java needs some more. */
+/* HotSpot puts guard pages on the stack of an attached thread, and Java needs room beyond them. */
 #define LEAST_STACK ((size_t) 192 << 10)
 
 static struct jvm jvm;
 static struct entry_class entry;
 static bool opened;
-/* Whether there is a JVM or may be one soon: a fork takes its memory along, but none of its threads. */
+/* Whether a JVM exists or is starting. A fork copies its memory but not its threads. */
 static bool starting;
 static unsigned long started_in;
 /* Set in threads that we attached and therefore detach. */
 static _Thread_local bool attached;
 
-/* The calling thread's environment: asked for each time, since a host may detach its threads itself. */
+/* Not cached, because the host may detach its threads. */
 static JNIEnv *environment(void)
 {
     void *env = NULL;
@@ -52,7 +52,7 @@ bool embedded_lost(void)
     return starting ? started_in != lifecycle_generation() : lifecycle_generation() != 0 && jvm_exists();
 }
 
-/* In this process only C_Initialize uses what follows, one call at a time; a thread that hangs in it may go on to use it. */
+/* Only C_Initialize uses these, one call at a time. They are static because a hung thread may still access them. */
 static char folder[PATH_MAX];
 static char jar[PATH_MAX + 64];
 static CK_RV found;
@@ -72,7 +72,7 @@ static void find_entry(void *unused)
     embedded_leave();
 }
 
-/* Java finds out in the first calls how much memory there is. */
+/* A lack of memory often shows only in the first calls. */
 static bool run_guarded(void (*body)(void *), void *argument)
 {
     char said[GUARD_SAID_MAX];
@@ -110,7 +110,7 @@ CK_RV embedded_open(void)
     return found;
 }
 
-/* The buffer object over the message's memory, made when the memory is new. */
+/* The ByteBuffer over the message's memory. It is created again whenever that memory moves. */
 static jobject buffer_of(JNIEnv *env, struct message *message)
 {
     if (message->peer == NULL) {
@@ -123,7 +123,7 @@ static jobject buffer_of(JNIEnv *env, struct message *message)
     return message->peer;
 }
 
-/* What Java threw, which it never should, as a return value. */
+/* Converts an unexpected Java exception to a return value. */
 static CK_RV thrown(JNIEnv *env)
 {
     if (!(*env)->ExceptionCheck(env)) {
@@ -162,8 +162,8 @@ static CK_RV call(struct message *message, size_t request, size_t *response)
     return rv;
 }
 
-/* A call that another thread makes, with a message that it may forget. */
-struct errand {
+/* A call that runs on another thread. */
+struct task {
     struct message *message;
     size_t request;
     size_t response;
@@ -172,41 +172,41 @@ struct errand {
 
 static void run(void *argument)
 {
-    struct errand *errand = argument;
-    errand->rv = call(errand->message, errand->request, &errand->response);
-    embedded_forget(errand->message);
+    struct task *task = argument;
+    task->rv = call(task->message, task->request, &task->response);
+    embedded_forget(task->message);
     embedded_leave();
 }
 
 static CK_RV call_from_small_stack(struct message *message, size_t request, size_t *response)
 {
-    struct errand errand = {.message = message, .request = request};
-    if (!stack_run(run, &errand, LEAST_STACK)) {
+    struct task task = {.message = message, .request = request};
+    if (!stack_run(run, &task, LEAST_STACK)) {
         return CKR_HOST_MEMORY;
     }
-    *response = errand.response;
-    return errand.rv;
+    *response = task.response;
+    return task.rv;
 }
 
-/* With a copy of the message, which is left to the thread if that does not come back. */
+/* Works on a copy of the message, which is abandoned if the thread hangs. */
 static CK_RV initialise(struct message *message, size_t request, size_t *response)
 {
     static struct message copy;
-    static struct errand errand;
+    static struct task task;
     copy = (struct message) {.data = malloc(message->capacity), .capacity = message->capacity};
     if (copy.data == NULL) {
         return CKR_HOST_MEMORY;
     }
     memcpy(copy.data, message->data, request);
-    errand = (struct errand) {.message = &copy, .request = request};
+    task = (struct task) {.message = &copy, .request = request};
     CK_RV rv = CKR_HOST_MEMORY;
-    if (run_guarded(run, &errand)) {
-        rv = message_reserve(message, errand.response, 0);
+    if (run_guarded(run, &task)) {
+        rv = message_reserve(message, task.response, 0);
     }
     if (rv == CKR_OK) {
-        memcpy(message->data, copy.data, errand.response);
-        *response = errand.response;
-        rv = errand.rv;
+        memcpy(message->data, copy.data, task.response);
+        *response = task.response;
+        rv = task.rv;
     }
     if (!guard_has_failed()) {
         free(copy.data);

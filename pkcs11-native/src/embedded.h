@@ -10,10 +10,10 @@
 
 /* The transport into a JVM in this process; the functions are those of transport.h. */
 
-/* Whether a fork has taken the JVM's threads away: this process can have no other JVM. */
+/* Whether this process has inherited a JVM through fork. It cannot use that JVM or start another. */
 bool embedded_lost(void);
 
-/* CKR_FUNCTION_NOT_SUPPORTED if the JVM that the process has lacks modules of the JDK. */
+/* CKR_FUNCTION_NOT_SUPPORTED if the host's JVM lacks a JDK module that we need. */
 CK_RV embedded_open(void);
 CK_RV embedded_call(struct message *message, size_t request, size_t *response);
 void embedded_forget(struct message *message);

@@ -10,7 +10,7 @@
 static const char *const java_variables[] = {
     "JAVA_TOOL_OPTIONS=", "_JAVA_OPTIONS=", "JDK_JAVA_OPTIONS=", "OPENJ9_JAVA_OPTIONS=", "IBM_JAVA_OPTIONS="};
 
-/* What stands in their places meanwhile. Entries are exchanged and not changed: they may be constants of the host's. */
+/* Placeholders for the hidden variables. Entries are swapped rather than edited, because they may be read-only. */
 static char places[MOST_HIDDEN][sizeof "FERROHSM_0="] = {"FERROHSM_0=", "FERROHSM_1=", "FERROHSM_2=", "FERROHSM_3=",
     "FERROHSM_4=", "FERROHSM_5=", "FERROHSM_6=", "FERROHSM_7=", "FERROHSM_8=", "FERROHSM_9="};
 
@@ -21,7 +21,7 @@ static const char *unless_empty(const char *value)
 
 bool environment_is_foreign(void)
 {
-    /* As the program was started: what it has become since says nothing about whose environment it has. */
+    /* Uses the ids at exec time: later changes do not affect who supplied the environment. */
     return getauxval(AT_UID) != getauxval(AT_EUID) || getauxval(AT_GID) != getauxval(AT_EGID);
 }
 

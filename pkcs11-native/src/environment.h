@@ -5,18 +5,15 @@
 
 #include <stdbool.h>
 
-/*
- * Whether this program was started to act as another user or group than its caller (set-user-ID, set-group-ID). Its environment
- * is the caller's, and counts for nothing.
- */
+/* Whether this program is set-user-ID or set-group-ID. Its environment then comes from an untrusted caller. */
 bool environment_is_foreign(void);
 
-/* A variable that says what to do: NULL if it is not set, empty or foreign. */
+/* Reads a variable; NULL if it is unset, empty or untrusted. */
 const char *environment_value(const char *name);
 
 /*
- * A variable that names code for this process. Where the kernel has given the program more rights than its caller has, file
- * capabilities included, it is passed over as ld.so(8) passes over LD_PRELOAD.
+ * Reads a variable that selects code to run. Like LD_PRELOAD, it is ignored if the program has more privileges than its
+ * caller, including file capabilities.
  */
 const char *environment_code(const char *name);
 
@@ -27,7 +24,9 @@ struct hidden_variables {
     int count;
 };
 
-/* Hides the variables that every JVM takes options from: meant for others, they stay out of a process that has keys. */
+/*
+ * Hides JAVA_TOOL_OPTIONS and similar variables. They are meant for other programs, and must not affect one that holds keys.
+ */
 void environment_hide_java_options(struct hidden_variables *hidden);
 void environment_show(const struct hidden_variables *hidden);
 

@@ -6,17 +6,14 @@
 #include <stddef.h>
 #include <stdint.h>
 
-/*
- * Tells what is different by 64 bits (FNV-1a). It keeps apart what belongs to one user, and protects nothing: who chooses the values may
- * make them collide.
- */
+/* A 64-bit FNV-1a hash. It only tells one user's configurations apart, and is not collision-resistant. */
 struct fingerprint {
     uint64_t value;
 };
 
 void fingerprint_begin(struct fingerprint *fingerprint);
 
-/* Adds a value and its length, so that no two lists of values run into each other. */
+/* Adds a value with its length, so that adjacent values stay distinct. */
 void fingerprint_add(struct fingerprint *fingerprint, const void *bytes, size_t length);
 void fingerprint_add_text(struct fingerprint *fingerprint, const char *text);
 void fingerprint_add_number(struct fingerprint *fingerprint, uint64_t number);

@@ -6,10 +6,7 @@
 #include <limits.h>
 #include <stdbool.h>
 
-/*
- * The home folder of the user that this process acts as: HOME, else what the system's list of users says. False if that is no
- * absolute path.
- */
+/* The effective user's home folder: HOME, else the user database. False unless it is an absolute path. */
 bool home_folder(char path[PATH_MAX]);
 
 #endif

@@ -23,7 +23,7 @@
 /* Of files and processes. A shell and cron often have different limits above this, and should share a daemon. */
 #define PLENTY 4096
 
-/* Told to children by being in their memory. */
+/* Identifies a process and its children, which inherit it. */
 static unsigned char family[16];
 static bool has_family;
 
@@ -34,7 +34,7 @@ void identity_prepare(void)
     }
 }
 
-/* The folder by its place on the disk, since it may have several names. */
+/* Identifies the folder by inode, since it may have several paths. */
 static void add_store(struct fingerprint *identity, const struct settings *settings)
 {
     char folder[PATH_MAX];
@@ -55,7 +55,7 @@ static void add_store(struct fingerprint *identity, const struct settings *setti
     }
 }
 
-/* The product: one that has replaced another brings its own daemon. */
+/* An upgraded library starts a new daemon. */
 static void add_build(struct fingerprint *identity)
 {
     char library[PATH_MAX];
@@ -146,7 +146,7 @@ static void add_limit(struct fingerprint *identity, int resource, rlim_t plenty)
     fingerprint_add_number(identity, limit.rlim_max < plenty ? limit.rlim_max : plenty);
 }
 
-/* What a process cannot shed: filters of system calls, hard limits, a lower priority, an enforced label of AppArmor or SELinux. */
+/* Restrictions that a daemon would inherit: seccomp filters, hard limits, priority, and an AppArmor or SELinux label. */
 static void add_restrictions(struct fingerprint *identity)
 {
     static const int limits[] = {RLIMIT_AS, RLIMIT_DATA, RLIMIT_FSIZE, RLIMIT_CPU};

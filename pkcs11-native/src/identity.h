@@ -6,16 +6,16 @@
 #include "settings.h"
 
 #define IDENTITY_SIZE ((size_t) 34)
-/* As many letters tell which store it is, with the hyphen. */
+/* The length of the prefix that identifies the store, including the hyphen. */
 #define IDENTITY_OF_STORE ((size_t) 17)
 
 /*
- * What distinguishes private daemons, as the name of their sockets: the store, and behind a hyphen all that whoever starts a daemon
- * lends to it. Programs that would start the same daemon share one.
+ * Names a private daemon: a hash of the store, a hyphen, and a hash of everything that the daemon would inherit. Programs
+ * that get the same name share a daemon.
  */
 void identity_of(char name[IDENTITY_SIZE], const struct settings *settings);
 
-/* Agrees with the children to come on a daemon of theirs for a store that nobody else can find, as one in memory is. */
+/* Picks the identity of a store without a path, such as one in memory, so that future children share its daemon. */
 void identity_prepare(void);
 
 #endif

@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: The FerroHSM authors
 // SPDX-License-Identifier: Apache-2.0
 /*
- * HotSpot calls exit() or abort() when it cannot start, and when memory runs out. Its hooks for both lead back to the beginning of
- * the guarded thread. The threads that it has made stay behind, with the memory that they may use.
+ * HotSpot calls exit() or abort() when it cannot start or runs out of memory. Its hooks for both jump back to the start of
+ * the guarded thread instead. HotSpot's own threads, and the memory that they use, are abandoned.
  */
 #include "jvm_guard.h"
 
@@ -19,12 +19,12 @@
 #include "debug.h"
 
 #define STACK_SIZE ((size_t) 8 << 20)
-/* A thread in a hurry that has not used the processor for so long hangs; on a busy machine one that works may take longer. */
+/* A thread that uses no processor time for this long has hung. Elapsed time alone would mislead on a busy machine. */
 #define STALLED_SECONDS 8
 
 enum outcome { NONE, RUNNING, DONE, GAVE_UP };
 
-/* Static, since HotSpot's threads may come to it at any time. */
+/* Static, because HotSpot's threads may access it at any time. */
 static struct {
     void (*body)(void *);
     void *argument;
@@ -49,7 +49,7 @@ static void finish(enum outcome outcome)
     pthread_mutex_unlock(&guarded.lock);
 }
 
-/* Where it returns, HotSpot ends the process. */
+/* If this returns, HotSpot ends the process. */
 static void on_abort(void)
 {
     if (!atomic_load(&active)) {
@@ -70,7 +70,7 @@ static void on_exit_code(jint code)
     on_abort();
 }
 
-/* Gets what HotSpot prints. */
+/* Captures HotSpot's output. */
 __attribute__((format(printf, 2, 0))) static jint on_print(FILE *stream, const char *format, va_list arguments)
 {
     char text[GUARD_SAID_MAX];
@@ -131,7 +131,7 @@ static long processor_time(pthread_t thread)
     return used.tv_sec * 1000000000L + used.tv_nsec;
 }
 
-static bool await(pthread_t thread, bool hurry)
+static bool await(pthread_t thread, bool detect_stall)
 {
     long used = 0;
     int stalled = 0;
@@ -140,7 +140,7 @@ static bool await(pthread_t thread, bool hurry)
         struct timespec end;
         clock_gettime(CLOCK_REALTIME, &end);
         end.tv_sec++;
-        if (pthread_cond_timedwait(&guarded.ended, &guarded.lock, &end) != 0 && guarded.outcome == RUNNING && hurry) {
+        if (pthread_cond_timedwait(&guarded.ended, &guarded.lock, &end) != 0 && guarded.outcome == RUNNING && detect_stall) {
             long now = processor_time(thread);
             stalled = now == used ? stalled + 1 : 0;
             used = now;
@@ -155,11 +155,8 @@ static bool await(pthread_t thread, bool hurry)
     return done;
 }
 
-/*
- * The stack is ours, not one that libc would hand to the host's next thread: HotSpot makes pages in it inaccessible, and leaves them
- * so when it gives up.
- */
-static bool run_on_own_stack(bool hurry)
+/* Allocates the stack itself, so that libc cannot reuse it for the host: a failed HotSpot leaves guard pages in it. */
+static bool run_on_own_stack(bool detect_stall)
 {
     pthread_attr_t attributes;
     pthread_t thread;
@@ -171,7 +168,7 @@ static bool run_on_own_stack(bool hurry)
     pthread_attr_init(&attributes);
     bool begun = pthread_attr_setstack(&attributes, stack, STACK_SIZE) == 0 && pthread_create(&thread, &attributes, run, NULL) == 0;
     pthread_attr_destroy(&attributes);
-    if (begun && !await(thread, hurry)) {
+    if (begun && !await(thread, detect_stall)) {
         pthread_detach(thread);
         return false;
     }
@@ -184,14 +181,14 @@ static bool run_on_own_stack(bool hurry)
     return begun;
 }
 
-bool guard_run(void (*body)(void *), void *argument, bool hurry, char said[GUARD_SAID_MAX])
+bool guard_run(void (*body)(void *), void *argument, bool detect_stall, char said[GUARD_SAID_MAX])
 {
     if (!guard_has_failed()) {
         guarded.body = body;
         guarded.argument = argument;
         guarded.outcome = RUNNING;
         guarded.said[0] = '\0';
-        if (run_on_own_stack(hurry)) {
+        if (run_on_own_stack(detect_stall)) {
             return true;
         }
     }

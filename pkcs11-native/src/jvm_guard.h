@@ -7,20 +7,20 @@
 
 #include "jvm_options.h"
 
-/* Room for what HotSpot says when it gives up. */
+/* The size of the buffer for HotSpot's error message. */
 #define GUARD_SAID_MAX 512
 
-/* Adds the hooks by which HotSpot tells that it is about to end the process, and through which it prints. */
+/* Adds the hooks for HotSpot's exit, abort and output. */
 void guard_add_hooks(struct jvm_options *options);
 
 /*
- * Runs `body` in a thread with a large stack, one at a time. False, with the reason in `said`, if no thread can be made; and if HotSpot
- * wanted to end the process meanwhile, or the thread stood still although it was in a hurry. Then guard_has_failed, and what `body` uses
- * must stay as it is: the thread may still be there.
+ * Runs `body` on a thread with a large stack, one call at a time. Returns false, with the reason in `said`, if the thread
+ * cannot be created, HotSpot tries to end the process, or the thread stalls while `detect_stall` is set. In the last two cases
+ * guard_has_failed becomes true, and the caller must not free anything that `body` uses.
  */
-bool guard_run(void (*body)(void *), void *argument, bool hurry, char said[GUARD_SAID_MAX]);
+bool guard_run(void (*body)(void *), void *argument, bool detect_stall, char said[GUARD_SAID_MAX]);
 
-/* Whether HotSpot has given up in this process, or in its parent. Nothing of it may be called any more, and it does not start again. */
+/* Whether HotSpot has failed in this process or its parent. It can then be neither called nor restarted. */
 bool guard_has_failed(void);
 
 #endif

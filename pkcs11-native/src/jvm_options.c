@@ -14,7 +14,7 @@
 
 #define BLANKS " \t\n"
 
-/* From here on Java warns of native access that was not allowed beforehand. */
+/* From this version on, Java warns about native access unless it is enabled. */
 #define WARNS_OF_NATIVE_ACCESS 22
 
 static void add(struct jvm_options *options, const char *format, ...) __attribute__((format(printf, 2, 3)));
@@ -35,7 +35,7 @@ static void add(struct jvm_options *options, const char *format, ...)
     options->list[options->count++].optionString = text;
 }
 
-/* What the user adds, separated by blanks; the last word on each setting. */
+/* Adds the user's options. They come last, so they override ours. */
 static void add_from_environment(struct jvm_options *options)
 {
     const char *at = environment_code("FERROHSM_JAVA_OPTIONS");
@@ -61,8 +61,10 @@ static bool user_sets(const char *start, const char *end)
     return false;
 }
 
-/* HotSpot's heap takes half of the addresses that a process may have. Its threads, for each of which the C library reserves 64 MB or
-   more, then find too few. */
+/*
+ * By default the heap takes half of the address space limit. That leaves too little for threads, each of which reserves 64
+ * MB or more.
+ */
 static unsigned long long heap_within(unsigned long long limit)
 {
     unsigned long long usual = (unsigned long long) sysconf(_SC_PHYS_PAGES) / 4 * (unsigned long long) sysconf(_SC_PAGESIZE);
@@ -71,8 +73,10 @@ static unsigned long long heap_within(unsigned long long limit)
     return part < least ? least : part < usual ? part : usual;
 }
 
-/* A small guest that starts fast, with room for some thousand calls between two collections. HotSpot refuses two collectors, and a
-   heap that begins above its limit. */
+/*
+ * A small heap that starts fast and lasts a few thousand calls between collections. The user's choices replace ours, because
+ * HotSpot rejects two collectors, or an initial heap above the maximum.
+ */
 static void add_memory(struct jvm_options *options)
 {
     struct rlimit space;
@@ -94,7 +98,7 @@ static void add_memory(struct jvm_options *options)
     }
 }
 
-/* Whether the environment asks for no locale, as that of services and cron does. */
+/* Services and cron jobs usually have no locale. */
 static bool has_no_locale(void)
 {
     static const char *const variables[] = {"LC_ALL", "LC_CTYPE", "LANG"};
@@ -105,10 +109,10 @@ static bool has_no_locale(void)
     return locale == NULL || strcmp(locale, "C") == 0 || strcmp(locale, "POSIX") == 0;
 }
 
-/* Java sees the surroundings as this half of the library does. */
+/* Makes Java read the environment the same way as the C code. */
 static void add_surroundings(struct jvm_options *options)
 {
-    /* As in bin/ferrohsm: Java would take paths for ASCII, and not find those that have other letters. */
+    /* As in bin/ferrohsm: Java would otherwise fail on paths that are not ASCII. */
     if (has_no_locale()) {
         add(options, "-Dsun.jnu.encoding=UTF-8");
         add(options, "-Dfile.encoding=UTF-8");
@@ -133,22 +137,24 @@ bool jvm_options(struct jvm_options *options, const struct java *java, const cha
     add(options, "-Djava.library.path=%s/native", folder);
     add(options, "-Dorg.sqlite.lib.path=%s/native", folder);
     add(options, "-Dorg.sqlite.tmpdir=%s/native", folder);
-    /* What the SQLite binding logs to, and the plainest dates and numbers: looking for others takes 100 ms. Linux has no HOST
-       provider, so Java uses its built-in formats without searching the jars. */
+    /*
+     * Searching the jars for logging and locale providers takes 100 ms. Linux has no HOST provider, so Java uses its
+     * built-in formats.
+     */
     add(options, "-Dslf4j.provider=org.slf4j.nop.NOPServiceProvider");
     add(options, "-Dslf4j.internal.verbosity=WARN");
     add(options, "-Djava.locale.providers=HOST");
-    /* The host's signals and its console are its own. */
+    /* Leave the host's signals and console alone. */
     add(options, "-Xrs");
     add(options, "-Xlog:disable");
     add(options, debug_wanted() ? "-Xlog:all=warning:stderr" : "-Xlog:all=off");
-    /* An archive of another Java's is passed over, which `ferrohsm doctor` tells, too. */
+    /* An archive from another Java version is silently ignored; `ferrohsm doctor` reports it. */
     add(options, "-Xlog:cds*=off:stderr");
-    /* A crash leaves neither a page of text nor a file in the host's folder. */
+    /* A crash must not print a report or leave a file in the host's folder. */
     add(options, "-XX:+SuppressFatalErrorMessage");
     add(options, "-XX:+UnlockDiagnosticVMOptions");
     add(options, "-XX:-PrintWarnings");
-    /* Nobody looks into the process through files or sockets that the JVM leaves behind. */
+    /* No files or sockets through which others could inspect the process. */
     add(options, "-XX:-UsePerfData");
     add(options, "-XX:+DisableAttachMechanism");
     /* HotSpot would raise the host's limit of open files. */

@@ -11,7 +11,7 @@
 
 #define OPTIONS_MAX 64
 
-/* The options of a new JVM and the memory that their strings lie in. */
+/* The options for a new JVM, and the storage for their strings. */
 struct jvm_options {
     JavaVMOption list[OPTIONS_MAX];
     jint count;

@@ -35,7 +35,7 @@ static JavaVM *created(void)
 {
     get_created_vms get;
     void *library = NULL;
-    /* What failed to start counts as created for HotSpot. */
+    /* HotSpot reports a JVM as created even if it failed to start. */
     if (guard_has_failed()) {
         return NULL;
     }
@@ -50,7 +50,7 @@ static JavaVM *created(void)
     return get(&vm, 1, &count) == JNI_OK && count > 0 ? vm : NULL;
 }
 
-/* What HotSpot needs and does not check before it reads its hooks: memory that can be made executable, and room for its files. */
+/* Checks for executable memory and address space, which HotSpot needs before it installs our hooks. */
 static bool may_start(void)
 {
     void *page = mmap(NULL, PAGE, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
@@ -76,8 +76,7 @@ struct creation {
     JavaVM *vm;
 };
 
-/* Its initialisation sets SIGCHLD back to the default: the first getenv of Java 25 does it, an exec of any. Done here, the
-   host's disposition is put back with the others. */
+/* Initialising this class resets SIGCHLD. Doing it now lets us restore the host's handler along with the others. */
 static void initialise_process_class(JNIEnv *env)
 {
     if ((*env)->FindClass(env, "java/lang/ProcessImpl") == NULL) {
@@ -86,8 +85,8 @@ static void initialise_process_class(JNIEnv *env)
 }
 
 /*
- * Java takes the charset of file names and variables from its first thread's locale. Services have the C locale, whose ASCII lacks many
- * names.
+ * Java takes the charset for paths and variables from its first thread's locale. Services run in the C locale, which is
+ * ASCII.
  */
 static void take_utf8_for_ascii(void)
 {

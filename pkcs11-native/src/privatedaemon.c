@@ -28,19 +28,19 @@
 #include "spawn.h"
 #include "unixsocket.h"
 
-#define MOST_TRIES 200
+#define MAX_TRIES 200
 #define PAUSE_NANOSECONDS 20000000L
-/* After so many seconds without an answer and without work a daemon hangs. */
-#define MOST_SILENCE 10
+/* A daemon that neither answers nor uses processor time for this many seconds has hung. */
+#define STALL_SECONDS 10
 
 enum found { FOUND, NOBODY, LEFT, HANGS };
 enum begun { BEGUN, BUSY, FAILED, REFUSED };
 
-/* One for the process; C_Initialize sets it, and any call may have to connect again. */
+/* C_Initialize sets these, and any later call may need them to reconnect. */
 static pthread_mutex_t lock = PTHREAD_MUTEX_INITIALIZER;
 static struct settings settings;
 static char identity[IDENTITY_SIZE];
-/* Whose daemon it is. A program may give up its rights later, and then starts none. */
+/* The daemon's owner. A program that later changes its user does not start one. */
 static uid_t user;
 
 static void in_child(void)
@@ -60,7 +60,7 @@ static bool file_in(char path[PATH_MAX], const char *folder, const char *name, c
 }
 
 /* The processor time that a process has used, in the kernel's ticks. */
-static unsigned long work_of(pid_t process)
+static unsigned long cpu_ticks(pid_t process)
 {
     char path[64];
     char text[1024];
@@ -78,7 +78,7 @@ static unsigned long work_of(pid_t process)
     return in_user + in_kernel;
 }
 
-/* Waits for the first answer, as long as the daemon works. One that hangs before it serves is of no use to anybody. */
+/* Waits for the first answer while the daemon makes progress. Kills a daemon that hangs during start-up. */
 static enum found greet(int fd, const char *folder, const char *name)
 {
     char starting[PATH_MAX];
@@ -88,13 +88,13 @@ static enum found greet(int fd, const char *folder, const char *name)
     if (!file_in(starting, folder, name, ".starting") || !file_in(log, folder, name, ".log") || !protocol_offer(fd)) {
         return LEFT;
     }
-    while (silence < MOST_SILENCE) {
+    while (silence < STALL_SECONDS) {
         enum greeting greeting = protocol_greeted(fd, 1);
         if (greeting != GREETING_LATE) {
             return greeting == GREETING_OK ? FOUND : LEFT;
         }
         pid_t process = daemon_log_process(starting);
-        unsigned long work = work_of(process > 0 ? process : daemon_log_process(log));
+        unsigned long work = cpu_ticks(process > 0 ? process : daemon_log_process(log));
         silence = work == before ? silence + 1 : 0;
         before = work;
     }
@@ -153,7 +153,7 @@ static enum found look(int *fd, bool any_for_store)
     return found;
 }
 
-/* With the log there the folder stays; before, the last daemon in it may have taken it away. */
+/* Creates the log first: until then, an exiting daemon may remove the empty folder. */
 static enum begun start(int opened, const char *folder, const struct java *java, const char *socket, const char *log)
 {
     char old[PATH_MAX];
@@ -205,14 +205,14 @@ static enum begun begin_locked(int opened, const char *folder, bool waited)
         return refused ? REFUSED : FAILED;
     }
     if (!jvm_find(&java)) {
-        /* A Java program has one for itself. */
+        /* A Java program can fall back to its own JVM. */
         return jvm_exists() ? FAILED : REFUSED;
     }
     daemon_log_sweep(folder);
     return start(opened, folder, &java, socket, log);
 }
 
-/* Starts a daemon in the first folder that there is or can be, unless somebody else does. */
+/* Starts a daemon in the first usable folder, unless another process is already doing so. */
 static enum begun begin(bool waited)
 {
     char folder[PATH_MAX];
@@ -231,7 +231,7 @@ static enum begun begin(bool waited)
 static CK_RV connect_or_start(int *fd)
 {
     bool waited = false;
-    for (int i = 0; i < MOST_TRIES; i++) {
+    for (int i = 0; i < MAX_TRIES; i++) {
         enum found found = look(fd, false);
         if (found == FOUND) {
             return CKR_OK;

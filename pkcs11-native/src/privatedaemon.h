@@ -9,17 +9,17 @@
 #include "settings.h"
 
 /*
- * A daemon for one user, one store and one configuration, which all programs of the user share that would start the same one. Who
- * finds none starts it; it ends some time after its last client.
+ * A daemon for one user, store and configuration. The first program that needs it starts it, and it exits some time after
+ * its last client.
  */
 
 /*
- * Opens the daemon transport (daemon.h) to it, and later again where it has ended meanwhile. CKR_DEVICE_REMOVED if none can be started,
- * CKR_GENERAL_ERROR if the store cannot be opened; either is explained to who asks.
+ * Connects to the daemon (daemon.h), starting it now or later as needed. Returns CKR_DEVICE_REMOVED if it cannot start, and
+ * CKR_GENERAL_ERROR if the store cannot be opened. FERROHSM_DEBUG shows the reason.
  */
 CK_RV private_daemon_open(const struct settings *settings);
 
-/* The same to a daemon that the owner of the store has running, which root may use; none is started. */
+/* Connects root to a daemon that the store's owner is running. Never starts one. */
 CK_RV private_daemon_open_owners(const struct settings *settings, uid_t owner);
 
 #endif

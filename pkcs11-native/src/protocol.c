@@ -16,7 +16,7 @@
 #define LOOKS 100
 #define LONGEST_PAUSE 63
 
-/* Sends all of `parts`, which it uses up. */
+/* Sends all of `parts`, modifying the array. */
 static bool send_all(int fd, struct iovec *parts, size_t count)
 {
     struct msghdr message = {.msg_iov = parts, .msg_iovlen = count};
@@ -39,7 +39,7 @@ static bool send_all(int fd, struct iovec *parts, size_t count)
     return true;
 }
 
-/* What comes next, at least one byte; 0 if nothing will. */
+/* Receives at least one byte; returns 0 if the connection has ended. */
 static size_t receive(int fd, struct iovec *parts, size_t count)
 {
     struct msghdr message = {.msg_iov = parts, .msg_iovlen = count};
@@ -102,21 +102,21 @@ bool protocol_send(int fd, unsigned char *data, size_t length)
     return send_all(fd, parts, 2);
 }
 
-void protocol_await(int fd, struct eagerness *eager)
+void protocol_await(int fd, struct spin_state *spin)
 {
-    if (eager->left > 0) {
-        eager->left--;
+    if (spin->left > 0) {
+        spin->left--;
         return;
     }
     char byte;
     for (int look = 0; look < LOOKS; look++) {
         if (recv(fd, &byte, 1, MSG_PEEK | MSG_DONTWAIT) >= 0 || errno != EAGAIN) {
-            eager->pause = 0;
+            spin->pause = 0;
             return;
         }
     }
-    eager->pause = eager->pause < LONGEST_PAUSE ? 2 * eager->pause + 1 : eager->pause;
-    eager->left = eager->pause;
+    spin->pause = spin->pause < LONGEST_PAUSE ? 2 * spin->pause + 1 : spin->pause;
+    spin->left = spin->pause;
 }
 
 CK_RV protocol_receive(int fd, struct message *message, size_t most, size_t *response)
@@ -136,7 +136,7 @@ CK_RV protocol_receive(int fd, struct message *message, size_t most, size_t *res
     if (get32(header) != CODE || get32(header + 4) != 0 || got > length || length > most) {
         return CKR_DEVICE_ERROR;
     }
-    /* The length is believed only as far as its bytes have come. */
+    /* The length is not trusted: the buffer grows only as bytes arrive. */
     while (got < length) {
         CK_RV rv = message_reserve(message, got + 1, got);
         if (rv != CKR_OK) {

@@ -8,7 +8,7 @@
 
 #include "message.h"
 
-/* What goes over a connection to a daemon, see docs/spec/wire.md, "Daemon": a byte each way, then messages in frames. */
+/* The daemon's protocol (docs/spec/wire.md, "Daemon"): one version byte each way, then framed messages. */
 
 /* How a daemon answers the offer of a version. */
 enum greeting {
@@ -18,31 +18,31 @@ enum greeting {
     GREETING_NONE      /* it ended, or speaks another version */
 };
 
-/* Sends the version that this side speaks; false if nobody is there. */
+/* Sends our protocol version; false if the connection is closed. */
 bool protocol_offer(int fd);
 
-/* Waits for the answer, so many seconds at most. */
+/* Waits up to `seconds` for the answer. */
 enum greeting protocol_greeted(int fd, int seconds);
 
-/* Sends a message; false if it did not get away whole. */
+/* Sends a message; false unless all of it was sent. */
 bool protocol_send(int fd, unsigned char *data, size_t length);
 
 /*
- * Whether a connection looks for its answer before it sleeps: to wake a thread takes longer than most calls do. Where looking was
- * in vain it is left off for some calls, about twice as many each time. All zero to begin with.
+ * Waking a thread takes longer than most calls, so a connection spins briefly before it blocks. When spinning does not help,
+ * it backs off exponentially. Initially all zero.
  */
-struct eagerness {
+struct spin_state {
     unsigned pause;
     unsigned left;
 };
 
-/* Looks for some tens of microseconds, if that is worth while, whether something has come. */
-void protocol_await(int fd, struct eagerness *eager);
+/* Spins for up to a few tens of microseconds until the answer arrives, unless it is backing off. */
+void protocol_await(int fd, struct spin_state *spin);
 
 /* Receives a frame of at most `most` bytes into the message. CKR_DEVICE_REMOVED if the daemon goes before it has answered. */
 CK_RV protocol_receive(int fd, struct message *message, size_t most, size_t *response);
 
-/* The call that a message is, CALL_*. */
+/* Returns a message's CALL_* id. */
 size_t protocol_call(const unsigned char *message);
 
 #endif

@@ -18,7 +18,7 @@
 #define STORE_IN_FILE "sqlite:"
 #define FILE_MAX ((size_t) 1 << 20)
 
-/* The file that counts: the one that is named, else the user's, else the machine's; empty if there is none. */
+/* Finds the configuration file: FERROHSM_CONF, else the user's, else the machine's. Empty if there is none. */
 static bool find_file(struct settings *settings, char path[PATH_MAX])
 {
     const char *named = environment_value("FERROHSM_CONF");
@@ -59,7 +59,7 @@ static bool read_file(struct settings *settings, struct config_file *values)
     fclose(file);
     text[length] = '\0';
     fingerprint_add(&settings->text, text, length);
-    /* UTF-16 has zeros everywhere, and Java says so. */
+    /* Zero bytes suggest UTF-16, which is left to Java. */
     values->odd = strlen(text) != length;
     config_file_parse(values, text);
     free(text);
@@ -79,7 +79,7 @@ static bool mode_of(const char *name, enum mode *mode)
     return false;
 }
 
-/* A variable above the file's line. */
+/* An environment variable overrides the file. */
 static const char *above(const char *variable, const struct config_value *line, const char **written)
 {
     const char *given = environment_value(variable);
@@ -102,7 +102,7 @@ static void take_sockets(struct settings *settings, const struct config_file *va
     snprintf(settings->sockets[settings->socket_count++], PATH_MAX, MACHINE_SOCKET);
 }
 
-/* A path behind the scheme, whose quotes may stand there too. */
+/* Reads the path after the scheme, which may be quoted. */
 static bool take_file(char path[PATH_MAX], const char *written, const char *url, bool in_file)
 {
     const size_t scheme = strlen(STORE_IN_FILE);
@@ -112,7 +112,7 @@ static bool take_file(char path[PATH_MAX], const char *written, const char *url,
         : places_path(path, url + scheme, url + scheme, in_file);
 }
 
-/* Empty where Java will have to say what is wrong. */
+/* Leaves an invalid store empty, so that Java reports the error. */
 static void take_store(struct settings *settings, const struct config_file *values)
 {
     char path[PATH_MAX];

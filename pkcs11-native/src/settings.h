@@ -10,27 +10,30 @@
 
 enum mode { MODE_AUTO, MODE_EMBEDDED, MODE_DAEMON };
 
-/* What the library itself has to know of the configuration (docs/configuration.md); Java reads the rest. */
+/* The part of the configuration (docs/configuration.md) that the C library needs; Java reads the rest. */
 struct settings {
     enum mode mode;
-    /* Where a daemon may listen, in the order in which to look. */
+    /* The daemon's possible sockets, in search order. */
     char sockets[2][PATH_MAX];
     int socket_count;
     bool socket_named;
     /* The store's URL, with an absolute path; whether FERROHSM_STORE names it. */
     char store[PATH_MAX];
     bool store_named;
-    /* Whether the file is one that Java takes, with which tokens to come have the profile that they have by default. */
+    /* Whether the file is valid and leaves new tokens with the default profile. */
     bool plain;
-    /* Where the paths in the file begin that are not absolute: the working folder, or / if there are none. */
+    /* The base for relative paths in the file: the working folder, or / if it has none. */
     char folder[PATH_MAX];
     /* The configuration file that FERROHSM_CONF names, as an absolute path, or empty. */
     char named_file[PATH_MAX];
-    /* Of the configuration file's text, whichever file it is. */
+    /* A hash of the configuration file's text. */
     struct fingerprint text;
 };
 
-/* From FERROHSM_MODE, FERROHSM_SOCKET and FERROHSM_STORE, else the configuration file; false, with a word to who asks, if they are wrong. */
+/*
+ * Reads FERROHSM_MODE, FERROHSM_SOCKET, FERROHSM_STORE and the configuration file. Logs and returns false if they are
+ * invalid.
+ */
 bool settings_read(struct settings *settings);
 
 /* The path of a store in a file, NULL for any other. */

@@ -8,16 +8,15 @@
 #include <sys/types.h>
 
 /*
- * The folders in which private daemons of a user may have their sockets, in the order in which to look: below /run/user, in the two
- * temporary folders that everybody has, and beside the store. They follow the user's number and not the environment, which cron, su
- * and sudo change.
+ * The folders for a user's private daemons, in search order: under /run/user, in the two shared temporary folders, and next
+ * to the store. They depend on the user id rather than the environment, which cron, su and sudo change.
  */
 #define SOCKET_FOLDERS 4
 
 /* The path of folder `number`; false if there is no such path. */
 bool socket_folder(char path[PATH_MAX], int number, uid_t user, const char *store);
 
-/* Opens a folder that nobody but its user can change or enter; -1 if it is not there, or is another's. */
+/* Opens a folder that only `user` can enter or change; -1 if it is missing or not private. */
 int socket_folder_open(const char *path, uid_t user);
 
 /* The same, making it if it is not there. */

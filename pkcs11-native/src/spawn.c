@@ -25,7 +25,7 @@
 #define LISTENER 3
 #define MOST_VARIABLES 16
 
-/* What the new process needs, made before it is: after a fork of a process with threads little is safe. */
+/* Everything that the child needs, prepared in advance because few calls are safe after a fork. */
 struct plan {
     char program[PATH_MAX + 32];
     char socket[PATH_MAX];
@@ -92,7 +92,7 @@ static bool make_plan(struct plan *plan, const struct settings *settings, const 
     return true;
 }
 
-/* A child that sends its parent no SIGCHLD and that no wait of the host's finds, and that runs none of its atfork handlers. */
+/* Forks without SIGCHLD or atfork handlers. The host's wait() does not see the child. */
 static pid_t clone_quietly(void)
 {
     return (pid_t) syscall(SYS_clone, 0L, NULL, NULL, NULL, NULL);
@@ -123,7 +123,7 @@ static void reset_signals(void)
     sigprocmask(SIG_SETMASK, &none, NULL);
 }
 
-/* Up to the hard ones, which a process cannot shed. */
+/* Raises the soft limits to the hard ones. */
 static void raise_limits(void)
 {
     static const int limits[] = {RLIMIT_AS, RLIMIT_DATA, RLIMIT_FSIZE, RLIMIT_CPU, RLIMIT_NOFILE, RLIMIT_NPROC};
@@ -136,7 +136,10 @@ static void raise_limits(void)
     }
 }
 
-/* The host may act as another user for the moment, and have capabilities. By system calls: libc's functions speak to threads. */
+/*
+ * The host may have another effective user, or capabilities. Uses raw system calls, because libc's wrappers signal other
+ * threads.
+ */
 static void settle_rights(void)
 {
     gid_t group = getegid();
@@ -155,8 +158,8 @@ static void place(int fd, int wanted)
     }
 }
 
-/* The log's first line, by which others find the process. */
-static void say_number(pid_t process, const char *store)
+/* Writes the log's first line, which identifies the process. */
+static void log_process_id(pid_t process, const char *store)
 {
     char digits[16];
     size_t at = sizeof digits;
@@ -170,7 +173,7 @@ static void say_number(pid_t process, const char *store)
     }
 }
 
-/* In the daemon's process to be: only calls that are safe there. */
+/* Runs in the child, so only async-signal-safe calls are allowed. */
 static void become_daemon(const struct plan *plan)
 {
     reset_signals();
@@ -181,7 +184,7 @@ static void become_daemon(const struct plan *plan)
     umask(077);
     raise_limits();
     settle_rights();
-    /* Above what is placed now. */
+    /* Move these out of the way of the descriptors that are about to be assigned. */
     int listener = fcntl(plan->listener, F_DUPFD, LISTENER + 1);
     int log = fcntl(plan->log, F_DUPFD, LISTENER + 1);
     int null = open("/dev/null", O_RDWR);
@@ -190,7 +193,7 @@ static void become_daemon(const struct plan *plan)
     place(log, STDERR_FILENO);
     place(listener, LISTENER);
     close_from(LISTENER + 1);
-    say_number(getpid(), plan->store);
+    log_process_id(getpid(), plan->store);
     execve(plan->program, plan->arguments, plan->variables);
     _exit(127);
 }

@@ -9,8 +9,8 @@
 #include "settings.h"
 
 /*
- * Starts a private daemon that serves `listener` and writes to `log`. The host sees neither a child nor a SIGCHLD, and hands on nothing of
- * its own: environment, working folder, files, signals, umask, capabilities. `socket` is the path at which the listener is found.
+ * Starts a private daemon that serves `listener`, whose path is `socket`, and writes to `log`. The host sees no child and no
+ * SIGCHLD. The daemon does not inherit its environment, working folder, files, signals, umask or capabilities.
  */
 bool spawn_daemon(const struct settings *settings, const struct java *java, const char *socket, int listener, int log);
 

@@ -7,7 +7,7 @@
 
 #define USUAL_SIZE ((size_t) 1 << 20)
 
-/* The calling thread's stack, found once: for the first thread that means reading a file. */
+/* The calling thread's stack. Cached, because finding the main thread's means reading a file. */
 static _Thread_local uintptr_t lowest;
 static _Thread_local uintptr_t highest;
 
@@ -25,7 +25,7 @@ static void find(void)
     }
 }
 
-/* False also on a stack that is not the thread's, as coroutines have. */
+/* A coroutine's stack is outside these bounds. */
 bool stack_has(size_t size)
 {
     uintptr_t here = (uintptr_t) __builtin_frame_address(0);

@@ -6,13 +6,10 @@
 #include <stdbool.h>
 #include <stddef.h>
 
-/* Whether the calling thread has this much of its stack left. False on a stack that is not the thread's, as coroutines have. */
+/* Whether the calling thread has this much stack left. Always false on a coroutine's stack. */
 bool stack_has(size_t size);
 
-/*
- * Runs `body` to its end: here if the calling thread has `size` of its stack left, else in a new thread with a stack of the usual size.
- * False if none can be made.
- */
+/* Runs `body` on this thread if it has `size` bytes of stack left, or else on a new one. False if that cannot be created. */
 bool stack_run(void (*body)(void *), void *argument, size_t size);
 
 #endif

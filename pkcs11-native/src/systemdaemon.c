@@ -12,15 +12,15 @@
 #include "protocol.h"
 #include "unixsocket.h"
 
-/* In which a daemon that accepts has to answer the first byte: it may be starting for this very connection. */
+/* The time limit for the first answer. Socket activation may have to start the daemon first. */
 #define GREETING_SECONDS 30
-/* A daemon that is being restarted listens again before that. */
+/* Long enough for a daemon to restart. */
 #define MOST_PAUSES 50
 #define PAUSE_NANOSECONDS 100000000L
 
 /* Where the daemon was found. Only C_Initialize changes it. */
 static char socket_path[PATH_MAX];
-/* The connection by which it was found, which is the first to be used; -1 afterwards. */
+/* The connection that found the daemon, until it is first used; then -1. */
 static int first = -1;
 
 static enum system_daemon meaning_of(int reason)
@@ -57,7 +57,7 @@ static enum system_daemon reach(int *fd)
         : greeting == GREETING_REFUSED ? SYSTEM_DAEMON_FOREIGN : SYSTEM_DAEMON_SILENT;
 }
 
-/* A program that runs is told at once that the daemon has gone. */
+/* Does not wait: a running program learns at once that the daemon is gone. */
 static CK_RV connect_once(int *fd)
 {
     if (first >= 0) {

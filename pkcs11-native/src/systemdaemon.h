@@ -12,7 +12,7 @@ enum system_daemon {
     SYSTEM_DAEMON_SILENT  /* there is one, and it does not answer */
 };
 
-/* Opens the daemon transport to a daemon that somebody has set up, at the sockets in `settings`. */
+/* Connects to a daemon that an administrator runs, at the sockets in `settings`. */
 enum system_daemon system_daemon_open(const struct settings *settings);
 
 #endif

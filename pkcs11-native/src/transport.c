@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: The FerroHSM authors
 // SPDX-License-Identifier: Apache-2.0
-/* Which of the transports is used: docs/daemon.md, "Modes". */
+/* Chooses the transport: see docs/daemon.md, "Modes". */
 #include "transport.h"
 
 #include <errno.h>
@@ -31,22 +31,22 @@
 
 /* More than the longest C_Initialize, see lifecycle.c. */
 #define INTRODUCTION_MAX ((size_t) 4096)
-/* Paths take room, and who looks for a home folder may ask a directory service. */
+/* Paths take a lot of stack, and looking up the home folder may call a directory service. */
 #define OPENING_STACK ((size_t) 256 << 10)
 
-enum route { TO_JAVA_HERE, TO_DAEMON, TO_NOBODY };
-/* Where messages go. A call may still run that began before C_Finalize. */
+enum route { EMBEDDED, DAEMON, NO_STORE };
+/* Where messages go. Atomic, because a call from before C_Finalize may still be running. */
 static atomic_int route;
-/* Where they will go as soon as the application has introduced itself there. */
+/* The route that is being opened. */
 static int next;
 
-/* For who finds a store where there was none: the settings, and what the application has said of itself. */
+/* The settings and the C_Initialize message, saved until a store exists. */
 static pthread_mutex_t lock = PTHREAD_MUTEX_INITIALIZER;
-static struct settings later;
+static struct settings saved_settings;
 static unsigned char introduction[INTRODUCTION_MAX];
 static size_t introduction_length;
 
-/* Whether there is no store yet, but nothing against making one: else C_Initialize has to say what is wrong. */
+/* Whether the store is missing but could be created. Otherwise C_Initialize must open it, or report the problem. */
 static bool has_no_store(const struct settings *settings)
 {
     char place[PATH_MAX];
@@ -62,12 +62,12 @@ static bool has_no_store(const struct settings *settings)
     return place[0] != '\0' && S_ISDIR(found.st_mode) && access(place, W_OK) == 0;
 }
 
-/* Whose daemon serves, if any has to. */
+/* Connects to the system's daemon if there is one; fails if one is required and unavailable. */
 static CK_RV open_system_daemon(const struct settings *settings)
 {
     enum system_daemon found = system_daemon_open(settings);
     if (found == SYSTEM_DAEMON_SERVES) {
-        next = TO_DAEMON;
+        next = DAEMON;
     }
     if (found != SYSTEM_DAEMON_SERVES && found != SYSTEM_DAEMON_SILENT && settings->mode == MODE_DAEMON) {
         debug("cannot connect to the daemon at %s%s%s: check that it is running and that daemon.allow includes this user",
@@ -75,7 +75,7 @@ static CK_RV open_system_daemon(const struct settings *settings)
             settings->socket_count > 1 ? " or " : "", settings->socket_count > 1 ? settings->sockets[1] : "");
         return CKR_GENERAL_ERROR;
     }
-    /* Who names a daemon has tokens there, and not in a new store. */
+    /* A configured socket means that the tokens are there, so do not create an empty store. */
     bool elsewhere = found == SYSTEM_DAEMON_ABSENT || found == SYSTEM_DAEMON_FOREIGN;
     if (elsewhere && settings->socket_named && !settings->store_named && has_no_store(settings)) {
         debug(found == SYSTEM_DAEMON_ABSENT ? "the configured socket %s does not exist: start the daemon, or correct the path"
@@ -86,13 +86,13 @@ static CK_RV open_system_daemon(const struct settings *settings)
     return found == SYSTEM_DAEMON_SILENT ? CKR_GENERAL_ERROR : CKR_OK;
 }
 
-/* Whether a private daemon may have the tokens. A store in memory is the program's own. */
+/* A store in memory belongs to one program, and a set-user-ID program must not start a daemon. */
 static bool may_be_private(const struct settings *settings)
 {
     return settings_store_file(settings) != NULL && !environment_is_foreign();
 }
 
-/* Another user whose store it is; this one if there is none yet. */
+/* The owner of the store, or the current user if it does not exist yet. */
 static uid_t owner_of(const struct settings *settings)
 {
     struct stat store;
@@ -102,11 +102,11 @@ static uid_t owner_of(const struct settings *settings)
 static CK_RV open_private_daemon(const struct settings *settings)
 {
     CK_RV rv = private_daemon_open(settings);
-    next = rv == CKR_OK ? TO_DAEMON : next;
+    next = rv == CKR_OK ? DAEMON : next;
     return rv;
 }
 
-/* Into this process, or else, where it has a JVM that cannot serve, to a private daemon. */
+/* Falls back to a private daemon if the process has a JVM that cannot be used. */
 static CK_RV open_embedded(const struct settings *settings)
 {
     CK_RV rv = embedded_lost() ? CKR_FUNCTION_NOT_SUPPORTED : embedded_open();
@@ -118,13 +118,13 @@ static CK_RV open_embedded(const struct settings *settings)
     return rv == CKR_DEVICE_REMOVED ? CKR_GENERAL_ERROR : rv;
 }
 
-/* For a store in a file. What root made in another's would shut its owner out, so root starts no daemon there, but uses one that runs. */
+/* Opens a store in a file. Root never starts a daemon for another user's store, since its files would lock the owner out. */
 static CK_RV open_store(const struct settings *settings)
 {
     uid_t owner = owner_of(settings);
     if (geteuid() == 0 && owner != 0) {
         bool served = private_daemon_open_owners(settings, owner) == CKR_OK;
-        next = served ? TO_DAEMON : next;
+        next = served ? DAEMON : next;
         return served ? CKR_OK : open_embedded(settings);
     }
     CK_RV rv = open_private_daemon(settings);
@@ -150,14 +150,14 @@ static bool open_beside_sunpkcs11(const struct settings *settings)
     return open_private_daemon(settings) == CKR_OK;
 }
 
-static CK_RV follow(const struct settings *settings)
+static CK_RV choose_route(const struct settings *settings)
 {
-    /* Who names a store means that one, and not whichever a daemon that happens to run serves. */
+    /* An explicit store wins over a daemon that happens to be running. */
     bool own_store = settings->mode == MODE_AUTO && settings->store_named && !settings->socket_named;
-    next = TO_JAVA_HERE;
+    next = EMBEDDED;
     if (settings->mode != MODE_EMBEDDED && !own_store) {
         CK_RV rv = open_system_daemon(settings);
-        if (rv != CKR_OK || next == TO_DAEMON) {
+        if (rv != CKR_OK || next == DAEMON) {
             return rv;
         }
     }
@@ -165,9 +165,9 @@ static CK_RV follow(const struct settings *settings)
         return open_beside_sunpkcs11(settings) ? CKR_OK : open_embedded(settings);
     }
     if (has_no_store(settings)) {
-        later = *settings;
+        saved_settings = *settings;
         introduction_length = 0;
-        next = TO_NOBODY;
+        next = NO_STORE;
         return CKR_OK;
     }
     return open_store(settings);
@@ -177,7 +177,7 @@ static void open_as_set(void *result)
 {
     CK_RV *rv = result;
     struct settings *settings = malloc(sizeof *settings);
-    *rv = settings == NULL ? CKR_HOST_MEMORY : settings_read(settings) ? follow(settings) : CKR_GENERAL_ERROR;
+    *rv = settings == NULL ? CKR_HOST_MEMORY : settings_read(settings) ? choose_route(settings) : CKR_GENERAL_ERROR;
     free(settings);
 }
 
@@ -189,12 +189,12 @@ CK_RV transport_open(void)
     return rv;
 }
 
-static CK_RV pass_on(int to, struct message *message, size_t request, size_t *response)
+static CK_RV forward(int to, struct message *message, size_t request, size_t *response)
 {
-    return to == TO_DAEMON ? daemon_call(message, request, response) : embedded_call(message, request, response);
+    return to == DAEMON ? daemon_call(message, request, response) : embedded_call(message, request, response);
 }
 
-/* Lets the application begin again where the store is. */
+/* Replays the saved C_Initialize on the new route. */
 static CK_RV introduce(void)
 {
     struct message message = {.data = malloc(INTRODUCTION_MAX), .capacity = INTRODUCTION_MAX, .generation = lifecycle_generation()};
@@ -203,7 +203,7 @@ static CK_RV introduce(void)
         return CKR_HOST_MEMORY;
     }
     memcpy(message.data, introduction, introduction_length);
-    CK_RV rv = pass_on(next, &message, introduction_length, &response);
+    CK_RV rv = forward(next, &message, introduction_length, &response);
     if (rv == CKR_OK && protocol_call(message.data) != CALL_C_Initialize) {
         debug("cannot open or create the store: run `ferrohsm doctor` to see why");
         rv = CKR_GENERAL_ERROR;
@@ -213,25 +213,25 @@ static CK_RV introduce(void)
     return rv;
 }
 
-static void begin_again(void *result)
+static void open_and_introduce(void *result)
 {
     CK_RV *rv = result;
-    *rv = open_store(&later);
+    *rv = open_store(&saved_settings);
     if (*rv == CKR_OK) {
         *rv = introduce();
     }
 }
 
-/* A call that needs a store, or the first since there is one. */
-static CK_RV leave_nobody(void)
+/* Opens the store, for the first call that needs it or finds that it exists. */
+static CK_RV open_store_late(void)
 {
     pthread_mutex_lock(&lock);
     CK_RV rv = CKR_OK;
-    if (route == TO_NOBODY) {
+    if (route == NO_STORE) {
         rv = CKR_HOST_MEMORY;
-        next = TO_JAVA_HERE;
-        stack_run(begin_again, &rv, OPENING_STACK);
-        route = rv == CKR_OK ? next : TO_NOBODY;
+        next = EMBEDDED;
+        stack_run(open_and_introduce, &rv, OPENING_STACK);
+        route = rv == CKR_OK ? next : NO_STORE;
     }
     pthread_mutex_unlock(&lock);
     return rv;
@@ -249,30 +249,30 @@ __attribute__((constructor)) static void watch_forks(void)
 
 CK_RV transport_call(struct message *message, size_t request, size_t *response)
 {
-    /* What never changes the library knows by itself. */
+    /* This answer is constant, so it needs no round trip. */
     if (protocol_call(message->data) == CALL_C_GetInfo && vacant_call(message, request, response)) {
         return CKR_OK;
     }
-    if (route == TO_NOBODY) {
+    if (route == NO_STORE) {
         if (protocol_call(message->data) == CALL_C_Initialize && request <= sizeof introduction) {
             memcpy(introduction, message->data, request);
             introduction_length = request;
         }
-        if (has_no_store(&later) && vacant_call(message, request, response)) {
+        if (has_no_store(&saved_settings) && vacant_call(message, request, response)) {
             return CKR_OK;
         }
         debug("%s needs a store: opening or creating it", name_of_call(protocol_call(message->data)));
-        CK_RV rv = leave_nobody();
+        CK_RV rv = open_store_late();
         if (rv != CKR_OK) {
             return rv;
         }
     }
-    return pass_on(route, message, request, response);
+    return forward(route, message, request, response);
 }
 
 void transport_close(void)
 {
-    if (route == TO_DAEMON) {
+    if (route == DAEMON) {
         daemon_close();
     }
 }

@@ -11,7 +11,7 @@
  * How messages reach Java: in this process (embedded.c) or in the daemon's (daemon.c). Nothing above this knows which.
  */
 
-/* Makes the other side reachable, if it is not already: called under the lifecycle's lock. */
+/* Opens the transport if necessary. Called under the lifecycle's lock. */
 CK_RV transport_open(void);
 
 /*
@@ -20,13 +20,13 @@ CK_RV transport_open(void);
  */
 CK_RV transport_call(struct message *message, size_t request, size_t *response);
 
-/* The application has ended, or could not begin: called under the lifecycle's lock. */
+/* Called under the lifecycle's lock when the application has ended or failed to start. */
 void transport_close(void);
 
-/* The message's memory is about to go: whatever points into it goes first. */
+/* Releases references to the message's memory before it is freed. */
 void transport_forget(struct message *message);
 
-/* The calling thread ends. */
+/* Called when a thread exits. */
 void transport_leave(void);
 
 #endif

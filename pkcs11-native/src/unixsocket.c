@@ -24,7 +24,10 @@ static int new_socket(void)
     return fd;
 }
 
-/* An address has room for 107 bytes. A longer path is named by its folder's descriptor, which `folder` is then, else -1. */
+/*
+ * An address holds only 107 bytes. A longer path goes through a descriptor of its folder, returned in `folder` (otherwise
+ * -1).
+ */
 static bool address_of(struct sockaddr_un *address, const char *path, int *folder)
 {
     char parent[PATH_MAX];

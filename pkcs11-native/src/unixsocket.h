@@ -6,12 +6,12 @@
 #include <stdbool.h>
 #include <sys/types.h>
 
-/* Descriptors are above the standard ones, which a host may have closed and open again. */
+/* Never uses descriptors 0 to 2, which the host may close and reopen. */
 
 /* Connects to a socket in the file system: 0 and a descriptor, or an errno. */
 int unix_connect(const char *path, int *fd);
 
-/* Makes a socket that listens, at a path at which nothing is: a descriptor or -1. */
+/* Listens at a path that must not exist. Returns a descriptor or -1. */
 int unix_listen(const char *path);
 
 /* Whether the other end belongs to this user. */

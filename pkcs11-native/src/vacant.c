@@ -18,7 +18,7 @@ static const unsigned char hardware[] = {1, 0};
 /* The product's version, which the build reads from pom.xml. */
 static const unsigned char firmware[2] = {PRODUCT_VERSION};
 
-/* What tokens can do that are yet to come. */
+/* The mechanisms that a new token will have. */
 static const struct {
     CK_ULONG type;
     CK_ULONG smallest;
@@ -29,7 +29,7 @@ static const struct {
 };
 #define MECHANISMS (sizeof mechanisms / sizeof mechanisms[0])
 
-/* A request's number at its place behind the id and the signature. */
+/* Reads a number from the request, after its id and signature. */
 static CK_ULONG number_at(const struct message *message, size_t signature, size_t place)
 {
     uint64_t wide;
@@ -63,7 +63,7 @@ static void put_info(struct call *answer)
     put_bytes(answer, firmware, sizeof firmware);
 }
 
-/* `room` is that of the caller, 0 if it wants the number alone. */
+/* `room` is the size of the caller's list; 0 asks only for the count. */
 static void put_slots(struct call *answer, uint32_t room)
 {
     put_byte(answer, room > 0);
@@ -136,7 +136,7 @@ static void answer_mechanism(struct call *answer, CK_ULONG type)
     put_ulong(answer, mechanisms[i].flags);
 }
 
-/* What is asked of a slot, or that there is none. */
+/* Answers a query about a slot, or reports that the slot is invalid. */
 static void answer_for(struct call *answer, uint32_t id, CK_ULONG slot, CK_ULONG more)
 {
     if (slot != SLOT) {
@@ -170,7 +170,7 @@ bool vacant_call(struct message *message, size_t request, size_t *response)
         begin(&answer, id, RESPONSE_C_GetInfo);
         put_info(&answer);
     } else if (id == CALL_C_GetSlotList) {
-        /* One byte before it, and 32 bits of which the first are those of a room. */
+        /* The 32-bit capacity follows a one-byte flag. */
         uint32_t room = (uint32_t) (number_at(message, strlen(REQUEST_C_GetSlotList), 1) >> 32);
         begin(&answer, id, RESPONSE_C_GetSlotList);
         put_slots(&answer, room);
@@ -179,7 +179,7 @@ bool vacant_call(struct message *message, size_t request, size_t *response)
     } else if (id == CALL_C_OpenSession || id == CALL_C_GetMechanismInfo) {
         answer_for(&answer, id, number_at(message, 2, 0), number_at(message, 2, 8));
     } else if (id == CALL_C_GetMechanismList) {
-        /* Its room has 32 bits. */
+        /* The capacity has 32 bits. */
         answer_for(&answer, id, number_at(message, strlen(REQUEST_C_GetMechanismList), 0),
             number_at(message, strlen(REQUEST_C_GetMechanismList), 8));
     } else {

@@ -9,8 +9,8 @@
 #include "message.h"
 
 /*
- * Answers to a program that only looks for tokens where there is no store yet, as Java would give them: one slot with a token that is not
- * initialised. Many programs look at every module of the system, and nothing is to be started or made for them.
+ * Answers queries while there is no store, as Java would: one slot with an uninitialised token. Many programs probe every
+ * module on the system, which must not start or create anything.
  */
 
 /* As transport_call; false for a call that needs a store. */
