@@ -108,10 +108,12 @@ public final class StateRoot {
 
     private long verify(StoreReader reader, UUID token, Consumer<ObjectRow> visitor) {
         AtomicReference<StateRow> sum = new AtomicReference<>(StateRow.EMPTY);
-        reader.forEachObject(token, row -> {
-            sum.updateAndGet(before -> before.plus(code(row)).next(1));
-            visitor.accept(row);
-        });
+        try (HmacSha256 mac = HmacSha256.keyed(key())) {
+            reader.forEachObject(token, row -> {
+                sum.updateAndGet(before -> before.plus(mac.of(fields(row))).next(1));
+                visitor.accept(row);
+            });
+        }
         StateRow found = Objects.requireNonNull(sum.get());
         if (!found.sameObjects(read(reader, token))) {
             throw differs(token);
@@ -152,6 +154,10 @@ public final class StateRoot {
     }
 
     private byte[] code(ObjectRow row) {
+        return HmacSha256.of(key(), fields(row));
+    }
+
+    private static byte[] fields(ObjectRow row) {
         Binding fields = Binding.of("ferrohsm state of object")
                 .with(row.token())
                 .with(row.id())
@@ -162,7 +168,7 @@ public final class StateRoot {
             byte[] value = row.indexes().get(column);
             fields.with(value != null).with(value == null ? new byte[0] : value);
         }
-        return HmacSha256.of(key(), fields.bytes());
+        return fields.bytes();
     }
 
     private SecretBytes key() {

@@ -8,8 +8,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
-import java.util.function.IntFunction;
+import java.util.function.LongFunction;
 import org.ferrohsm.store.api.Node;
 import org.ferrohsm.store.api.StoreException;
 import org.ferrohsm.store.api.StoreException.Kind;
@@ -26,6 +27,10 @@ final class Primary {
             "SELECT " + Durability.COLUMNS + ", instance, commits, last_commit, last_change, format, lost, " + NOW
                     + ", (SELECT id FROM recent_commit WHERE slot = ?) FROM state WHERE one";
     private static final String LOCK_STATE = "BEGIN; " + STATE + " FOR UPDATE";
+
+    /** Half the work of {@link #STATE} for the server. The settings are still checked at each commit and heartbeat. */
+    private static final String UNCHANGED =
+            "SELECT " + NOW + " FROM state WHERE one AND last_commit = ? AND commits > 0 AND NOT lost";
 
     /** {@code knownId} is what the server has in the place of the latest commit that this node has seen. */
     private record State(Durability durability, Commit head, int format, boolean lost, long millis, long knownId) {
@@ -84,10 +89,10 @@ final class Primary {
 
     /** Brings the history up to date. */
     void refresh(Session session) {
-        requireLease(session, state(session, Timeouts.PROBE, STATE));
+        refresh(session, commit -> session.query(Timeouts.PROBE, UNCHANGED, row -> row.getLong(1), commit));
     }
 
-    /** Runs a query, and then brings the history up to date, in one round trip. */
+    /** Runs a query, and then brings the history up to date. That is one round trip if no other node has committed. */
     <T> List<T> refreshAfter(
             Session session,
             Duration timeout,
@@ -95,24 +100,30 @@ final class Primary {
             Session.RowMapper<T> mapper,
             @Nullable Object... parameters) {
         List<T> rows = new ArrayList<>();
-        requireLease(session, state(session, slot -> {
+        refresh(session, commit -> {
             @Nullable Object[] all = Arrays.copyOf(parameters, parameters.length + 1);
-            all[parameters.length] = slot;
-            List<State> states = new ArrayList<>();
+            all[parameters.length] = commit;
+            List<Long> time = new ArrayList<>();
             session.queryEach(
                     timeout,
-                    sql + "; " + STATE,
-                    result -> row -> result == 0 ? rows.add(mapper.map(row)) : states.add(State.of(row)),
+                    sql + "; " + UNCHANGED,
+                    result -> row -> result == 0 ? rows.add(mapper.map(row)) : time.add(row.getLong(1)),
                     all);
-            return session.required(states);
-        }));
+            return time;
+        });
         return rows;
     }
 
-    private void requireLease(Session session, State state) {
+    /** {@code timeIfUnchanged} runs {@link #UNCHANGED}. Anything unexpected leads to the full check, which says what is wrong. */
+    private void refresh(Session session, LongFunction<List<Long>> timeIfUnchanged) {
+        List<Long> time =
+                timeIfUnchanged.apply(Objects.requireNonNull(history.latest()).id());
+        boolean expected =
+                !time.isEmpty() && serves(session) && Math.abs(node.clock().millis() - time.get(0)) <= MAX_SKEW_MILLIS;
+        long millis = expected ? time.get(0) : state(session, Timeouts.PROBE, STATE).millis;
         Lease held = lease;
         // The clocks of a suspended virtual machine stand still, but the server's does not.
-        if (!isValid(held, session) || Math.abs(state.millis - held.serverMillis) >= Timeouts.LEASE.toMillis()) {
+        if (!isValid(held, session) || Math.abs(millis - held.serverMillis) >= Timeouts.LEASE.toMillis()) {
             confirm(session);
         }
     }
@@ -169,13 +180,10 @@ final class Primary {
     }
 
     private State state(Session session, Duration timeout, String sql) {
-        return state(session, slot -> session.one(timeout, sql, State::of, slot));
-    }
 
-    private State state(Session session, IntFunction<State> query) {
         Commit known = history.latest();
         long sent = node.clock().millis();
-        State state = query.apply(known == null ? 0 : known.slot());
+        State state = session.one(timeout, sql, State::of, known == null ? 0 : known.slot());
         long ahead = Math.max(0, sent - state.millis) + Math.min(0, node.clock().millis() - state.millis);
         if (!serves(session)) {
             session.close();

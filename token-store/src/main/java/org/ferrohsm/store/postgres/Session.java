@@ -89,10 +89,7 @@ final class Session implements AutoCloseable {
 
     /** The same where there has to be a row. */
     <T> T one(Duration timeout, String sql, RowMapper<T> mapper, @Nullable Object... parameters) {
-        return required(query(timeout, sql, mapper, parameters));
-    }
-
-    <T> T required(List<T> rows) {
+        List<T> rows = query(timeout, sql, mapper, parameters);
         if (rows.isEmpty()) {
             throw new StoreException(
                     Kind.DAMAGED, "Rows were deleted from the store at " + host + "; restore it from a backup", null);
