@@ -85,7 +85,7 @@ public final class Main {
         return new String[] {help[1], help[2], "--help"};
     }
 
-    /** Who names a noun and no verb wants to know the verbs; who mistypes one, the nearest. */
+    /** Lists the verbs if only a noun was given, and suggests the nearest word after a typo. */
     private static int usage(Invocation invocation, CommandLine.ParameterException thrown) {
         CommandLine line = thrown.getCommandLine();
         // What is mistyped is missing too, and says more.

@@ -15,7 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A jar that the tokens need. From Maven it is nested in this module's jar; in an installation it lies next to it. */
+/** A jar that the tokens need. Maven's artifact has it nested; an installation has it next to this module's jar. */
 record Jar(String name, URL location) {
     private static final String FOLDER = "/META-INF/ferrohsm/";
 

@@ -53,7 +53,7 @@ public final class Invocation {
         err.flush();
     }
 
-    /** Results that are no data, such as a script. */
+    /** For unstructured output, such as a script. */
     public PrintWriter out() {
         return out;
     }

@@ -70,8 +70,8 @@ final class RequestText {
     }
 
     /**
-     * What approvers sign. Who asks, for what and with which key stands last: next to the question that follows, and on the
-     * screen however much a requester has written.
+     * What approvers sign. The requester, operation and key come last, so that they stay on the screen next to the prompt
+     * however much the requester has written.
      */
     static Map<String, Object> details(Request request) {
         return details(request, Optional.empty());

@@ -22,7 +22,7 @@ public final class Contents {
         this.store = store;
     }
 
-    /** How each source of arithmetic fares. */
+    /** The status of each cryptographic engine. */
     public static List<Finding> engines(Engines engines) {
         return engines.status().stream().map(Contents::engine).toList();
     }

@@ -6,10 +6,7 @@ import java.io.PrintWriter;
 import java.util.Optional;
 import org.ferrohsm.cli.output.PlainText;
 
-/**
- * A terminal on which all that was written so far stands before a question is asked: nobody decides on what they have not
- * seen yet.
- */
+/** Flushes all output before each prompt, so that nobody decides on something they have not seen. */
 public final class AskingTerminal implements Terminal {
     private final Terminal terminal;
     private final PrintWriter out;

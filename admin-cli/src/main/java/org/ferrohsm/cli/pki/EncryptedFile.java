@@ -82,7 +82,7 @@ public final class EncryptedFile {
         return new Header(method, key, header(method, key));
     }
 
-    /** Decrypts what stands behind the header. */
+    /** Decrypts everything after the header. */
     public static void decrypt(Header header, InputStream in, OutputStream out, UnaryOperator<byte[]> open)
             throws IOException {
         byte[] key = open.apply(header.protectedKey());

@@ -20,8 +20,8 @@ import org.ferrohsm.wire.codec.ReturnValues;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One connection to the daemon, for one call at a time. A thread that was interrupted before its call is so again after it;
- * an interruption in the middle ends the connection, since nobody would read the answer.
+ * One connection to the daemon, for one call at a time. A pending interrupt is preserved across the call. An interrupt
+ * during the call closes the connection, since nobody would read the answer.
  */
 final class Connection {
     private final SocketChannel channel;
@@ -81,12 +81,12 @@ final class Connection {
         return channel.isOpen();
     }
 
-    /** Makes this a connection without calls, which only shows whether the daemon is there. */
+    /** Turns this into a connection that makes no calls and only detects the daemon's exit. */
     void listenOnly() throws IOException {
         channel.configureBlocking(false);
     }
 
-    /** Whether the other end is there, of a connection that listens only. */
+    /** Whether the daemon is still connected. Only valid after {@link #listenOnly}. */
     boolean isAlive() {
         try {
             return channel.read(ByteBuffer.allocate(1)) == 0;
@@ -139,7 +139,7 @@ final class Connection {
         }
     }
 
-    /** Why the last call failed, as far as the daemon says so. */
+    /** Asks the daemon why the last call failed. */
     private Reason reason() throws IOException {
         Answer<Reason> answer = exchange(Call.C_FailureReason, out -> {}, in -> {
             String words = in.text();

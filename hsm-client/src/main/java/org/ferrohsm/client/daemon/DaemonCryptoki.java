@@ -27,8 +27,8 @@ import org.ferrohsm.wire.WireWriter;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The tokens of a daemon. Each call that is made at the same time as others has a connection of its own; they are kept, and
- * all are one application there, which ends with the last of them, and so with this process.
+ * The tokens of a daemon. Concurrent calls use separate connections from a pool. The daemon treats them as one application,
+ * which ends when the last of them closes.
  */
 public final class DaemonCryptoki implements Cryptoki {
     private static final int MOST_CONNECTIONS = 256;
@@ -44,9 +44,9 @@ public final class DaemonCryptoki implements Cryptoki {
     private final Semaphore places = new Semaphore(MOST_CONNECTIONS);
     private volatile IdleConnections idle;
 
-    /** Makes no calls, so that it lives as long as the daemon does and tells of its end. */
+    /** Makes no calls, so it only closes when the daemon exits. */
     private @Nullable Connection watch;
-    /** A session of the application by which it is known again; 0 if it has none yet. */
+    /** A session that shows whether the daemon still knows this application; 0 if there is none yet. */
     private long witness;
 
     private int generation;
@@ -64,7 +64,7 @@ public final class DaemonCryptoki implements Cryptoki {
         this.idle = new IdleConnections(introduction());
     }
 
-    /** Connections that say the same are one application to the daemon. */
+    /** The daemon treats connections with the same introduction as one application. */
     private byte[] introduction() {
         byte[] instance = new byte[INSTANCE_BYTES];
         new SecureRandom().nextBytes(instance);

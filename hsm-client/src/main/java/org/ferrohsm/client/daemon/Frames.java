@@ -19,17 +19,17 @@ import org.ferrohsm.wire.WireReader;
 import org.ferrohsm.wire.WireWriter;
 
 /**
- * The frames of one connection as its client has them (docs/spec/wire.md, "Daemon"). An answer's length is believed only as
- * far as its bytes have come. What went and came is wiped after each call.
+ * The client's side of the framing (docs/spec/wire.md, "Daemon"). An announced length is not trusted: the buffer grows only
+ * as bytes arrive. It is wiped after each call.
  */
 final class Frames {
-    /** No longer request is taken by the daemon. */
+    /** The daemon rejects longer requests. */
     private static final int LONGEST_REQUEST = 64 << 20;
 
     /** An answer may be a little longer than the request, by a tag and its own header. */
     private static final int LONGEST_ANSWER = LONGEST_REQUEST + (1 << 20);
 
-    /** The daemon may be starting for this very connection. */
+    /** Socket activation may have to start the daemon first. */
     private static final int GREETING_SECONDS = 30;
 
     private static final int HEADER = 12;
@@ -135,7 +135,7 @@ final class Frames {
         return new WireReader(frame, length);
     }
 
-    /** Overwrites request and answer, and gives back what an unusually long one took. */
+    /** Wipes the request and the answer, and shrinks an unusually large buffer. */
     void wipe() {
         frame.clear();
         for (int at = 0; at < used; at++) {

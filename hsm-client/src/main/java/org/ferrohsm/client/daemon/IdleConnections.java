@@ -6,13 +6,13 @@ import java.util.Deque;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import org.jspecify.annotations.Nullable;
 
-/** The connections of one application that make no call at the moment. After its end none is kept. */
+/** The pool of an application's idle connections. It keeps none after the application has ended. */
 final class IdleConnections {
     private final byte[] introduction;
     private final Deque<Connection> idle = new ConcurrentLinkedDeque<>();
     private volatile boolean ended;
 
-    /** {@code introduction}: by which the daemon knows the application's connections. */
+    /** {@code introduction} identifies the application to the daemon. */
     IdleConnections(byte[] introduction) {
         this.introduction = introduction;
     }

@@ -4,7 +4,7 @@ package org.ferrohsm.client.daemon;
 
 import java.io.IOException;
 
-/** The daemon has not got the whole request, so that it does nothing: the call may be made again. */
+/** The daemon did not receive the whole request, so the call is safe to retry. */
 final class NotSentException extends IOException {
     private static final long serialVersionUID = 1L;
 

@@ -13,9 +13,9 @@ import org.ferrohsm.wire.WireReader;
 import org.ferrohsm.wire.WireWriter;
 import org.ferrohsm.wire.codec.MechanismWriter;
 
-/** The shapes that calls of a session have. */
+/** The common forms of calls in a session. */
 final class SessionCalls {
-    /** How a pointer with room 0 is written. */
+    /** Encodes a buffer that is not null but has no capacity. */
     private static final int NO_ROOM = -1;
 
     private final DaemonCryptoki daemon;
@@ -43,7 +43,7 @@ final class SessionCalls {
         }
     }
 
-    /** Begins an operation by a key. */
+    /** Starts an operation with a key. */
     void init(Call init, MechanismCall call, long key) {
         run(init, out -> {
             MechanismWriter.write(call, out);
@@ -60,7 +60,7 @@ final class SessionCalls {
         return bytes;
     }
 
-    /** The result of a call with a buffer, of which the length alone comes where it has more than {@code room} bytes. */
+    /** The result of a call with a buffer, or only its length if that exceeds {@code room}. */
     Output output(Call call, Consumer<WireWriter> request, int room) {
         Output output = call(
                 call,
@@ -75,7 +75,7 @@ final class SessionCalls {
         return output;
     }
 
-    /** A call whose answer says that it succeeded, and no more. */
+    /** A call without a result. */
     void run(Call call, Consumer<WireWriter> request) {
         call(call, request, in -> true);
     }

@@ -17,7 +17,7 @@ public interface AuditSource extends AutoCloseable {
     @Nullable
     String checkpoint();
 
-    /** The next row, null at the end. What cannot be read as a row is a row that is no record. */
+    /** The next row, or null at the end. Unreadable input is returned as a malformed row. */
     @Nullable
     AuditRow next();
 

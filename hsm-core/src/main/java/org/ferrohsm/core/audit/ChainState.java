@@ -19,10 +19,7 @@ import org.ferrohsm.store.api.Scopes;
 import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.StoreWriter;
 
-/**
- * The end of the chain as it stands in the store: how many records, the last leaf hash and the key of the epoch of the
- * record to come.
- */
+/** The stored end of the chain: the number of records, the last leaf hash and the key for the next record's epoch. */
 final class ChainState implements AutoCloseable {
     /** The name of the sealed epoch key among the store's own entries. */
     static final String KEY_ENTRY = "audit.key";

@@ -10,7 +10,7 @@ public enum Damage {
     EDITED(41),
     /** The record has no MAC. */
     MAC_MISSING(42),
-    /** The record stands in the chain, but its MAC was not made with the log's key. */
+    /** The record is in the chain, but its MAC was not made with the log's key. */
     MAC_INVALID(43),
     /** The MAC was made with the key of a later epoch than the record's. */
     REKEYED(44),
@@ -18,7 +18,7 @@ public enum Damage {
     MISSING(45),
     /** A record stands where it does not belong. */
     REORDERED(46),
-    /** A record that the log had before stands in it again. */
+    /** An earlier record appears again. */
     DUPLICATE(47),
     /** A record was put between others. */
     INSERTED(48),
@@ -44,7 +44,7 @@ public enum Damage {
     /** A record of another log stands among this one's. */
     SPLICED(58),
 
-    /** Every MAC is wrong from the first record on: the whole log was made anew with another key. */
+    /** Every MAC is wrong from the first record on: the whole log was rewritten with another key. */
     GENESIS_REKEYED(59),
 
     /** The store's objects are those of an earlier record; the chain itself is whole. */

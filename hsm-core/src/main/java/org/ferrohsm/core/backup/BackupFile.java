@@ -33,8 +33,8 @@ import org.ferrohsm.core.token.Identities;
 import org.ferrohsm.store.api.StoreReader;
 
 /**
- * A backup that is open: who has the seal key of the store reads from it, in this order, the root key, the rows and the log.
- * {@link Manifest#read} has looked before whether the file is whole.
+ * An open backup. Read the root key, the rows and the log in that order. {@link Manifest#read} has already checked that the
+ * file is complete.
  */
 public final class BackupFile implements AutoCloseable {
     private static final byte[] TITLE = "ferrohsm-backup 1\n".getBytes(US_ASCII);
@@ -60,7 +60,7 @@ public final class BackupFile implements AutoCloseable {
      */
     public record Written(UUID id, BackupContents contents, byte[] digest) {}
 
-    /** What stands before the segments: the root key under the seal key, and the backup's id. */
+    /** Precedes the segments: the sealed root key, and the backup's id. */
     record Header(byte[] root, UUID id) {
         void write(DataOutputStream out) throws IOException {
             out.write(TITLE);

@@ -23,7 +23,7 @@ final class SealedInput extends InputStream {
         this.key = key;
     }
 
-    /** One segment as it stands in the file, with its kind. */
+    /** One stored segment, with its kind. */
     record Segment(int kind, byte[] sealed) {
         /** The next one; DATA_INVALID if there is something else. */
         static Segment read(DataInputStream in) throws IOException {

@@ -93,7 +93,7 @@ public final class Engines {
         return random.get();
     }
 
-    /** How every source fares, in the order of their declaration. Loads those that nothing has needed yet. */
+    /** The status of every engine, in declaration order. Loads those that have not been used yet. */
     public List<EngineStatus> status() {
         List<EngineStatus> all = new ArrayList<>();
         sources.values().forEach(source -> all.add(source.status()));

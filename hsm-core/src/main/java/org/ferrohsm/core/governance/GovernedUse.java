@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * spent, or a request opened, before anything leaves.
  */
 public final class GovernedUse implements Lease {
-    /** What stands before the data in their digest. */
+    /** Precedes the data in its digest. */
     public static final String DATA = "ferrohsm-approval-data-v1";
 
     private final Governance governance;

@@ -58,7 +58,7 @@ public record SavedUse(
                         result);
     }
 
-    /** The same use by {@code asker}, with the key that has been opened anew. */
+    /** The same use by {@code asker}, with the reopened key. */
     public GovernedUse by(Governance governance, UUID token, Asker asker, HsmObject opened, Given given) {
         Deed deed = new Deed(token, asker, action, operation, opened, null, mechanism, parameters, null, given, false);
         return new GovernedUse(governance, deed, data);

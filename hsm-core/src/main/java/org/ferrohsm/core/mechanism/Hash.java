@@ -136,7 +136,7 @@ public enum Hash {
         return mechanism;
     }
 
-    /** The DER that stands before the digest in a DigestInfo (RFC 8017 section 9.2, note 1). */
+    /** The DER that precedes the digest in a DigestInfo (RFC 8017 section 9.2, note 1). */
     public byte[] digestInfoPrefix() {
         return HexFormat.of().parseHex(digestInfo);
     }

@@ -26,8 +26,8 @@ public interface KeyCodec {
     byte[] publicKeyInfo(AttributeSet attributes);
 
     /**
-     * CKA_EC_POINT of a private key, which has no such attribute by the specification; empty if none follows. Programs that know a
-     * key pair by it would otherwise look for a public key with the same CKA_ID, and find another's where keys have none.
+     * CKA_EC_POINT of a private key, or empty if it has none. The specification does not define it there, but without it
+     * programs search for a public key by CKA_ID, and find the wrong one if ids are empty.
      */
     default byte[] publicPoint(AttributeSet privateKey) {
         return new byte[0];

@@ -108,7 +108,7 @@ public final class HsmObject implements OpenedKey, AutoCloseable {
         return attributes.number(Cka.CKA_CLASS, -1);
     }
 
-    /** CKA_KEY_TYPE, or -1 if this is no key. */
+    /** CKA_KEY_TYPE, or -1 if this is not a key. */
     public long keyType() {
         return attributes.number(Cka.CKA_KEY_TYPE, -1);
     }

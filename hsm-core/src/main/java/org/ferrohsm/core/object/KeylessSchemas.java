@@ -28,7 +28,7 @@ import org.ferrohsm.core.ck.Ckm;
 import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.ck.Ckt;
 
-/** The attribute tables of objects that are no keys, PKCS#11 3.2 sections 4.4 to 4.6 and 4.11 to 4.15, as data. */
+/** The attribute tables of objects other than keys (PKCS#11 3.2 sections 4.4 to 4.6 and 4.11 to 4.15). */
 final class KeylessSchemas {
     private static final AttributeRule PUBLIC_BY_DEFAULT = flag(Cka.CKA_PRIVATE, false, COPY_CHANGEABLE);
     private static final AttributeRule PRIVATE_BY_DEFAULT = flag(Cka.CKA_PRIVATE, true, COPY_CHANGEABLE);
@@ -117,7 +117,7 @@ final class KeylessSchemas {
         return row(type, ULONG, AttributeValue.of(Ckt.CKT_TRUST_UNKNOWN), CHANGEABLE);
     }
 
-    /** Every schema of objects that are no keys, and that a caller can make. */
+    /** The schemas of those that a caller can create. */
     static List<ObjectSchema> all() {
         return List.of(
                 ObjectSchema.of(Cko.CKO_DATA, ObjectSchema.NO_TYPE, STORAGE, DATA),

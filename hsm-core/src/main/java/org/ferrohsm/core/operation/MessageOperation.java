@@ -34,7 +34,7 @@ public final class MessageOperation extends Operation {
         return call;
     }
 
-    /** The key's handle: each message opens the key anew. */
+    /** The key's handle: each message opens the key again. */
     public long key() {
         return key;
     }

@@ -13,6 +13,6 @@ public enum GcmIv {
     GIVEN,
     /** The token makes it and writes it over the zeros. */
     WRITTEN,
-    /** The token makes it, and it stands behind the ciphertext and its tag. */
+    /** The token generates it, and appends it after the ciphertext and tag. */
     APPENDED
 }

@@ -11,9 +11,8 @@ import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.secret.SecretBytes;
 
 /**
- * What stands in a seal key's file: {@code ferrohsm-seal-key-v1:}, then base64 of the key's 32 bytes and 8 bytes of
- * checksum (HMAC-SHA256 of
- * {@code ferrohsm-seal-key-v1:} under the key, cut), then a newline.
+ * The text of a seal key file: {@code ferrohsm-seal-key-v1:}, base64 of the key's 32 bytes and an 8-byte checksum, and a
+ * newline. The checksum is a truncated HMAC-SHA256 of that prefix under the key.
  */
 final class SealKeyText {
     /** Length in bytes, newline included. */

@@ -73,9 +73,7 @@ public final class AuditService {
         return entries(log.open(seq, false)).iterator();
     }
 
-    /**
-     * Where the log's verification key lies, null if it is not in its folder: the auditor may have taken it away.
-     */
+    /** The file with the log's verification key, or null if the auditor has taken it away. */
     public @Nullable Path keyFile() {
         return log.keyFile().orElse(null);
     }

@@ -187,7 +187,7 @@ public final class Gate {
                 : new Asker(session.access().actor(), client.purpose(), session.handle(), client.requester());
     }
 
-    /** Who asks for something outside a session. */
+    /** The requester of an action outside a session. */
     public static Asker asker(Application application) {
         return new Asker(application.caller().actor(), application.purpose(), null);
     }
@@ -196,7 +196,7 @@ public final class Gate {
         return Fault.FUNCTION_REJECTED.because("the key has policy tags, and no policy is in force for its token");
     }
 
-    /** Refuses what {@link #admit} refuses, without a use: for what will use the key later, each time admitted anew. */
+    /** Makes the checks of {@link #admit} without counting a use. Each later use must still be admitted. */
     void check(Session session, AuditAction action, HsmObject key, long mechanism, long usage) {
         if (!key.attributes().flag(usage)) {
             throw refuse(

@@ -90,7 +90,7 @@ final class MessageFlow {
         return type.cast(message);
     }
 
-    /** Opens a message with the key, which is admitted anew; {@code message} has the message's own parameters. */
+    /** Starts a message, admitting the key again. {@code message} has the message's own parameters. */
     <O extends Operation> O admitted(
             Session session,
             OperationKind kind,

@@ -235,7 +235,7 @@ public final class ObjectService {
         return session.access().find(template);
     }
 
-    /** What kind of value an attribute has, for doors that read values in their callers' layout. */
+    /** The type of an attribute's value, for interfaces that decode their callers' memory layout. */
     public ValueKind kind(long attribute) {
         return resolver.kind(attribute);
     }

@@ -30,8 +30,8 @@ import org.ferrohsm.core.session.AwaitedCall.Completed;
 import org.ferrohsm.core.session.Session;
 
 /**
- * Calls that wait for approval and outlive their session (PKCS#11 3.2 sections 5.21.2 and 5.21.3). Their results lie in
- * the store under the token key, which takes a login to open, until the request that they wait for is over.
+ * Calls that wait for approval and outlive their session (PKCS#11 3.2 sections 5.21.2 and 5.21.3). Their results are stored
+ * under the token key until the request ends, so reading them needs a login.
  */
 public final class SavedCalls {
     private final Governance governance;

@@ -106,7 +106,7 @@ public final class SessionService {
         login(session, userType, "", pin);
     }
 
-    /** The same for who has a PIN by {@code name} (C_LoginUser), which may stand before the PIN too: {@code alice:1234}. */
+    /** Logs in a named user (C_LoginUser). The name can also precede the PIN: {@code alice:1234}. */
     public void login(Session session, long userType, String name, SecretBytes pin) {
         if (userType == Cku.CKU_CONTEXT_SPECIFIC) {
             loginForOperation(session, pin);
@@ -239,7 +239,7 @@ public final class SessionService {
                 carrier(session, token, AuditAction.PIN_REMOVE, "take the PIN away from " + holder, holder));
     }
 
-    /** Who has a PIN by name, and where it stands. */
+    /** The named users, with the state of each PIN. */
     public Map<Holder, PinState> users(Session session) {
 
         Map<Holder, PinState> users = admin.pinStates(token(session), quota(session));

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param number how often the token was initialised before
  */
 public record Initialisation(Profile profile, long number) {
-    /** What stands in no stored byte: a token made before there were profiles, and initialised once. */
+    /** The default for tokens that predate profiles and were initialised once. It is never stored. */
     static final Initialisation FIRST = new Initialisation(Profile.DEFAULT, 0);
 
     Initialisation next(Profile wanted) {

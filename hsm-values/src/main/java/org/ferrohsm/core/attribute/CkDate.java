@@ -8,7 +8,7 @@ import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeParseException;
 import java.util.Optional;
 
-/** A CK_DATE: eight ASCII digits. Empty or all zeros, as some programs leave it, it is no date. */
+/** A CK_DATE: eight ASCII digits. Empty or all zeros means that no date is set. */
 public final class CkDate {
     private static final String ZEROS = "00000000";
 

@@ -177,7 +177,7 @@ public enum ConfigKey {
         this.meaning = meaning;
     }
 
-    /** As it stands in the file. */
+    /** The name in the configuration file. */
     public String key() {
         return key;
     }

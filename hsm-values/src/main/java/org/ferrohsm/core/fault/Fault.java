@@ -5,8 +5,8 @@ package org.ferrohsm.core.fault;
 import java.util.UUID;
 
 /**
- * Everything that can go wrong, each thing once. The names are those of the PKCS#11 return values (PKCS#11 3.2 section
- * 5.1) because that is the vocabulary of the field; each door has a total map from here to what its callers understand.
+ * Everything that can go wrong. The names are those of the PKCS#11 return values (PKCS#11 3.2 section 5.1); each interface
+ * maps all of them to its own errors.
  */
 public enum Fault {
     HOST_MEMORY,

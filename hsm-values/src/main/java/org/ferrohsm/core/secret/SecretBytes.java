@@ -69,7 +69,7 @@ public final class SecretBytes implements AutoCloseable {
         return use(SecretBytes::copyOf);
     }
 
-    /** A copy of what comes after an ASCII {@code prefix}; empty if something else stands there. */
+    /** A copy of the bytes after an ASCII {@code prefix}; empty if they do not start with it. */
     public Optional<SecretBytes> after(String prefix) {
         byte[] first = prefix.getBytes(StandardCharsets.US_ASCII);
         return use(mine -> mine.length >= first.length && Arrays.equals(mine, 0, first.length, first, 0, first.length)
@@ -77,7 +77,7 @@ public final class SecretBytes implements AutoCloseable {
                 : Optional.empty());
     }
 
-    /** Whether an ASCII {@code end} stands in them, after at least one byte and none that {@code before} refuses. */
+    /** Whether the bytes start with at least one that {@code before} accepts, followed by the ASCII {@code end}. */
     public boolean beginsWith(IntPredicate before, char end) {
         return use(mine -> {
             int length = 0;

@@ -17,8 +17,8 @@ import org.ferrohsm.core.ck.Ckm;
 import org.ferrohsm.jca.token.TokenSource;
 
 /**
- * RSA with PKCS#1 v1.5 over SHA-512/224 and SHA-512/256, for which PKCS#11 has no mechanisms: the message, which is no
- * secret, is hashed here, and the token signs the DigestInfo (RFC 8017 section 9.2).
+ * RSA with PKCS#1 v1.5 over SHA-512/224 and SHA-512/256, for which PKCS#11 has no mechanisms. The message is hashed here,
+ * and the token signs the DigestInfo (RFC 8017 section 9.2).
  */
 public final class TruncatedHashSignature extends SignatureSpi {
     private final MessageDigest digest;

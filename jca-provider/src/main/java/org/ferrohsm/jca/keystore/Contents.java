@@ -20,8 +20,8 @@ import org.ferrohsm.jca.key.OpaqueKey;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The entries of a key store: the token's, with the changes that the next {@code store} will make. Aliases are read anew when
- * they are listed, and when one is not known; what stands under an alias is read from the token each time.
+ * The entries of a key store: the token's, plus the changes that the next {@code store} will make. Aliases are reloaded when
+ * they are listed or one is unknown. An entry is read from the token each time.
  */
 final class Contents {
     private final StoreLogin login;

@@ -66,7 +66,7 @@ final class EntryWriter {
         }
     }
 
-    /** Destroys an object, and the public half of the last private key of a pair. One that is gone already is no failure. */
+    /** Destroys an object and, with the last private key of a pair, its public key. Ignores objects that are already gone. */
     void destroy(Item item) {
         token.call(session -> {
             destroyAll(session, Template.builder().put(Cka.CKA_UNIQUE_ID, item.uniqueId()));

@@ -56,7 +56,7 @@ final class GivenPin implements AutoCloseable {
         return digest;
     }
 
-    /** Whether a name stands before the PIN. */
+    /** Whether a user name precedes the PIN. */
     boolean isNamed() {
         return named;
     }

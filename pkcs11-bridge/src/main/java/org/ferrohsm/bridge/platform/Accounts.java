@@ -17,12 +17,12 @@ public final class Accounts {
         return libc.user();
     }
 
-    /** The number of a user, empty if there is none of this name. */
+    /** A user's id, or empty if the name is unknown. */
     public synchronized OptionalLong user(String name) {
         return number(libc.userNamed(LibC.bytes(name)));
     }
 
-    /** The number of a group, empty if there is none of this name. */
+    /** A group's id, or empty if the name is unknown. */
     public synchronized OptionalLong group(String name) {
         return number(libc.groupNamed(LibC.bytes(name)));
     }

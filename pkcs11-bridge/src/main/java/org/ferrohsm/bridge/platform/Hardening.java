@@ -9,8 +9,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Keeps what this process has in memory out of swap, core files and debuggers. A collector moves what lies in a Java heap,
- * so that no single key could be locked: all of the process's memory is (docs/adr/0005).
+ * Keeps this process's memory out of swap, core files and debuggers. It locks all of it, because the garbage collector moves
+ * keys around (docs/adr/0005).
  */
 public final class Hardening {
     private static final int CAP_IPC_LOCK = 14;

@@ -25,7 +25,7 @@ import org.ferrohsm.wire.Protocol;
 final class Connection implements Runnable {
     /** How long a client may take for its introduction, and for a frame that it has begun. */
     private static final int PATIENCE_SECONDS = 30;
-    /** The most that one read waits before the clock is looked at. */
+    /** How long a read blocks before the deadline is checked. */
     private static final int TICK_SECONDS = 5;
 
     /** What all connections share. */
@@ -95,7 +95,7 @@ final class Connection implements Runnable {
         return peer.pid();
     }
 
-    /** Whether somebody else than {@code uid} is served. */
+    /** Whether the client is a user other than {@code uid}. */
     boolean isOfAnother(long uid) {
         return peer.uid() != uid;
     }
@@ -132,7 +132,7 @@ final class Connection implements Runnable {
         return answer;
     }
 
-    /** Lets the call that is running end and be answered, and no other begin. */
+    /** Finishes the current call and accepts no more. */
     void stop() {
         stream.stop();
     }
@@ -142,7 +142,7 @@ final class Connection implements Runnable {
         stream.abort();
     }
 
-    /** Frees its place, after or instead of {@link #run}. */
+    /** Releases the connection's quota, after or instead of {@link #run}. */
     void close() {
         user.disconnect();
         stream.close();

@@ -50,34 +50,32 @@ public final class Daemon {
     private final Map<String, String> environment;
     private final ServerLog log;
     /** The socket of a private daemon, null for any other. */
-    private final @Nullable Path alone;
+    private final @Nullable Path privateSocket;
 
     private final LibC libc = LibC.load();
     private final ServiceManager manager;
 
-    private Daemon(Map<String, String> environment, @Nullable Path alone) {
+    private Daemon(Map<String, String> environment, @Nullable Path privateSocket) {
         this.environment = environment;
-        this.alone = alone;
+        this.privateSocket = privateSocket;
         this.log = new ServerLog(environment, System.err);
         this.manager = new ServiceManager(libc, environment);
     }
 
-    /**
-     * Runs the daemon. {@code --private SOCKET}, which is for the library alone: on descriptor 3, as long as somebody needs it.
-     */
+    /** Runs the daemon. Only the library uses {@code --private SOCKET}, which serves descriptor 3 until the daemon is idle. */
     public static void main(String[] arguments) {
         Map<String, String> environment = new HashMap<>(System.getenv());
-        Path alone = null;
-        String question = "";
+        Path privateSocket = null;
+        String action = "";
         for (int i = 0; i < arguments.length; i++) {
             String variable = OPTIONS.get(arguments[i]);
             if (arguments[i].equals("--help") || arguments[i].equals("-h")) {
                 System.out.print(HELP);
                 return;
             } else if (arguments[i].equals("--stop") || arguments[i].equals("--status")) {
-                question = arguments[i];
+                action = arguments[i];
             } else if (arguments[i].equals("--private") && i + 1 < arguments.length) {
-                alone = Path.of(arguments[++i]);
+                privateSocket = Path.of(arguments[++i]);
             } else if (variable != null && i + 1 < arguments.length) {
                 environment.put(variable, arguments[++i]);
             } else {
@@ -88,7 +86,7 @@ public final class Daemon {
             }
         }
         try {
-            switch (question) {
+            switch (action) {
                 case "--stop" -> {
                     int ended = new PrivateDaemons().stop(HsmConfig.load(environment));
                     System.out.println(
@@ -100,11 +98,11 @@ public final class Daemon {
                 }
                 case "--status" ->
                     new StatusReport(environment, new PrivateDaemons()).lines().forEach(System.out::println);
-                default -> new Daemon(environment, alone).run();
+                default -> new Daemon(environment, privateSocket).run();
             }
         } catch (IOException | HsmException e) {
-            // By these words the library knows that Java could start (pkcs11-native/src/daemonlog.c).
-            end(FAILED, System.err, (alone == null ? "" : "cannot serve: ") + e.getMessage());
+            // This prefix tells the library that Java could start (pkcs11-native/src/daemonlog.c).
+            end(FAILED, System.err, (privateSocket == null ? "" : "cannot serve: ") + e.getMessage());
         }
     }
 
@@ -118,24 +116,26 @@ public final class Daemon {
         List<String> refused = new Hardening(libc).apply();
         HsmConfig config = HsmConfig.load(environment);
         CountDownLatch closed = new CountDownLatch(1);
-        PrivateDaemon life = null;
-        try (HsmHost host = alone == null ? HsmHost.start(config, log::say, System::nanoTime) : HsmHost.open(config);
+        PrivateDaemon privateDaemon = null;
+        try (HsmHost host = privateSocket == null
+                        ? HsmHost.start(config, log::say, System::nanoTime)
+                        : HsmHost.open(config);
                 UnixListener listener = listener(config)) {
             Runtime.getRuntime().addShutdownHook(new Thread(() -> finish(listener, closed), "shutdown"));
             Users users = new Users(
-                    alone == null ? config.daemon() : config.daemon().forOneUser(),
+                    privateSocket == null ? config.daemon() : config.daemon().forOneUser(),
                     new SubordinateIds(Path.of("/etc/subuid"), new Accounts(libc))::owner,
                     System::nanoTime);
             Connection.Surroundings around = Connection.Surroundings.of(
                     host, users, DebugLog.ofDaemon(environment, System.err), log, System::nanoTime);
-            if (alone != null) {
+            if (privateSocket != null) {
                 String starter = environment.getOrDefault("FERROHSM_STARTED_BY", "its user");
-                life = new PrivateDaemon(alone, config, starter, log);
-                serveOne(life, config, host.runtime(), listener, around);
+                privateDaemon = new PrivateDaemon(privateSocket, config, starter, log);
+                servePrivately(privateDaemon, config, host.runtime(), listener, around);
                 return;
             }
             Server server = new Server(listener, new Accounts(libc), config.daemon(), around);
-            // First: who reads that it serves may send a SIGHUP, which ends a process that does not expect it.
+            // Before announcing readiness, because an unhandled SIGHUP would end the process.
             boolean reloads = HangUp.on(() -> reload(server));
             refused.forEach(log::say);
             log.say("serving " + config.store() + " at " + listener);
@@ -146,8 +146,8 @@ public final class Daemon {
             watchSeals(host);
             server.run();
         } finally {
-            if (life != null) {
-                life.leave();
+            if (privateDaemon != null) {
+                privateDaemon.leave();
             }
             closed.countDown();
         }
@@ -171,16 +171,17 @@ public final class Daemon {
         }
     }
 
-    /** Nobody but the user and root is served, whatever the configuration says of the machine's daemon. */
-    private void serveOne(
-            PrivateDaemon life,
+    /** A private daemon serves only its user and root, regardless of daemon.allow. */
+    private void servePrivately(
+            PrivateDaemon privateDaemon,
             HsmConfig config,
             HsmRuntime runtime,
             UnixListener listener,
             Connection.Surroundings around) {
         DaemonSettings settings = config.daemon().forOneUser();
-        Server server = new Server(listener, new Accounts(libc), settings, around, life::isCurrent, UnixStream::peer);
-        life.watch(server, runtime, listener);
+        Server server =
+                new Server(listener, new Accounts(libc), settings, around, privateDaemon::isCurrent, UnixStream::peer);
+        privateDaemon.watch(server, runtime, listener);
         WarmUp warmUp = new WarmUp(runtime, around);
         if (config.daemon().lingerSeconds() > 0) {
             warmUp.start();
@@ -190,7 +191,7 @@ public final class Daemon {
     }
 
     private UnixListener listener(HsmConfig config) throws IOException {
-        OptionalInt given = alone != null ? OptionalInt.of(INHERITED) : manager.socket();
+        OptionalInt given = privateSocket != null ? OptionalInt.of(INHERITED) : manager.socket();
         return given.isPresent()
                 ? UnixListener.inherited(libc, given.getAsInt())
                 : UnixListener.bind(libc, config.daemon().socket());
@@ -200,7 +201,7 @@ public final class Daemon {
         try {
             manager.notify("RELOADING=1\nMONOTONIC_USEC=" + TimeUnit.NANOSECONDS.toMicros(System.nanoTime()));
             change(server);
-            // Also where nothing has changed: systemd holds every later reload back until it hears this.
+            // Even after a failed reload: systemd blocks later ones until it gets this.
             manager.notify("READY=1");
         } catch (IOException e) {
             log.detail(String.valueOf(e.getMessage()));

@@ -12,11 +12,11 @@ import org.ferrohsm.core.quota.Quota;
 import org.ferrohsm.wire.Protocol;
 
 /**
- * The frames of one connection (docs/spec/wire.md, "Daemon"). A frame's length is believed only as far as its bytes have
- * come: memory grows with what was sent, not with what was announced.
+ * The daemon's side of the framing (docs/spec/wire.md, "Daemon"). An announced length is not trusted: the buffer grows only
+ * as bytes arrive.
  */
 final class Frames {
-    /** No longer message is read. */
+    /** Longer messages are rejected. */
     static final int LONGEST = 64 << 20;
 
     private static final int HEADER = 12;
@@ -24,7 +24,7 @@ final class Frames {
     private static final int FIRST_CAPACITY = 16 << 10;
     private static final int KEPT_CAPACITY = 256 << 10;
 
-    /** How often the socket is looked at before the thread sleeps: some tens of microseconds, and waking takes longer. */
+    /** How often the socket is polled before the thread blocks. That takes a few tens of microseconds, less than waking up. */
     private static final int LOOKS = 48;
 
     private static final int LONGEST_PAUSE = 63;
@@ -44,7 +44,7 @@ final class Frames {
     private int length;
     private int used = HEADER;
 
-    /** For how many requests nothing is looked at after looking was in vain, and how many of them are left. */
+    /** After polling in vain: for how many requests it is skipped, and how many of those are left. */
     private int pause;
 
     private int pauseLeft;
@@ -110,7 +110,7 @@ final class Frames {
         return true;
     }
 
-    /** Whether the next request has begun to come before it is worth while to sleep. */
+    /** Polls briefly, and returns whether the next request has started to arrive. */
     private boolean comesAtOnce() {
         if (pauseLeft > 0) {
             pauseLeft--;
@@ -127,7 +127,7 @@ final class Frames {
         return false;
     }
 
-    /** What was read last, from 0 on, and where the answer goes. */
+    /** The last request, starting at 0. The answer overwrites it. */
     ByteBuffer message() {
         return message;
     }
@@ -152,7 +152,7 @@ final class Frames {
         wipe();
     }
 
-    /** Overwrites request and answer, and gives back what an unusually long one took. */
+    /** Wipes the request and the answer, and shrinks an unusually large buffer. */
     private void wipe() {
         overwrite();
         used = HEADER;

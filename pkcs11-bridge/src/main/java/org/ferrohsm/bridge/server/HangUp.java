@@ -12,7 +12,7 @@ import java.lang.reflect.Proxy;
 final class HangUp {
     private HangUp() {}
 
-    /** Runs {@code action} on a thread of the JVM's at each SIGHUP; false if this JVM cannot tell. */
+    /** Runs {@code action} on a JVM thread at each SIGHUP; false if this JVM does not support that. */
     static boolean on(Runnable action) {
         try {
             Class<?> signal = Class.forName("sun.misc.Signal");

@@ -20,31 +20,31 @@ import org.ferrohsm.core.boot.HsmRuntime;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What makes a daemon a private one: the library has started it for one user, whose programs find it by the name of its
- * socket, and it ends when they no longer need it (pkcs11-native/src/privatedaemon.c).
+ * The lifetime of a daemon that the library has started for one user (pkcs11-native/src/privatedaemon.c). Programs find it
+ * by the name of its socket, and it exits when they no longer need it.
  */
 final class PrivateDaemon {
     static final String LOG = ".log";
     static final String STATE = ".state";
     static final String STARTING = ".starting";
-    /** What it says first, before its starter. */
+    /** Its first log message, followed by the program that started it. */
     static final String SERVING = "serving, started by ";
 
     private static final String SOCKET = ".sock";
 
-    /** In which a program that has connected opens its first session. */
+    /** The time that a connected program gets to open its first session. */
     private static final double LEAST_SECONDS = 10;
 
-    /** Without its starter nobody can find a store in memory again, and its children look for it at once. */
+    /** Only the starter and its children can reach a store in memory, so there is no point in lingering. */
     private static final double MEMORY_SECONDS = 5;
 
-    private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
-    private static final long RARE_LOOK_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
+    private static final long SLOW_POLL_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final Path socket;
     private final double linger;
     private final ServerLog log;
-    /** The files that it works with, as they are at its start. */
+    /** The identities of its files when it started. */
     private final Map<Path, Object> files = new HashMap<>();
 
     private final Object ownLog;
@@ -53,7 +53,7 @@ final class PrivateDaemon {
     private String published = "";
     private volatile boolean current = true;
 
-    /** The daemon of this socket, which {@code starter} has started, when it has opened its store. */
+    /** Marks the daemon as ready. Call it once the store is open. */
     PrivateDaemon(Path socket, HsmConfig config, String starter, ServerLog log) throws IOException {
         this.socket = socket;
         this.linger = config.storeFile().isPresent() ? config.daemon().lingerSeconds() : MEMORY_SECONDS;
@@ -78,8 +78,8 @@ final class PrivateDaemon {
     }
 
     /**
-     * Whether it still is what a new client looks for. After a new store, a restored backup or another version of the product it
-     * is not, gives up its name for a daemon that is, and ends with its last session.
+     * Whether new clients should still use this daemon. If its store or the product has been replaced, it releases its
+     * socket for a new daemon, and exits after its last session.
      */
     boolean isCurrent() {
         if (current) {
@@ -103,9 +103,9 @@ final class PrivateDaemon {
                 () -> {
                     double since = uptime();
                     boolean served = false;
-                    while (uptime() - since < patience(server, served)) {
-                        LockSupport.parkNanos(linger < LEAST_SECONDS ? LOOK_NANOS : RARE_LOOK_NANOS);
-                        // Most programs come and go between two looks.
+                    while (uptime() - since < idleTimeout(server, served)) {
+                        LockSupport.parkNanos(linger < LEAST_SECONDS ? POLL_NANOS : SLOW_POLL_NANOS);
+                        // Most programs come and go between two polls.
                         boolean called = server.pollCalled();
                         boolean needed = runtime.hasSessions() || server.hasGuests();
                         served |= called;
@@ -115,7 +115,7 @@ final class PrivateDaemon {
                         publish(new PrivateDaemonState(
                                 configuration,
                                 server.clients(),
-                                needed ? 0 : (long) Math.ceil(since + patience(server, served))));
+                                needed ? 0 : (long) Math.ceil(since + idleTimeout(server, served))));
                     }
                     removeSocket();
                     listener.stop();
@@ -138,12 +138,14 @@ final class PrivateDaemon {
         }
     }
 
-    private double patience(Server server, boolean served) {
+    private double idleTimeout(Server server, boolean served) {
         double wanted = current ? linger : 0;
         return served && server.isEmpty() ? wanted : Math.max(wanted, LEAST_SECONDS);
     }
 
-    /** Takes its files away, when its store is closed: as long as there is a log, it has not ended. */
+    /**
+     * Removes its files. Call it after the store is closed, because others treat the daemon as running while its log exists.
+     */
     synchronized void leave() {
         removeSocket();
         if (ownLog.equals(identity(beside(socket, LOG)))) {
@@ -153,7 +155,7 @@ final class PrivateDaemon {
         delete(Objects.requireNonNull(socket.getParent()));
     }
 
-    /** The socket is another daemon's where that has taken the name over. */
+    /** Leaves the socket alone if another daemon has taken over the name. */
     private void removeSocket() {
         if (Objects.equals(files.get(socket), identity(socket))) {
             delete(socket);
@@ -183,7 +185,7 @@ final class PrivateDaemon {
         }
     }
 
-    /** Seconds since the machine has started, also those that it slept. */
+    /** Seconds since boot, including time spent suspended. */
     static double uptime() {
         try {
             return Double.parseDouble(Files.readString(Path.of("/proc/uptime")).split(" ", 2)[0]);

@@ -46,7 +46,7 @@ public final class PrivateDaemons {
         return logs(config).stream().filter(log -> log.process() != 0).toList();
     }
 
-    /** What those have said for the store of {@code config} that could not start. */
+    /** The logs of daemons that failed to start for the store of {@code config}. */
     List<Log> failures(HsmConfig config) {
         return logs(config).stream()
                 .filter(log -> log.process() == 0 && !log.serves())
@@ -65,7 +65,7 @@ public final class PrivateDaemons {
         return running.size();
     }
 
-    /** By its log: in a container without an init the process may stay in the table when it has ended. */
+    /** Watches the log, because in a container without an init the process may remain as a zombie. */
     private static void await(Log daemon) {
         long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(MOST_SECONDS);
         while (read(daemon.log())

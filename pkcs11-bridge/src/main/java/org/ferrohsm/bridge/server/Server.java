@@ -26,10 +26,10 @@ import org.jspecify.annotations.Nullable;
 /** Accepts connections and gives each a thread. */
 final class Server {
     private static final long FULL_PAUSE = TimeUnit.MILLISECONDS.toNanos(100);
-    /** In which calls that are running when the server stops may end. */
+    /** How long running calls get to finish when the server stops. */
     private static final int GRACE_SECONDS = 20;
 
-    /** Connections of users who may not connect: how many are waited for at once, and for how long. */
+    /** How many refused connections are drained at once, and for how long. */
     private static final int STRANGERS = 64;
 
     private static final int STRANGER_SECONDS = 5;
@@ -46,7 +46,7 @@ final class Server {
     private final Accounts accounts;
     private final Connection.Surroundings around;
     private final Set<Connection> connections = ConcurrentHashMap.newKeySet();
-    /** Keeps threads for clients to come: who connects waits for theirs. */
+    /** Reuses threads, because a new client would have to wait for one to be created. */
     private final ExecutorService threads = Executors.newCachedThreadPool(task -> {
         Thread thread = new Thread(task, "client");
         thread.setDaemon(true);
@@ -64,7 +64,7 @@ final class Server {
         this(listener, accounts, settings, around, () -> true, UnixStream::peer);
     }
 
-    /** The same, for a daemon that asks {@code open} for each new client whether it still takes one. */
+    /** The same, asking {@code open} before it accepts each client. */
     Server(
             UnixListener listener,
             Accounts accounts,
@@ -81,7 +81,7 @@ final class Server {
         this.terms = new Terms(settings, new AllowList(settings.allow(), settings.officers(), accounts));
     }
 
-    /** Other terms for those who connect from now on. */
+    /** Applies new settings to future connections. */
     void change(DaemonSettings settings) {
         terms = new Terms(settings, new AllowList(settings.allow(), settings.officers(), accounts));
     }
@@ -159,7 +159,7 @@ final class Server {
         }
     }
 
-    /** Reads what the client says first, so that it finds a clean end: a connection that breaks means a daemon in trouble. */
+    /** Drains the client's first bytes, so that it sees a clean close. A reset would suggest that the daemon has failed. */
     private void turnAway(UnixStream stream) {
         if (!strangers.tryAcquire()) {
             stream.close();
@@ -223,7 +223,7 @@ final class Server {
         notifyAll();
     }
 
-    /** Descriptors that ran out come back when clients leave. */
+    /** Running out of descriptors is temporary: they are freed as clients leave. */
     private @Nullable UnixStream accept() {
         while (true) {
             try {

@@ -6,7 +6,7 @@ import java.io.PrintStream;
 import java.util.Map;
 import org.ferrohsm.core.text.Printable;
 
-/** What the daemon says on its standard error, a line each. */
+/** The daemon's log, on standard error. */
 final class ServerLog {
     private final PrintStream stream;
     private final boolean detailed;
@@ -21,7 +21,7 @@ final class ServerLog {
         stream.println("ferrohsm: " + Printable.line(text));
     }
 
-    /** Only where FERROHSM_DEBUG is set: what clients can cause as often as they like. */
+    /** Logs only with FERROHSM_DEBUG, for events that clients can trigger at will. */
     void detail(String text) {
         if (detailed) {
             say(text);

@@ -28,7 +28,7 @@ final class StatusReport {
         this.daemons = daemons;
     }
 
-    /** All of it, a line each; the first says where. */
+    /** The report. Its first line says where the tokens are. */
     List<String> lines() {
         List<String> lines = new ArrayList<>();
         lines.add("PKCS#11 programs find the tokens " + place());

@@ -64,7 +64,7 @@ record Layout(String struct, List<Field> fields) {
             this(kind, name, length, List.of(), "");
         }
 
-        /** The same field of a struct that lies inside another under that name. */
+        /** This field, when its struct is the member {@code outer} of another. */
         Field in(String outer) {
             return new Field(
                     kind, outer + "." + name, length.isEmpty() ? "" : outer + "." + length, nested, nestedStruct);

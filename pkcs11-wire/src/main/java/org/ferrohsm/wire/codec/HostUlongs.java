@@ -9,8 +9,8 @@ import org.ferrohsm.core.attribute.AttributeValue;
 import org.ferrohsm.core.ck.Cka;
 
 /**
- * Attributes that are a CK_ULONG in the specification and bytes on the wire, because p11-kit does not know them: they
- * travel as they lie in the memory of a little-endian host (docs/spec/wire.md, "Attributes").
+ * Attributes that are a CK_ULONG in the specification but bytes on the wire, because p11-kit does not know them. They are
+ * sent in little-endian order (docs/spec/wire.md, "Attributes").
  */
 final class HostUlongs {
     private static final Set<Long> TYPES = Set.of(

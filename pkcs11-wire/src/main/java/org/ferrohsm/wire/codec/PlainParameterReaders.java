@@ -11,7 +11,7 @@ import org.ferrohsm.core.mechanism.parameter.OtherKeyParameters;
 import org.ferrohsm.core.mechanism.parameter.RawParameters;
 import org.ferrohsm.wire.ParameterLayout;
 
-/** Parameters that are no struct. */
+/** Parameters that are not structs. */
 final class PlainParameterReaders {
     static final Map<ParameterLayout, ParameterReader> ALL = Map.of(
             ParameterLayout.BYTES, in -> raw(in.blockOrEmpty()),

@@ -9,7 +9,7 @@ import org.ferrohsm.core.mechanism.parameter.OtherKeyParameters;
 import org.ferrohsm.core.mechanism.parameter.RawParameters;
 import org.ferrohsm.wire.ParameterLayout;
 
-/** Parameters that are no struct. */
+/** Parameters that are not structs. */
 final class PlainParameterWriters {
     static final Map<ParameterLayout, ParameterWriter> ALL = Map.of(
             ParameterLayout.BYTES, ParameterWriter.of(RawParameters.class, (p, out) -> out.block(p.bytes())),

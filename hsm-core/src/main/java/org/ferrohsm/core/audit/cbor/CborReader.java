@@ -19,7 +19,7 @@ public final class CborReader {
     /** The longest input, in bytes. */
     public static final int MAX_LENGTH = 1 << 15;
 
-    /** How many maps may lie inside one another. */
+    /** How deeply maps may be nested. */
     public static final int MAX_DEPTH = 4;
 
     private final byte[] input;

@@ -6,7 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import org.ferrohsm.core.seal.HostJce;
 
-/** SHA-256 with a purpose before the bytes, so that no digest of one thing stands for another's. */
+/** SHA-256 with a domain separator, so that digests of different things cannot be confused. */
 public final class Digests {
     private Digests() {}
 

@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import org.ferrohsm.core.ck.Cka;
 
-/** What a rule can be about. The names stand in policies and in what approvers sign: none is ever renamed. */
+/** The operations that a rule can cover. Policies and signed requests contain these names, so they must never change. */
 public enum GovernedOperation {
     SIGN,
     VERIFY,
@@ -35,9 +35,9 @@ public enum GovernedOperation {
     PEOPLE,
     /** A use by the way of an emergency, or a restored backup, is looked at afterwards by those who should have approved it. */
     REVIEW,
-    /** A PIN is changed or set anew. Decided by the policy's own quorum where its administration says so. */
+    /** A PIN is changed or reset. The administration quorum decides, if the policy says so. */
     PIN,
-    /** The token is initialised anew, with another profile perhaps. Decided as {@link #PIN} is. */
+    /** The token is reinitialised, possibly with another profile. Decided like {@link #PIN}. */
     INITIALISE,
     /** The token is written to a backup. Decided as {@link #PIN} is. */
     BACKUP,

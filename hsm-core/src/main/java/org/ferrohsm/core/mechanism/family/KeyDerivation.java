@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * 800-56C section 4.1.
  */
 final class KeyDerivation {
-    /** The functions of SP 800-56C: the counter stands in front of the secret. */
+    /** The functions of SP 800-56C, where the counter precedes the secret. */
     private static final Map<Long, Hash> COUNTER_FIRST = Map.of(
             Ckd.CKD_SHA1_KDF_SP800, Hash.SHA1,
             Ckd.CKD_SHA224_KDF_SP800, Hash.SHA224,

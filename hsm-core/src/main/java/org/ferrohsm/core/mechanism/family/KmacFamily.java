@@ -59,7 +59,7 @@ final class KmacFamily implements MechanismFamily {
                 length);
     }
 
-    /** Its length takes part in the MAC, and so is no cut. */
+    /** The output length is an input to KMAC, so a shorter MAC is not a truncated one. */
     private record Function(KMAC mac, int length) implements MacFunction {
         Function(KMAC mac, SecretBytes key, int length) {
             this(mac, length);

@@ -20,7 +20,7 @@ import org.ferrohsm.core.object.HsmObject;
 final class MlDsaKeys {
     static final int SEED_LENGTH = 32;
 
-    /** Where the hash of the public key stands in an expanded private key (FIPS 204 section 7.2), and its length. */
+    /** The offset of the public key's hash in an expanded private key (FIPS 204 section 7.2), and its length. */
     private static final int HASH_AT = 64;
 
     private static final int HASH_LENGTH = 64;

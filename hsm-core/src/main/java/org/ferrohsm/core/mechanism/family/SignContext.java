@@ -49,7 +49,7 @@ record SignContext(boolean deterministic, @Nullable PreHash preHash, byte[] cont
         return of(parameters.hedge(), PreHash.ofMechanism(parameters.hash()), parameters.context());
     }
 
-    /** What stands before the message or its digest. */
+    /** The bytes that precede the message or its digest. */
     byte[] prefix() {
         byte[] oid = preHash == null ? new byte[0] : preHash.oid();
         byte[] prefix = new byte[2 + context.length + oid.length];

@@ -104,7 +104,7 @@ final class SimpleDerivationFamily implements MechanismFamily {
                         .use(last -> cut(template, keyType, Bytes.joined(first, last), 0, first.length)));
     }
 
-    /** The first bytes of {@code material}, in which the base key's own lie from {@code from} on. */
+    /** The first bytes of {@code material}, which contains the base key's bytes at offset {@code from}. */
     private static NewKey cut(Template template, long keyType, byte[] material, int from, int count) {
         int length = DerivedKey.length(template, keyType, material.length);
         if (length < from + Math.min(count, MIN_SECRET)) {

@@ -4,7 +4,7 @@ package org.ferrohsm.core.mechanism.parameter;
 
 import java.util.List;
 
-/** Parameters that name further keys by their handles. Who knows the handles puts the keys in before a family sees them. */
+/** Parameters that refer to other keys by handle. The service resolves the handles before a mechanism sees them. */
 public interface KeyedParameters extends MechanismParameters {
     /** The handles, in the order of the fields. */
     List<Long> keyHandles();

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: The FerroHSM authors
 // SPDX-License-Identifier: Apache-2.0
-/** Mechanism parameters as typed values, already checked for shape by the door that read them. */
+/** Mechanism parameters as typed values. The interface that decoded them has checked their structure. */
 @NullMarked
 package org.ferrohsm.core.mechanism.parameter;
 
