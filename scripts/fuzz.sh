@@ -29,6 +29,7 @@ seals      hsm-core/src/test/fuzz/seals          org.ferrohsm.core.seal.provider
 note       hsm-core/src/test/fuzz/note           org.ferrohsm.core.tlog.NoteFuzzTest
 policy     hsm-core/src/test/fuzz/policy         org.ferrohsm.core.governance.policy.PolicyFuzzTest
 approval   hsm-core/src/test/fuzz/approval       org.ferrohsm.core.governance.approval.ApprovalFuzzTest
+jwt        hsm-core/src/test/fuzz/jwt            org.ferrohsm.core.issuer.JwtFuzzTest
 '
 classes="pkcs11-bridge/target/test-classes:pkcs11-bridge/target/classes:hsm-core/target/test-classes:$(
     cat pkcs11-bridge/target/fuzz-classpath 2>/dev/null):admin-cli/target/test-classes:admin-cli/target/classes"
