@@ -16,6 +16,11 @@
   <dependencies>
     <dependency>
       <groupId>org.ferrohsm</groupId>
+      <artifactId>token-store</artifactId>
+      <type>test-jar</type>
+    </dependency>
+    <dependency>
+      <groupId>org.ferrohsm</groupId>
       <artifactId>hsm-core</artifactId>
       <type>test-jar</type>
     </dependency>

@@ -20,7 +20,7 @@ public final class ChildJvm {
     private static final String NATIVE = "ferrohsm.native.dir";
     /** Java opens every jar to look for services. Jars from the repository stay out, unless the product or JUnit needs them. */
     private static final String OTHER_LIBRARIES =
-            "(?!.*/(target|ferrohsm|bouncycastle|cryptools|xerial|postgresql|slf4j|fasterxml|junit|opentest4j)/).*\\.jar";
+            "(?!.*/(target|ferrohsm|bouncycastle|cryptools|xerial|postgresql|slf4j|fasterxml|picocli|junit|opentest4j)/).*\\.jar";
 
     private static final String CLASS_PATH = Stream.of(
                     System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"))
