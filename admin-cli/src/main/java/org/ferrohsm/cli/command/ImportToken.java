@@ -40,6 +40,7 @@ abstract class ImportToken extends ImportVerb {
                             target -> (target.info().flags() & Ckf.CKF_USER_PIN_INITIALIZED) != 0)
                     .map(target -> hsm.login(target, Cku.CKU_USER, userPin));
             return copy(
+                    hsm,
                     source,
                     rules,
                     session,

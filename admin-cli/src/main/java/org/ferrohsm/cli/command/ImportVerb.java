@@ -15,6 +15,7 @@ import org.ferrohsm.cli.output.CliException;
 import org.ferrohsm.cli.output.ExitCode;
 import org.ferrohsm.cli.source.SourceObject;
 import org.ferrohsm.client.Session;
+import org.ferrohsm.core.admin.KeyOperations;
 import org.ferrohsm.core.ck.Cku;
 import org.ferrohsm.core.secret.SecretBytes;
 import org.jspecify.annotations.Nullable;
@@ -58,19 +59,22 @@ abstract class ImportVerb extends Verb {
                 SecretBytes userPin = userPin()) {
             Token target = TokenChoice.of(token, hsm.tokens());
             Session session = hsm.login(target, Cku.CKU_USER, userPin);
-            return copy(source, hsm.admin().tokens().profile(target.slot()), Optional.of(session), () -> session);
+            return copy(hsm, source, hsm.admin().tokens().profile(target.slot()), Optional.of(session), () -> session);
         }
     }
 
     /** {@code create} is called if there is no {@code existing} session and something is to be stored. */
     final ExitCode copy(
-            List<SourceObject> source, String profile, Optional<Session> existing, Supplier<Session> create) {
+            Hsm hsm, List<SourceObject> source, String profile, Optional<Session> existing, Supplier<Session> create) {
         List<ObjectImport> objects = tryOut(source, profile);
         Set<Long> matched = new HashSet<>();
         existing.ifPresent(target -> objects.forEach(object -> object.findIn(target, matched)));
         boolean blocked = !partial && objects.stream().anyMatch(ObjectImport::isRefused);
         if (!dryRun && !blocked) {
-            store(objects, existing.orElseGet(create));
+            store(
+                    objects.stream().filter(ObjectImport::isReady).toList(),
+                    hsm.admin().keys(),
+                    existing.orElseGet(create));
         }
         return report(objects, blocked);
     }
@@ -85,11 +89,12 @@ abstract class ImportVerb extends Verb {
         }
     }
 
-    private void store(List<ObjectImport> objects, Session target) {
+    private void store(List<ObjectImport> objects, KeyOperations keys, Session target) {
         try (ProgressBar bar = new ProgressBar(invocation, "objects")) {
-            for (int i = 0; i < objects.size(); i++) {
-                objects.get(i).storeIn(target);
-                bar.at(i + 1L, objects.size());
+            for (int from = 0; from < objects.size(); from += KeyOperations.MAX_IMPORTED) {
+                int to = Math.min(objects.size(), from + KeyOperations.MAX_IMPORTED);
+                ObjectImport.storeAll(objects.subList(from, to), keys, target);
+                bar.at(to, objects.size());
             }
         }
     }

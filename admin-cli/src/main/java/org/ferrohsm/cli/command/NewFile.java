@@ -26,7 +26,6 @@ import org.ferrohsm.core.audit.DurableFiles;
 
 /** Writes a file that was not there before: whole, or not at all. */
 final class NewFile {
-    private static final long LITTLE = 1 << 16;
 
     /** Writes the content as text. */
     @FunctionalInterface
@@ -71,7 +70,7 @@ final class NewFile {
                 }
                 Files.move(part, file);
             } catch (IOException | UncheckedIOException e) {
-                if (isFull(part)) {
+                if (DurableFiles.isDiskFull(part)) {
                     throw full(file);
                 }
                 throw e;
@@ -105,11 +104,5 @@ final class NewFile {
         return new CliException(
                 ExitCode.STORE_FULL,
                 "the disk of " + file + " is full, and nothing was written: make room, or choose another disk");
-    }
-
-    /** The operating system says it in the words of its own language. */
-    private static boolean isFull(Path file) throws IOException {
-        Path folder = file.toAbsolutePath().getParent();
-        return folder != null && Files.getFileStore(folder).getUsableSpace() < LITTLE;
     }
 }

@@ -12,6 +12,7 @@ import org.ferrohsm.cli.output.ExitCode;
 import org.ferrohsm.cli.source.SourceObject;
 import org.ferrohsm.cli.source.SourceObject.Result;
 import org.ferrohsm.client.Session;
+import org.ferrohsm.core.admin.KeyOperations;
 import org.ferrohsm.core.attribute.Template;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.fault.HsmException;
@@ -50,20 +51,42 @@ final class ObjectImport {
         }
     }
 
-    void storeIn(Session token) {
-        if (!is(Result.READY)) {
-            return;
-        }
+    /** Stores objects in one transaction. If the token refuses that, they are stored one by one, so that the report names the culprit. */
+    static void storeAll(List<ObjectImport> batch, KeyOperations keys, Session token) {
         try {
-            token.create(object.template().toBuilder().put(Cka.CKA_TOKEN, true).build());
+            keys.importObjects(
+                    token.handle(), batch.stream().map(ObjectImport::template).toList());
+            batch.forEach(each -> each.object = each.object.with(Result.IMPORTED));
+        } catch (HsmException e) {
+            rethrowStoreFailure(e);
+            batch.forEach(each -> each.storeIn(token));
+        }
+    }
+
+    private void storeIn(Session token) {
+        try {
+            token.create(template());
             object = object.with(Result.IMPORTED);
         } catch (HsmException e) {
-            // The store's failure says nothing about this object, and would repeat for all the others.
-            if (ExitCode.of(e.fault()) == ExitCode.DAMAGED) {
-                throw e;
-            }
+            rethrowStoreFailure(e);
             object = object.refused(String.valueOf(e.getMessage()));
         }
+    }
+
+    /** The store's failure says nothing about an object, and would repeat for all the others. */
+    private static void rethrowStoreFailure(HsmException e) {
+        ExitCode exit = ExitCode.of(e.fault());
+        if (exit == ExitCode.DAMAGED || exit == ExitCode.STORE_FULL) {
+            throw e.fault().because(e.getMessage() + ". Then repeat the import: it adds only what is missing", e);
+        }
+    }
+
+    private Template template() {
+        return object.template().toBuilder().put(Cka.CKA_TOKEN, true).build();
+    }
+
+    boolean isReady() {
+        return is(Result.READY);
     }
 
     private boolean is(Result result) {

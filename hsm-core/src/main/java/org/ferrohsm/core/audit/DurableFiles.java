@@ -13,9 +13,13 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
+import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.core.fault.HsmException;
 
 /** Writes evidence so that it survives a power failure. */
 public final class DurableFiles {
+    private static final long LITTLE_SPACE = 1 << 16;
+
     private DurableFiles() {}
 
     /** Flushes a file or folder to the disk, and the entry for it in its own folder. */
@@ -49,6 +53,27 @@ public final class DurableFiles {
                 file,
                 Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
                 PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+    }
+
+    /** Whether a file's disk is full. An IOException says so only in the system's language. Ask before removing a partial file. */
+    public static boolean isDiskFull(Path file) {
+        try {
+            return Files.getFileStore(folderOf(file)).getUsableSpace() < LITTLE_SPACE;
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    /** What a failure to write a file means: a full disk, or else {@code otherwise}. */
+    public static HsmException failure(Path file, HsmException otherwise) {
+        return isDiskFull(file)
+                ? Fault.DEVICE_MEMORY.because("the disk of " + file + " is full: make room, and try again", otherwise)
+                : otherwise;
+    }
+
+    /** Removes what a failed write has left, without hiding that failure behind another one. */
+    public static void discard(Path file) {
+        file.toFile().delete();
     }
 
     private static Path folderOf(Path path) {

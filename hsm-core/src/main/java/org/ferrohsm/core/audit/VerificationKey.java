@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.channels.Channels;
+import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -120,9 +121,16 @@ public final class VerificationKey implements AutoCloseable {
             DurableFiles.sync(file);
             return file;
         } catch (IOException e) {
-            throw Fault.DEVICE_ERROR.because(
-                    "cannot write the audit verification key " + file + ": set audit.key.folder to a writable folder",
-                    e);
+            HsmException failure = DurableFiles.failure(
+                    file,
+                    Fault.DEVICE_ERROR.because(
+                            "cannot write the audit verification key " + file
+                                    + ": set audit.key.folder to a writable folder",
+                            e));
+            if (!(e instanceof FileAlreadyExistsException)) {
+                DurableFiles.discard(file);
+            }
+            throw failure;
         } finally {
             Arrays.fill(content, (byte) 0);
         }

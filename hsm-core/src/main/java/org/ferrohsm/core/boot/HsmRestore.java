@@ -119,23 +119,32 @@ public final class HsmRestore {
         }
     }
 
-    /** Writes the log up to the backup to a file. */
+    /** Writes the log up to the backup to a file. An interrupted restore may have left the same file. */
     private Path keep(LastStates log, List<Path> written) {
         Path folder = config.evidenceFolder();
         Path file = folder.resolve("audit-" + log.claimedLog() + ".export");
+        Path part = folder.resolve(file.getFileName() + ".part");
         try {
             Files.createDirectories(folder);
-            try (Writer out = Channels.newWriter(DurableFiles.create(file), UTF_8)) {
-                written.add(file);
+            Files.deleteIfExists(part);
+            try (Writer out = Channels.newWriter(DurableFiles.create(part), UTF_8)) {
                 AuditExport.write(log, out);
+            }
+            if (Files.notExists(file) || Files.mismatch(part, file) >= 0) {
+                DurableFiles.sync(part);
+                written.add(Files.move(part, file));
             }
             DurableFiles.sync(file);
             return file;
-        } catch (IOException e) {
-            throw Fault.ARGUMENTS_BAD.because(
-                    "cannot write the backup's audit log to " + file + " (" + e
-                            + "): move the existing file away, or set audit.anchor.folder to another folder",
-                    e);
+        } catch (IOException | UncheckedIOException e) {
+            throw DurableFiles.failure(
+                    file,
+                    Fault.ARGUMENTS_BAD.because(
+                            "cannot write the backup's audit log to " + file + " (" + e
+                                    + "): move the existing file away, or set audit.anchor.folder to another folder",
+                            e));
+        } finally {
+            DurableFiles.discard(part);
         }
     }
 

@@ -11,15 +11,13 @@ import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
 import java.util.List;
-import java.util.Set;
 import java.util.UUID;
 import java.util.function.Supplier;
 import org.ferrohsm.core.audit.AuditSource;
 import org.ferrohsm.core.audit.Checkpoints;
+import org.ferrohsm.core.audit.DurableFiles;
 import org.ferrohsm.core.audit.StoreSource;
 import org.ferrohsm.core.backup.BackupContents;
 import org.ferrohsm.core.backup.BackupFile;
@@ -88,26 +86,24 @@ public final class BackupService {
         Path part = target.resolveSibling(target.getFileName() + ".part");
         try {
             Files.deleteIfExists(part);
-            try {
-                write(application, part, progress);
-                Files.move(part, target);
-            } finally {
-                Files.deleteIfExists(part);
-            }
+            write(application, part, progress);
+            Files.move(part, target);
+            DurableFiles.sync(target);
         } catch (IOException | UncheckedIOException e) {
-            throw Fault.ARGUMENTS_BAD.because(
-                    "cannot write the backup " + file + " (" + e.getMessage()
-                            + "): choose a new file in a writable folder with enough free space",
-                    e);
+            throw DurableFiles.failure(
+                    file,
+                    Fault.ARGUMENTS_BAD.because(
+                            "cannot write the backup " + file + " (" + e.getMessage()
+                                    + "): choose a new file in a writable folder with enough free space",
+                            e));
+        } finally {
+            DurableFiles.discard(part);
         }
         return Manifest.read(target, (done, total) -> {});
     }
 
     private void write(Application application, Path part, Progress progress) throws IOException {
-        try (FileChannel channel = FileChannel.open(
-                part,
-                Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
-                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")))) {
+        try (FileChannel channel = DurableFiles.create(part)) {
             write(application, channel, progress);
             channel.force(true);
         }

@@ -147,6 +147,19 @@ public final class ObjectKeeper {
         return handles;
     }
 
+    /** Stores created objects in one transaction, with a record for each. */
+    void storeEach(Session session, List<HsmObject> objects) {
+        for (HsmObject object : objects) {
+            if (!object.onToken()) {
+                throw Fault.TEMPLATE_INCONSISTENT.because("an imported object needs CKA_TOKEN = true");
+            }
+            session.application().quota().requireSize(object.footprint());
+        }
+        TokenAccess access = session.access();
+        access.writer()
+                .insertEach(access.keys(), object -> event(session, AuditAction.OBJECT_CREATE, -1, object), objects);
+    }
+
     /** Puts an object's next version in place of {@code before}. */
     void replace(Session session, HsmObject before, HsmObject next) {
         requireSize(session, next);

@@ -5,6 +5,7 @@ package org.ferrohsm.core.service;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
+import org.ferrohsm.core.admin.KeyOperations;
 import org.ferrohsm.core.attribute.AttributeSet;
 import org.ferrohsm.core.attribute.AttributeValue;
 import org.ferrohsm.core.attribute.Template;
@@ -55,6 +56,25 @@ public final class ObjectService {
 
     /** Creates an object from its attributes. */
     public long create(Session session, Template template) {
+        return keeper.keepAll(session, AuditAction.OBJECT_CREATE, -1, build(session, template))[0];
+    }
+
+    /** Creates stored objects, all or none. */
+    public void createAll(Session session, List<Template> templates) {
+        keeper.requireWritable(session, true, true);
+        if (templates.isEmpty() || templates.size() > KeyOperations.MAX_IMPORTED) {
+            throw Fault.ARGUMENTS_BAD.because("import 1 to " + KeyOperations.MAX_IMPORTED + " objects at once");
+        }
+        List<HsmObject> objects = new ArrayList<>();
+        try {
+            templates.forEach(template -> objects.add(build(session, template)));
+            keeper.storeEach(session, objects);
+        } finally {
+            objects.forEach(HsmObject::close);
+        }
+    }
+
+    private HsmObject build(Session session, Template template) {
         ObjectSchema schema = resolver.schemaOf(template);
         Policy policy = session.access().policy();
         ObjectDraft draft = resolver.resolve(
@@ -64,7 +84,7 @@ public final class ObjectService {
         NewKey parts = isKey
                 ? mechanisms.codec(schema.type()).complete(schema.objectClass(), draft.attributes(), draft.secrets())
                 : new NewKey(draft.attributes(), draft.secrets());
-        return keeper.keepAll(session, AuditAction.OBJECT_CREATE, -1, keeper.build(parts))[0];
+        return keeper.build(parts);
     }
 
     /** Copies an object, with the template's changes. */

@@ -74,6 +74,19 @@ public final class ObjectWriter {
         return event.token(keys.token()).stateRoot(stateRoot.added(tx, keys.token(), rows));
     }
 
+    /** Adds objects, all or none, with a record for each. */
+    public void insertEach(TokenKeys keys, Function<HsmObject, AuditEvent.Builder> event, List<HsmObject> objects) {
+        ObjectRow[] rows = sealed(keys, objects.toArray(HsmObject[]::new));
+        store.write(tx -> {
+            List<AuditEvent> records = new ArrayList<>();
+            for (int i = 0; i < rows.length; i++) {
+                records.add(insert(tx, keys, event.apply(objects.get(i)), new ObjectRow[] {rows[i]})
+                        .build());
+            }
+            return audit.append(tx, records);
+        });
+    }
+
     private ObjectRow[] sealed(TokenKeys keys, HsmObject... objects) {
         ObjectRow[] rows = new ObjectRow[objects.length];
         for (int i = 0; i < objects.length; i++) {

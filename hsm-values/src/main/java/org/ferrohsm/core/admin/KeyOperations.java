@@ -10,6 +10,9 @@ import org.ferrohsm.core.service.KeyPairHandles;
 
 /** What PKCS#11 has no function for: importing a key file, policy tags, and the SO's decisions about users' keys. */
 public interface KeyOperations {
+    /** How many objects {@link #importObjects} accepts at once. */
+    int MAX_IMPORTED = 256;
+
     /** A key that was created under older rules; {@code kind} names what its owner should know. */
     record Concern(Template key, String kind) {}
 
@@ -66,6 +69,9 @@ public interface KeyOperations {
 
     /** Stores a private key, given as unencrypted PKCS#8, and its public key. */
     KeyPairHandles importPair(long session, SecretBytes pkcs8, Template publicKey, Template privateKey);
+
+    /** C_CreateObject for stored objects, all or none, in one transaction. Each gets its own audit record. */
+    void importObjects(long session, List<Template> objects);
 
     /** Replaces a key's policy tags. */
     void tag(long session, long key, String tags);

@@ -57,12 +57,8 @@ enum Step {
             case CHANGE -> state.put("public signer", state.remove("public draft"));
             case PIN_CHANGE -> state.put("pin", Operations.NEW_PIN);
             case ROTATE -> List.of("private signer", "public signer").forEach(name -> rotate(state, name));
-            case IMPORT -> {
-                for (int i = 1; i <= IMPORTED; i++) {
-                    stages.add(new TreeMap<>(state));
-                    state.put("secret aes" + i, "active " + ANY);
-                }
-            }
+            case IMPORT ->
+                IntStream.rangeClosed(1, IMPORTED).forEach(i -> state.put("secret aes" + i, "active " + ANY));
             case DESTROY -> state.remove("private signer@1");
             case ROTATION_JOB -> {
                 IntStream.range(1, IMPORTED).forEach(i -> rotate(state, "secret aes" + i));

@@ -19,6 +19,11 @@ record LocalKeys(LocalAdministration hsm) implements KeyOperations {
     }
 
     @Override
+    public void importObjects(long session, List<Template> objects) {
+        hsm.runtime().objects().createAll(hsm.session(session), objects);
+    }
+
+    @Override
     public void tag(long session, long key, String tags) {
         hsm.runtime().objects().retag(hsm.session(session), key, tags);
     }
