@@ -22,6 +22,7 @@ class KeyLifecycleTest extends CliTest {
                 "k@1",
                 run("key rotate k --reason yearly").at("/replaced/0/label").asText());
         run("key archive k@1");
+        assertEquals(4, run("job start verify").get("examined").asInt());
         assertEquals(List.of("k", "k"), run("key list").findValuesAsText("label"));
         assertEquals("retired", run("key recall k@1").get("state").asText());
         run("key trash k@1");
@@ -38,5 +39,26 @@ class KeyLifecycleTest extends CliTest {
                 String.join(" ", records.findValuesAsText("to")));
         assertEquals("yearly", records.findValue("reason").asText());
         operator.succeeds("audit", "verify");
+    }
+
+    @Test
+    void the_record_of_a_destruction_names_the_oldest_backup_with_the_key_also_after_a_restore() {
+        operator.makesToken("t");
+        for (String name : List.of("a", "b", "c")) {
+            operator.makesKey("aes:256", name);
+            operator.succeeds("backup", "create", folder.resolve(name).toString());
+        }
+        List<String> backups = operator.records("--operation", "BACKUP").findValuesAsText("backup");
+        operator.environment().put("FERROHSM_STORE", "sqlite:" + folder.resolve("restored.db"));
+        operator.succeeds("backup", "restore", folder.resolve("c").toString());
+        operator.makesKey("aes:256", "unsaved");
+        List.of("suspend a", "trash a", "purge a --yes", "destroy b --yes", "destroy c --yes", "destroy unsaved --yes")
+                .forEach(line -> run("key " + line));
+        assertEquals(3, backups.size());
+        assertEquals(
+                backups,
+                operator.records("--operation", "OBJECT_DESTROY").findValuesAsText("oldest-backup").stream()
+                        .map(text -> text.replaceFirst(" of .*", ""))
+                        .toList());
     }
 }

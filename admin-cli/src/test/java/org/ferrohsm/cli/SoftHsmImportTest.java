@@ -12,14 +12,24 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import org.ferrohsm.cli.output.ExitCode;
 import org.ferrohsm.client.Cryptoki;
+import org.ferrohsm.client.Session;
+import org.ferrohsm.core.attribute.AttributeValue;
+import org.ferrohsm.core.attribute.Template;
 import org.ferrohsm.core.boot.HsmConfig;
+import org.ferrohsm.core.ck.Cka;
+import org.ferrohsm.core.ck.Ckk;
+import org.ferrohsm.core.ck.Ckm;
+import org.ferrohsm.core.ck.Cko;
+import org.ferrohsm.core.mechanism.MechanismCall;
 import org.ferrohsm.core.secret.SecretBytes;
 import org.ferrohsm.embedded.LocalCryptoki;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -113,6 +123,50 @@ class SoftHsmImportTest extends CliTest {
                             Optional.of("compat"));
         }
         assertEquals(OBJECTS, count(imports(), "imported"));
+    }
+
+    /** Debian's SoftHSM2 lacks this backend. Version 2.7 wrote the database, in which one more key was destroyed, and made the signature. */
+    @Test
+    void a_token_in_a_database_keeps_its_keys_and_their_restrictions() {
+        assertEquals(
+                4,
+                count(
+                        operator.succeeds(
+                                "import softhsm src/test/resources/softhsm-db --pin env:PIN --so-pin env:SO_PIN --json"
+                                        .split(" ")),
+                        "imported"));
+        try (Cryptoki tokens = new LocalCryptoki(HsmConfig.load(operator.environment()), "test")) {
+            assertEquals("database", tokens.tokenInfo(0).label());
+            Session session = tokens.open(0);
+            session.login(SecretBytes.adopt(Operator.PIN.getBytes(StandardCharsets.US_ASCII)));
+            session.signInit(
+                    MechanismCall.of(Ckm.CKM_EDDSA),
+                    session.search(Template.builder()
+                            .put(Cka.CKA_CLASS, Cko.CKO_PRIVATE_KEY)
+                            .build())[0]);
+            assertEquals(
+                    "65MabEsovVBGNtPJpknFL1R6m0Hidj0ZKFGIzM2qAtYU8IpBDRx+bzLBWaR7SiDNyyXajQ5CgzvPqyQZoT0zCQ==",
+                    Base64.getEncoder().encodeToString(session.sign("hello".getBytes(StandardCharsets.US_ASCII))));
+            assertEquals(
+                    AttributeValue.ofMechanisms(Ckm.CKM_AES_CBC, Ckm.CKM_AES_CBC_PAD),
+                    read(session, "cbc", Cka.CKA_ALLOWED_MECHANISMS));
+            assertEquals(
+                    AttributeValue.of(Template.builder()
+                            .put(Cka.CKA_LABEL, "inner")
+                            .put(Cka.CKA_KEY_TYPE, Ckk.CKK_AES)
+                            .put(Cka.CKA_SENSITIVE, true)
+                            .build()),
+                    read(session, "kek", Cka.CKA_UNWRAP_TEMPLATE));
+        }
+    }
+
+    private static @Nullable AttributeValue read(Session session, String label, long type) {
+        return session.read(
+                        session.search(Template.builder()
+                                .put(Cka.CKA_LABEL, label)
+                                .build())[0],
+                        type)
+                .get(type);
     }
 
     private Operator.Outcome imports(String... options) {

@@ -180,7 +180,13 @@ class ArchitectureTest {
 
     @Test
     void each_library_has_its_room() {
-        confine("java.sql..", "org.ferrohsm.cli.nss..", "org.ferrohsm.store.sqlite..", "org.ferrohsm.store.postgres..");
+        confine(
+                "java.sql..",
+                "org.ferrohsm.cli.nss..",
+                "org.ferrohsm.cli.softhsm..",
+                "org.ferrohsm.cli.source..",
+                "org.ferrohsm.store.sqlite..",
+                "org.ferrohsm.store.postgres..");
         confine("org.postgresql..", "org.ferrohsm.store.postgres..");
         confine("org.sqlite..", "org.ferrohsm.store.sqlite..");
         confine("picocli..", "org.ferrohsm.cli..");

@@ -7,6 +7,6 @@ import picocli.CommandLine.Command;
 /** The noun. */
 @Command(
         name = "job",
-        description = "rotates, archives and purges all keys that are due",
+        description = "rotates, archives and purges all keys that are due, or verifies all objects",
         synopsisSubcommandLabel = "VERB")
 public final class JobCommand {}

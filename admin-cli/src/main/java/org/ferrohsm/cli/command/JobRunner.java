@@ -24,7 +24,8 @@ final class JobRunner {
             while (job.state() == JobState.OPEN) {
                 long began = System.nanoTime();
                 JobStep step = keys.stepJob(session, job.id());
-                step.skipped().forEach(why -> invocation.remark(PlainText.line("Skipped " + why)));
+                String prefix = open.order().kind().isCheck() ? "Damaged " : "Skipped ";
+                step.skipped().forEach(why -> invocation.remark(PlainText.line(prefix + why)));
                 job = step.job();
                 bar.at(job.examined(), job.total());
                 if (gentle && job.state() == JobState.OPEN) {
@@ -36,6 +37,9 @@ final class JobRunner {
         if (job.state() != JobState.DONE) {
             return ExitCode.CANCELLED;
         }
-        return job.skipped() == 0 ? ExitCode.OK : ExitCode.REFUSED;
+        if (job.skipped() == 0) {
+            return ExitCode.OK;
+        }
+        return job.order().kind().isCheck() ? ExitCode.DAMAGED : ExitCode.REFUSED;
     }
 }

@@ -54,7 +54,8 @@ abstract class JobVerb extends Verb {
                 .output()
                 .statement(
                         "Job " + job.id() + " is " + name(job.state()) + ". Objects examined: " + job.examined()
-                                + " of " + job.total() + ". Keys changed: " + job.changed() + ", skipped: "
+                                + " of " + job.total() + ". Keys changed: " + job.changed()
+                                + (job.order().kind().isCheck() ? ", damaged: " : ", skipped: ")
                                 + job.skipped() + ".",
                         fields(job));
     }
@@ -84,7 +85,8 @@ abstract class JobVerb extends Verb {
     static final class Start extends JobVerb {
         @Parameters(
                 paramLabel = "KIND",
-                description = "rotate (active keys), archive (retired), trash (archived) or purge (trashed)")
+                description =
+                        "rotate (active keys), archive (retired), trash (archived), purge (trashed), verify or reindex (all objects)")
         String kind = "";
 
         @Option(
@@ -116,7 +118,8 @@ abstract class JobVerb extends Verb {
                     .filter(each -> name(each).equals(kind))
                     .findFirst()
                     .orElseThrow(() -> new CliException(
-                            ExitCode.USAGE, "the kind of job must be rotate, archive, trash or purge"));
+                            ExitCode.USAGE,
+                            "the kind of job must be rotate, archive, trash, purge, verify or reindex"));
             Optional<Long> millis = Optional.ofNullable(age)
                     .map(text -> TimeText.duration(text)
                             .orElseThrow(() -> new CliException(

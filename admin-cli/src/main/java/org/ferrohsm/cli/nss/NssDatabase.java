@@ -4,28 +4,23 @@ package org.ferrohsm.cli.nss;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.sql.Connection;
-import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Properties;
 import java.util.function.Supplier;
 import org.ferrohsm.cli.output.CliException;
 import org.ferrohsm.cli.output.ExitCode;
 import org.ferrohsm.cli.source.SourceObject;
+import org.ferrohsm.cli.source.SqliteFile;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.secret.SecretBytes;
 
 /** The files {@code key4.db} and {@code cert9.db}. Each row is an object, and column {@code aHEX} is its attribute 0xHEX. */
 public final class NssDatabase {
-    private static final int READ_ONLY = 0x01;
-    private static final int URI_NAME = 0x40;
 
     private NssDatabase() {}
 
@@ -69,17 +64,14 @@ public final class NssDatabase {
 
     /** The rows by their ids, each with its columns that are not NULL. */
     private static Map<String, Map<String, byte[]>> table(Path file, String name) {
-        Properties options = new Properties();
-        options.setProperty("open_mode", Integer.toString(READ_ONLY | URI_NAME));
+
         Map<String, Map<String, byte[]>> rows = new LinkedHashMap<>();
-        try (Connection connection = DriverManager.getConnection("jdbc:sqlite:" + file.toUri(), options);
-                Statement query = connection.createStatement()) {
-            // Only a real table is read: a view could run for ever.
-            if (!query.executeQuery("SELECT 1 FROM sqlite_master WHERE type = 'table' AND name = '" + name + "'")
-                    .next()) {
-                return absent(file, name);
+        try (SqliteFile database = new SqliteFile(file)) {
+            // NSS creates the metadata only when a password is first set.
+            if (name.equals("metaData") && !database.hasTable(name)) {
+                return rows;
             }
-            ResultSet found = query.executeQuery("SELECT * FROM " + name);
+            ResultSet found = database.rows(name, "*");
             while (found.next()) {
                 Map<String, byte[]> row = new HashMap<>();
                 for (int column = 1; column <= found.getMetaData().getColumnCount(); column++) {
@@ -94,13 +86,5 @@ public final class NssDatabase {
         } catch (SQLException e) {
             throw Fault.DATA_INVALID.because("cannot read " + file + " as an NSS database: " + e.getMessage(), e);
         }
-    }
-
-    /** NSS creates the metadata only when a password is first set. */
-    private static Map<String, Map<String, byte[]>> absent(Path file, String table) {
-        if (!table.equals("metaData")) {
-            throw Fault.DATA_INVALID.because(file + " is not an NSS database: it has no table " + table);
-        }
-        return Map.of();
     }
 }

@@ -5,6 +5,7 @@ package org.ferrohsm.cli.softhsm;
 import java.io.IOException;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
@@ -13,6 +14,7 @@ import java.util.HashSet;
 import java.util.Set;
 import org.ferrohsm.core.attribute.AttributeValue;
 import org.ferrohsm.core.attribute.Template;
+import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 
@@ -50,6 +52,40 @@ record ObjectFile(Template attributes, Set<Long> byteStrings) {
         } catch (BufferUnderflowException | ArithmeticException e) {
             throw damaged();
         }
+    }
+
+    /** A template or mechanism list of the database backend, as a 64-bit little-endian machine writes it. Kinds have four bytes there. */
+    static AttributeValue parseColumn(long type, byte[] content) {
+        try {
+            if (type == Cka.CKA_ALLOWED_MECHANISMS) {
+                return packedMechanisms(content);
+            }
+            ByteBuffer in = ByteBuffer.wrap(content).order(ByteOrder.LITTLE_ENDIAN);
+            Template.Builder template = Template.builder();
+            while (in.hasRemaining()) {
+                long inner = in.getLong();
+                int kind = in.getInt();
+                template.put(
+                        inner,
+                        switch (kind) {
+                            case TEMPLATE -> throw damaged();
+                            case MECHANISMS -> packedMechanisms(bytes(in));
+                            default -> value(kind, in);
+                        });
+            }
+            return AttributeValue.of(template.build());
+        } catch (BufferUnderflowException e) {
+            throw damaged();
+        }
+    }
+
+    private static AttributeValue packedMechanisms(byte[] content) {
+        if (content.length % Long.BYTES != 0) {
+            throw damaged();
+        }
+        long[] types = new long[content.length / Long.BYTES];
+        ByteBuffer.wrap(content).order(ByteOrder.LITTLE_ENDIAN).asLongBuffer().get(types);
+        return AttributeValue.ofMechanisms(types);
     }
 
     private static ObjectFile attributes(ByteBuffer in, boolean nested) {

@@ -7,7 +7,10 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.ferrohsm.cli.output.CliException;
@@ -17,7 +20,7 @@ import org.ferrohsm.cli.source.SourceObject;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.secret.SecretBytes;
 
-/** A token's folder: {@code token.object}, and one more file for each object. */
+/** A token's folder: {@code token.object} and one more file for each object, or a {@link TokenDatabase}. */
 public final class SoftHsmToken {
     private static final String TOKEN_FILE = "token.object";
     private static final long LABEL = 0x80005349L;
@@ -25,10 +28,18 @@ public final class SoftHsmToken {
 
     private final Path folder;
     private final ObjectFile header;
+    private final Map<String, Supplier<ObjectFile>> objects = new LinkedHashMap<>();
 
     private SoftHsmToken(Path folder) {
         this.folder = folder;
-        this.header = ObjectFile.read(folder.resolve(TOKEN_FILE));
+        if (Files.exists(folder.resolve(TOKEN_FILE))) {
+            header = ObjectFile.read(folder.resolve(TOKEN_FILE));
+            objectFiles().forEach(file -> objects.put(file.toString(), () -> ObjectFile.read(file)));
+        } else {
+            TokenDatabase database = new TokenDatabase(folder.resolve(TokenDatabase.FILE));
+            header = database.header();
+            objects.putAll(database.objects());
+        }
     }
 
     /** The token in {@code folder}, or the only one in its subfolders. */
@@ -36,7 +47,8 @@ public final class SoftHsmToken {
         List<Path> folders =
                 Stream.concat(Stream.of(folder), list(folder).stream()).toList();
         List<SoftHsmToken> tokens = folders.stream()
-                .filter(each -> Files.exists(each.resolve(TOKEN_FILE)))
+                .filter(each ->
+                        Files.exists(each.resolve(TOKEN_FILE)) || Files.exists(each.resolve(TokenDatabase.FILE)))
                 .map(SoftHsmToken::new)
                 .toList();
         if (tokens.size() == 1) {
@@ -50,11 +62,7 @@ public final class SoftHsmToken {
                                     .map(token -> token.folder + " for " + PlainText.quoted(token.label()))
                                     .collect(Collectors.joining(", ")));
         }
-        if (folders.stream().anyMatch(each -> Files.exists(each.resolve("sqlite3.db")))) {
-            throw new CliException(
-                    ExitCode.UNSUPPORTED,
-                    "this token uses objectstore.backend = db, and only SoftHSM2's file backend can be read: `ferrohsm import pkcs11` copies its extractable keys");
-        }
+
         throw new CliException(
                 ExitCode.NOT_FOUND,
                 folder + " has no SoftHSM2 token that you can read: look for directories.tokendir in softhsm2.conf");
@@ -67,15 +75,17 @@ public final class SoftHsmToken {
     /** Reads all objects. A damaged one is refused, and does not hide the others. */
     public List<SourceObject> objects(SecretBytes userPin) {
         try (TokenKey key = unlock(userPin)) {
-            return objectFiles().stream().map(file -> read(file, key)).toList();
+            return objects.entrySet().stream()
+                    .map(each -> read(each.getKey(), each.getValue(), key))
+                    .toList();
         }
     }
 
-    private static SourceObject read(Path file, TokenKey key) {
+    private static SourceObject read(String origin, Supplier<ObjectFile> object, TokenKey key) {
         try {
-            return SoftHsmObject.read(file.toString(), ObjectFile.read(file), key);
+            return SoftHsmObject.read(origin, object.get(), key);
         } catch (HsmException e) {
-            return SourceObject.unreadable(file.toString(), e);
+            return SourceObject.unreadable(origin, e);
         }
     }
 

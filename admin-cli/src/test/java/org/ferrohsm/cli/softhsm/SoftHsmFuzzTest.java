@@ -35,6 +35,21 @@ class SoftHsmFuzzTest {
     /** What Jazzer calls. */
     public static void fuzzerTestOneInput(byte[] input) {
         reads(input);
+        readsColumn(input);
+    }
+
+    @Test
+    void a_template_of_the_database_is_read_or_refused() throws IOException {
+        Corpus.check("softhsm/column", SoftHsmFuzzTest::readsColumn);
+    }
+
+    private static boolean readsColumn(byte[] input) {
+        try {
+            return ObjectFile.parseColumn(Cka.CKA_UNWRAP_TEMPLATE, input).isTemplate();
+        } catch (HsmException e) {
+            assertNotEquals(Fault.GENERAL_ERROR, e.fault());
+            return false;
+        }
     }
 
     private static boolean reads(byte[] input) {

@@ -19,7 +19,8 @@ public final class Corpus {
     public static void check(String target, Predicate<byte[]> reads) throws IOException {
         Random random = new Random(19);
         int refused = 0;
-        try (DirectoryStream<Path> files = Files.newDirectoryStream(Path.of("src/test/fuzz", target))) {
+        try (DirectoryStream<Path> files =
+                Files.newDirectoryStream(Path.of("src/test/fuzz", target), Files::isRegularFile)) {
             for (Path file : files) {
                 byte[] seed = Files.readAllBytes(file);
                 assertTrue(reads.test(seed) || !file.toString().endsWith(".seed"), file.toString());

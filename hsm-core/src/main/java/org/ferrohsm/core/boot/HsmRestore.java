@@ -37,6 +37,7 @@ import org.ferrohsm.core.governance.ledger.Ledger;
 import org.ferrohsm.core.seal.RootKey;
 import org.ferrohsm.core.seal.SealKeySource;
 import org.ferrohsm.core.seal.rotation.LayeredStore;
+import org.ferrohsm.core.token.BackupHistory;
 import org.ferrohsm.core.token.StateRoot;
 import org.ferrohsm.core.token.Transactions;
 import org.ferrohsm.store.api.Scopes;
@@ -149,6 +150,7 @@ public final class HsmRestore {
     }
 
     private void record(StoreWriter tx, RootKey root, AuditLog audit, Manifest manifest, LastStates states) {
+        BackupHistory.add(tx, manifest.id(), manifest.madeAt().toEpochMilli());
         Ledger ledger = new Ledger(root, audit, new GovernanceTime(clock, nanos, Machine.boot()), random);
         Restoration restoration = new Restoration(ledger, audit, new Ballot(engines), random);
         StateRoot stateRoot = new StateRoot(root, random);

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: The FerroHSM authors
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.boot;
+//IMPORTS
 
 import java.security.SecureRandom;
 import java.time.Clock;
@@ -55,6 +56,8 @@ import org.ferrohsm.core.session.Application;
 import org.ferrohsm.core.session.Caller;
 import org.ferrohsm.core.session.UsedIvs;
 import org.ferrohsm.core.token.KeyStates;
+import org.ferrohsm.core.token.ObjectSealer;
+import org.ferrohsm.core.token.RowCheck;
 import org.ferrohsm.core.token.Slots;
 import org.ferrohsm.core.token.StateRoot;
 import org.ferrohsm.core.token.Transactions;
@@ -114,9 +117,10 @@ public final class HsmRuntime implements AutoCloseable {
         GovernanceTime time = new GovernanceTime(clock, nanos, Machine.boot());
         Ledger ledger = new Ledger(root, audit, time, random);
         Governance governed = new Governance(transactions, directory, ledger, audit, ballot, random, clock);
-        governance = new GovernanceService(governed, mechanisms);
+
         awaited = new AwaitedCalls(governed, System::nanoTime, config.approvalWait());
         gate = new Gate(audit, leases, mechanisms, governed, keyStates, clock);
+        governance = new GovernanceService(governed, mechanisms, gate);
         saved = new SavedCalls(governed, mechanisms, gate, random);
         ObjectKeeper keeper = new ObjectKeeper(gate, mechanisms, engines, keyStates, clock);
         slots = new SlotService(
@@ -133,7 +137,14 @@ public final class HsmRuntime implements AutoCloseable {
         Nonces nonces = new Nonces(new UsedIvs(transactions, root.key(RootLabel.NONCE)), random);
         keys = new KeyService(resolver, mechanisms, keeper, gate, nonces);
         lifecycle = new Lifecycle(
-                gate, governed, audit, keyStates, new Successors(keys, resolver, mechanisms), clock, random);
+                gate,
+                governed,
+                audit,
+                keyStates,
+                new Successors(keys, resolver, mechanisms),
+                new RowCheck(new ObjectSealer(random), stateRoot()),
+                clock,
+                random);
         crypto = new CryptoService(engines, gate, nonces);
         states = new OperationStateService(random);
         messages = new MessageService(gate, nonces);
@@ -146,7 +157,7 @@ public final class HsmRuntime implements AutoCloseable {
                 stateRoot,
                 random,
                 auditing.checkpoints(),
-                StoreConsent.toBackup(governed, audit));
+                StoreConsent.toBackup(governed, audit), clock);
         stagedBackups = new StagedBackups(backups, config.stagingFolder());
         clientServices = new LazyClientServices(() -> ClientServices.of(this, governed, directory, gate, leases, time));
         worker = auditing.startWorker();

@@ -31,9 +31,12 @@ import org.ferrohsm.core.object.PolicyTags;
 import org.ferrohsm.core.object.VersionId;
 import org.ferrohsm.core.policy.StateRules;
 import org.ferrohsm.core.session.Session;
+import org.ferrohsm.core.token.Identities;
+import org.ferrohsm.core.token.RowCheck;
 import org.ferrohsm.core.token.TokenAccess;
 import org.ferrohsm.store.api.ObjectPosition;
 import org.ferrohsm.store.api.StoreException;
+import org.jspecify.annotations.Nullable;
 
 /** The changes of one step of a job. */
 final class JobBatch implements AutoCloseable {
@@ -62,20 +65,42 @@ final class JobBatch implements AutoCloseable {
     JobRow plan(JobRow row) {
         TokenAccess access = session.access();
         List<ObjectPosition> page =
-                access.store().read(tx -> tx.findObjects(access.token(), Map.of(), row.cursor(), MAX_OBJECTS));
+                access.store().read(tx -> tx.findObjects(access.token(), Map.of(), row.cursor(), MAX_OBJECTS + 1));
+        if (hasMoved(row.next(), page)) {
+            return row.rewound();
+        }
         int examined = 0;
-        while (examined < page.size()
+        while (examined < Math.min(page.size(), MAX_OBJECTS)
                 && (kind != JobKind.ROTATE || changes.size() < MAX_ROTATIONS)
                 && examine(page.get(examined).id())) {
             examined++;
         }
-        boolean done = examined == page.size() && examined < MAX_OBJECTS;
+        // Repairs must be committed before the token can be checked as a whole.
+        boolean done = examined == page.size() && (!kind.isCheck() || changes.isEmpty());
+        if (done && kind.isCheck() && job.skipped() + skipped.size() == 0) {
+            try {
+                lifecycle.rows().checkComplete(access);
+            } catch (HsmException e) {
+                skip("token", e);
+            }
+        }
         return row.advanced(
                 done ? JobState.DONE : JobState.OPEN,
                 examined == 0 ? row.cursor() : page.get(examined - 1).position(),
+                examined < page.size() ? page.get(examined).id() : null,
                 examined,
                 changes.size(),
                 skipped.size());
+    }
+
+    /** A copied or restored store gives its objects new positions, which makes the cursor meaningless. */
+    private boolean hasMoved(@Nullable UUID next, List<ObjectPosition> page) {
+        TokenAccess access = session.access();
+        return next != null
+                && (page.isEmpty() || !page.get(0).id().equals(next))
+                && access.store()
+                        .read(tx -> tx.objectVersion(access.token(), next))
+                        .isPresent();
     }
 
     /** Returns false if the object must wait for the next step, because this one already changes a part of it. */
@@ -83,6 +108,10 @@ final class JobBatch implements AutoCloseable {
         String name = "object " + id;
         KeyChange change = new KeyChange(lifecycle, session, "job " + job.id());
         try {
+            if (kind.isCheck()) {
+                lifecycle.rows().check(session.access(), id).ifPresent(row -> addRepair(change, row));
+                return true;
+            }
             HsmObject key = session.access().load(id);
             if (key == null || !isDue(key)) {
                 return true;
@@ -93,17 +122,37 @@ final class JobBatch implements AutoCloseable {
             }
             return changes.stream().noneMatch(change::overlaps) && changes.add(change);
         } catch (HsmException e) {
-            if (e.getCause() instanceof StoreException
-                    || e.fault() == Fault.USER_NOT_LOGGED_IN
-                    || e.fault() == Fault.FUNCTION_CANCELED) {
-                throw e;
-            }
-            skipped.add(name + ": " + e.getMessage());
+            skip(name, e);
             return true;
         } finally {
             if (!changes.contains(change)) {
                 change.close();
             }
+        }
+    }
+
+    private void skip(String name, HsmException e) {
+        if (e.getCause() instanceof StoreException
+                || e.fault() == Fault.USER_NOT_LOGGED_IN
+                || e.fault() == Fault.FUNCTION_CANCELED) {
+            throw e;
+        }
+        skipped.add(name + ": " + e.getMessage());
+    }
+
+    private void addRepair(KeyChange change, RowCheck.Checked row) {
+        if (kind == JobKind.REINDEX && row.repaired().isPresent()) {
+            change.reindex(row.object(), row.repaired().get());
+            changes.add(change);
+            return;
+        }
+        try (HsmObject object = row.object()) {
+            if (row.repaired().isPresent()) {
+                throw Fault.DEVICE_ERROR.because(
+                        "the index of " + Deed.quoted(object) + " is wrong; `ferrohsm job start reindex` repairs it");
+            }
+            // This decrypts the entry that holds the key's state.
+            lifecycle.states().of(session.access().token(), object);
         }
     }
 
@@ -128,9 +177,10 @@ final class JobBatch implements AutoCloseable {
             case ARCHIVE -> status.state() == KeyState.RETIRED;
             case TRASH -> status.state() == KeyState.ARCHIVED;
             case PURGE -> status.state() == KeyState.TRASHED;
+            case VERIFY, REINDEX -> false;
         };
         // Measured from the job's start, so that it does not rotate the versions that it has made.
-        long since = kind == JobKind.ROTATE ? created(key.attributes()) : status.since();
+        long since = kind == JobKind.ROTATE ? created(key) : status.since();
         return fits
                 && since < job.started() - age.get()
                 && (key.holdsSecret() || (kind == JobKind.PURGE && isAlone(key)));
@@ -155,14 +205,17 @@ final class JobBatch implements AutoCloseable {
                     case ARCHIVE -> LifecycleRule.Term.ARCHIVE_AFTER;
                     case TRASH -> LifecycleRule.Term.TRASH_AFTER;
                     case PURGE -> LifecycleRule.Term.PURGE_AFTER;
+                    case VERIFY, REINDEX -> throw new IllegalStateException("a check has no term");
                 });
     }
 
     /** A key of unknown age counts as old. */
-    private static long created(AttributeSet key) {
+    private static long created(HsmObject object) {
+        AttributeSet key = object.attributes();
         return VersionId.of(key)
                 .created()
                 .or(() -> CkDate.of(key.bytes(Cka.CKA_START_DATE)).map(day -> TimeUnit.DAYS.toMillis(day.toEpochDay())))
+                .or(() -> Identities.created(object.id()).filter(time -> key.flag(Cka.CKA_LOCAL)))
                 .orElse(0L);
     }
 

@@ -4,6 +4,7 @@ package org.ferrohsm.core.lifecycle;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import org.ferrohsm.core.access.RowFields;
 import org.ferrohsm.core.admin.KeyOperations.Job;
 import org.ferrohsm.core.admin.KeyOperations.JobKind;
@@ -11,18 +12,25 @@ import org.ferrohsm.core.admin.KeyOperations.JobOrder;
 import org.ferrohsm.core.admin.KeyOperations.JobState;
 import org.ferrohsm.core.audit.RecordFields;
 import org.ferrohsm.core.audit.cbor.CborWriter;
+import org.jspecify.annotations.Nullable;
 
-/** A job as it is stored. {@code cursor} is the position of the last object that it has examined. */
-record JobRow(Job job, long cursor) {
+/** A job as it is stored. {@code cursor} is the position of the last object that it has examined, and {@code next} the object after it. */
+record JobRow(Job job, long cursor, @Nullable UUID next) {
     boolean isFinished() {
         return job.state() == JobState.DONE || job.state() == JobState.CANCELLED;
     }
 
     JobRow in(JobState state) {
-        return advanced(state, cursor, 0, 0, 0);
+        return advanced(state, cursor, next, 0, 0, 0);
     }
 
-    JobRow advanced(JobState state, long position, long examined, long changed, long skipped) {
+    /** Keys that the job has changed are no longer due, so it can safely begin again. */
+    JobRow rewound() {
+        return advanced(job.state(), 0, null, -job.examined(), 0, -job.skipped());
+    }
+
+    JobRow advanced(
+            JobState state, long position, @Nullable UUID following, long examined, long changed, long skipped) {
         long seen = job.examined() + examined;
         // Objects come and go while a job runs.
         long total = state == JobState.DONE ? seen : Math.max(seen, job.total());
@@ -36,7 +44,8 @@ record JobRow(Job job, long cursor) {
                         total,
                         job.changed() + changed,
                         job.skipped() + skipped),
-                position);
+                position,
+                following);
     }
 
     static byte[] encode(List<JobRow> rows) {
@@ -62,6 +71,9 @@ record JobRow(Job job, long cursor) {
         fields.put(9, job.changed());
         fields.put(10, job.skipped());
         fields.put(11, cursor);
+        if (next != null) {
+            fields.put(12, next);
+        }
         return fields;
     }
 
@@ -78,6 +90,7 @@ record JobRow(Job job, long cursor) {
                         fields.number(8),
                         fields.number(9),
                         fields.number(10)),
-                fields.number(11));
+                fields.number(11),
+                fields.optionalUuid(12));
     }
 }

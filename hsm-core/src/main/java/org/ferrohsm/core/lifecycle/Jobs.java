@@ -64,7 +64,7 @@ public final class Jobs {
             }
             Job job = new Job(
                     id, order, JobState.OPEN, lifecycle.clock().millis(), 0, tx.countObjects(access.token()), 0, 0);
-            rows.add(new JobRow(job, 0));
+            rows.add(new JobRow(job, 0, null));
             save(tx, rows);
             record(tx, job);
             return job;
@@ -72,6 +72,12 @@ public final class Jobs {
     }
 
     private static void check(JobOrder order, Optional<InForce> policy) {
+        if (order.kind().isCheck()) {
+            if (!order.labels().equals("*") || order.olderThan().isPresent()) {
+                throw Fault.ARGUMENTS_BAD.because("this job checks all objects: leave out --labels and --older-than");
+            }
+            return;
+        }
         if (order.labels().isEmpty()
                 || order.labels().length() > Lifecycle.LONGEST_TEXT
                 || order.olderThan().orElse(0L) < 0) {

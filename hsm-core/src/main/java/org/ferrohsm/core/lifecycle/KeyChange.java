@@ -23,6 +23,7 @@ import org.ferrohsm.core.policy.StateRules;
 import org.ferrohsm.core.session.Session;
 import org.ferrohsm.core.token.ObjectRef;
 import org.ferrohsm.core.token.TokenAccess;
+import org.ferrohsm.store.api.ObjectRow;
 import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.StoreWriter;
 
@@ -96,6 +97,17 @@ final class KeyChange implements AutoCloseable {
         AuditEvent.Builder event = event(AuditAction.OBJECT_DESTROY, key)
                 .detail("from", state(key, key.attributes()).toString());
         writes.add(tx -> access.writer().delete(tx, access.keys(), event, ref(key)));
+    }
+
+    /** Takes the object over. The state root stays, because it has counted the row as it was written. */
+    void reindex(HsmObject object, ObjectRow repaired) {
+        owned.add(object);
+        status(object);
+        AuditEvent.Builder event = event(AuditAction.OBJECT_CHANGE, object).detail("repaired", "index");
+        writes.add(tx -> {
+            tx.rewriteObject(repaired);
+            return event;
+        });
     }
 
     private AuditEvent.Builder event(AuditAction action, HsmObject object) {

@@ -26,6 +26,7 @@ import org.ferrohsm.core.service.Gate;
 import org.ferrohsm.core.session.Session;
 import org.ferrohsm.core.token.KeyStates;
 import org.ferrohsm.core.token.Role;
+import org.ferrohsm.core.token.RowCheck;
 
 /** Changes the states of stored keys, with the approvals that the token's policy requires. */
 public record Lifecycle(
@@ -34,6 +35,7 @@ public record Lifecycle(
         AuditLog audit,
         KeyStates states,
         Successors successors,
+        RowCheck rows,
         Clock clock,
         SecureRandom random) {
     static final int LONGEST_TEXT = 200;

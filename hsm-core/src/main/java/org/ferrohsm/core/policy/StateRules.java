@@ -73,13 +73,18 @@ public final class StateRules {
                 : state;
     }
 
-    static void requireDates(Policy policy, AttributeSet key, long usage, Clock clock) {
+    /** No approval overrides a date. */
+    public static boolean datesAllow(Policy policy, AttributeSet key, long usage, Clock clock) {
         KeyState state = withDates(KeyState.ACTIVE, policy, key, clock);
-        if (state == KeyState.PLANNED) {
-            throw Fault.KEY_FUNCTION_NOT_PERMITTED.because("the key's CKA_START_DATE is in the future");
-        }
-        if (state == KeyState.RETIRED && !PROCESSING.contains(usage)) {
-            throw Fault.KEY_FUNCTION_NOT_PERMITTED.because("the key's CKA_END_DATE has passed");
+        return state == KeyState.ACTIVE || (state == KeyState.RETIRED && PROCESSING.contains(usage));
+    }
+
+    static void requireDates(Policy policy, AttributeSet key, long usage, Clock clock) {
+        if (!datesAllow(policy, key, usage, clock)) {
+            throw Fault.KEY_FUNCTION_NOT_PERMITTED.because(
+                    withDates(KeyState.ACTIVE, policy, key, clock) == KeyState.PLANNED
+                            ? "the key's CKA_START_DATE is in the future"
+                            : "the key's CKA_END_DATE has passed");
         }
     }
 }

@@ -12,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.time.Clock;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.Supplier;
@@ -32,6 +33,7 @@ import org.ferrohsm.core.seal.RootKey;
 import org.ferrohsm.core.seal.SealKeySource;
 import org.ferrohsm.core.session.Application;
 import org.ferrohsm.core.tlog.NoteKey;
+import org.ferrohsm.core.token.BackupHistory;
 import org.ferrohsm.core.token.StateRoot;
 import org.ferrohsm.core.token.Transactions;
 import org.ferrohsm.store.api.AuditRow;
@@ -52,6 +54,7 @@ public final class BackupService {
     private final SecureRandom random;
     private final Checkpoints checkpoints;
     private final StoreConsent consent;
+    private final Clock clock;
 
     public BackupService(
             TokenStore store,
@@ -59,7 +62,8 @@ public final class BackupService {
             StateRoot stateRoot,
             SecureRandom random,
             Checkpoints checkpoints,
-            StoreConsent consent) {
+            StoreConsent consent,
+            Clock clock) {
         this.store = store;
         this.root = root;
 
@@ -67,6 +71,7 @@ public final class BackupService {
         this.random = random;
         this.checkpoints = checkpoints;
         this.consent = consent;
+        this.clock = clock;
     }
 
     /**
@@ -115,7 +120,10 @@ public final class BackupService {
         consent.require(asker);
         OutputStream out = Channels.newOutputStream(channel);
         BackupFile.Written written = new Transactions(store).read(tx -> snapshot(tx, out, progress));
-        long seq = consent.record(asker, event -> Manifest.event(event, written));
+        long seq = consent.record(
+                asker,
+                event -> Manifest.event(event, written),
+                tx -> BackupHistory.add(tx, written.id(), clock.millis()));
         String checkpoint = checkpoints.make().format();
         String proof;
         try (AuditSource log = new StoreSource(store, null)) {

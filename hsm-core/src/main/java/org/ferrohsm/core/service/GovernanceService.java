@@ -27,6 +27,7 @@ import org.ferrohsm.core.governance.policy.PolicyDocument;
 import org.ferrohsm.core.governance.policy.PolicyReader;
 import org.ferrohsm.core.mechanism.MechanismTable;
 import org.ferrohsm.core.object.HsmObject;
+import org.ferrohsm.core.policy.StateRules;
 import org.ferrohsm.core.session.Session;
 import org.ferrohsm.core.token.Role;
 import org.jspecify.annotations.Nullable;
@@ -39,11 +40,13 @@ public final class GovernanceService {
     private final Governance governance;
     private final Administration administration;
     private final MechanismTable mechanisms;
+    private final StateGuard states;
 
-    public GovernanceService(Governance governance, MechanismTable mechanisms) {
+    public GovernanceService(Governance governance, MechanismTable mechanisms, Gate gate) {
         this.governance = governance;
         this.administration = new Administration(governance);
         this.mechanisms = mechanisms;
+        this.states = gate.states();
     }
 
     /**
@@ -138,11 +141,22 @@ public final class GovernanceService {
         UUID token = session.access().token();
         HsmObject object = session.access().open(key, Fault.KEY_HANDLE_INVALID);
         InForce inForce = governance.inForce(token);
+        StateRules.Permission permission =
+                states.permission(session, object, operation, mechanism == null ? -1 : mechanism);
+        boolean recovery = permission == StateRules.Permission.WITH_APPROVAL;
+        if (permission == StateRules.Permission.REFUSED || (recovery && inForce == null)) {
+            return new Decision.Deny("the key is " + states.state(session, object));
+        }
         if (inForce == null) {
             boolean tagged = !Deed.facts(object).tags().isEmpty();
             return tagged
                     ? new Decision.Deny("the key has policy tags, and no policy is in force for its token")
                     : new Decision.Allow("no policy is in force", List.of());
+        }
+        Optional<String> retained =
+                operation == GovernedOperation.DESTROY ? states.retention(inForce, object) : Optional.empty();
+        if (retained.isPresent()) {
+            return new Decision.Deny(retained.get());
         }
         return governance.decide(
                 inForce,
@@ -157,6 +171,6 @@ public final class GovernanceService {
                         null,
                         null,
                         given(operation, mechanism, choosesNonce),
-                        false));
+                        recovery));
     }
 }

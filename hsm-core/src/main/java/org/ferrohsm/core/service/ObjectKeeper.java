@@ -36,12 +36,14 @@ import org.jspecify.annotations.Nullable;
 /** Where new, changed and removed objects go: into the store with a record each, or into the session's memory. */
 public final class ObjectKeeper {
     private final Gate gate;
+    private final Clock clock;
     private final SecureRandom random;
     private final Completion completion;
     private final Disposal disposal;
 
     public ObjectKeeper(Gate gate, MechanismTable mechanisms, Engines engines, KeyStates states, Clock clock) {
         this.gate = gate;
+        this.clock = clock;
         this.disposal = new Disposal(gate, states, clock);
         this.random = engines.random();
         this.completion = new Completion(mechanisms, engines);
@@ -49,7 +51,7 @@ public final class ObjectKeeper {
 
     /** A new object of these parts, which it takes over. */
     HsmObject build(NewKey parts) {
-        UUID id = Identities.next(random);
+        UUID id = Identities.dated(random, clock);
         AttributeSet attributes = parts.attributes().toBuilder()
                 .put(Cka.CKA_UNIQUE_ID, AttributeValue.of(id.toString()))
                 .build();

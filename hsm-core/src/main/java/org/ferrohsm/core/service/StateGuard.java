@@ -3,8 +3,13 @@
 package org.ferrohsm.core.service;
 
 import java.time.Clock;
+import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.UUID;
+import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.core.governance.InForce;
+import org.ferrohsm.core.governance.policy.GovernedOperation;
 import org.ferrohsm.core.object.HsmObject;
 import org.ferrohsm.core.object.KeyState;
 import org.ferrohsm.core.policy.StateRules;
@@ -81,6 +86,26 @@ final class StateGuard {
         if (now != stamp) {
             admit(session, use.withKey(session.access().newest(use.key())), now, isRecovery);
         }
+    }
+
+    /** What the key's state and dates would say to an operation. */
+    StateRules.Permission permission(Session session, HsmObject key, GovernedOperation operation, long mechanism) {
+        KeyState state = states.of(session.access().token(), key).state();
+        OptionalLong usage =
+                operation == GovernedOperation.DIGEST ? OptionalLong.of(Cka.CKA_EXTRACTABLE) : operation.use();
+        if (usage.isEmpty()) {
+            return operation == GovernedOperation.EXPORT && !state.allowsExport()
+                    ? StateRules.Permission.REFUSED
+                    : StateRules.Permission.ALLOWED;
+        }
+        return StateRules.datesAllow(session.access().policy(), key.attributes(), usage.getAsLong(), clock)
+                ? StateRules.permission(state, usage.getAsLong(), mechanism)
+                : StateRules.Permission.REFUSED;
+    }
+
+    /** Why the policy's lifecycle rules keep the key from being destroyed now. */
+    Optional<String> retention(InForce inForce, HsmObject key) {
+        return inForce.policy().lifecycleOf(key.attributes()).objection(key.attributes(), clock.instant());
     }
 
     private static String advice(KeyState state, boolean recoverable) {

@@ -4,10 +4,15 @@ package org.ferrohsm.core.token;
 
 import java.nio.ByteBuffer;
 import java.security.SecureRandom;
+import java.time.Clock;
+import java.util.Optional;
 import java.util.UUID;
 
 /** New identities of tokens and objects. */
 public final class Identities {
+    private static final int WITH_TIME = 8;
+    private static final long TIME_BITS = (1L << 48) - 1;
+
     private Identities() {}
 
     /** A random UUID (version 4), without asking the host's default SecureRandom, which may be our own provider's. */
@@ -18,5 +23,18 @@ public final class Identities {
         long high = (halves.getLong() & 0xFFFFFFFFFFFF0FFFL) | 0x4000L;
         long low = (halves.getLong() & 0x3FFFFFFFFFFFFFFFL) | 0x8000000000000000L;
         return new UUID(high, low);
+    }
+
+    /** A UUID of version 8 that ends with the time in milliseconds. It begins with random bits, because people abbreviate ids. */
+    public static UUID dated(SecureRandom random, Clock clock) {
+        UUID bits = next(random);
+        return new UUID(
+                (bits.getMostSignificantBits() & ~0xF000L) | (WITH_TIME << 12),
+                (bits.getLeastSignificantBits() & ~TIME_BITS) | (clock.millis() & TIME_BITS));
+    }
+
+    /** When an object was created. Empty for objects of earlier releases, and for copies, whose value is older than they are. */
+    public static Optional<Long> created(UUID id) {
+        return id.version() == WITH_TIME ? Optional.of(id.getLeastSignificantBits() & TIME_BITS) : Optional.empty();
     }
 }

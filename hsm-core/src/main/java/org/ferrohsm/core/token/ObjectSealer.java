@@ -55,17 +55,7 @@ public final class ObjectSealer {
      *     USER_NOT_LOGGED_IN if the row is marked private and {@code keys} are those from before a login
      */
     public HsmObject open(ObjectRow row, TokenKeys keys) {
-        byte[] aad = associated(row.token(), keys, row.id(), row.version(), row.isPrivate(), row.indexes());
-        byte[] plaintext;
-        try (SecretBytes key = objectKey(keys, row.id(), row.version(), row.isPrivate())) {
-            plaintext = Envelope.open(key, aad, row.sealed(), "object " + row.id());
-        }
-        HsmObject object;
-        try {
-            object = ObjectCodec.decode(row.id(), row.version(), plaintext);
-        } finally {
-            Arrays.fill(plaintext, (byte) 0);
-        }
+        HsmObject object = decrypt(row, keys);
         if (object.isPrivate() != row.isPrivate()
                 || !same(BlindIndex.columns(keys, object.attributes()::get), row.indexes())) {
             object.close();
@@ -73,6 +63,20 @@ public final class ObjectSealer {
                     "object " + row.id() + " does not match its row: the store has been changed or damaged");
         }
         return object;
+    }
+
+    /** Of the row's index columns, this checks only the class. */
+    HsmObject decrypt(ObjectRow row, TokenKeys keys) {
+        byte[] aad = associated(row.token(), keys, row.id(), row.version(), row.isPrivate(), row.indexes());
+        byte[] plaintext;
+        try (SecretBytes key = objectKey(keys, row.id(), row.version(), row.isPrivate())) {
+            plaintext = Envelope.open(key, aad, row.sealed(), "object " + row.id());
+        }
+        try {
+            return ObjectCodec.decode(row.id(), row.version(), plaintext);
+        } finally {
+            Arrays.fill(plaintext, (byte) 0);
+        }
     }
 
     private static SecretBytes objectKey(TokenKeys keys, UUID id, long version, boolean isPrivate) {
@@ -103,7 +107,7 @@ public final class ObjectSealer {
         return profile == Profile.DEFAULT ? new byte[0] : new byte[] {(byte) profile.code()};
     }
 
-    private static boolean same(Map<IndexColumn, byte[]> expected, Map<IndexColumn, byte[]> found) {
+    static boolean same(Map<IndexColumn, byte[]> expected, Map<IndexColumn, byte[]> found) {
         return expected.keySet().equals(found.keySet())
                 && expected.keySet().stream()
                         .allMatch(column -> Arrays.equals(expected.get(column), found.get(column)));

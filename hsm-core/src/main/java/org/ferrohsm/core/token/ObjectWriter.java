@@ -149,6 +149,7 @@ public final class ObjectWriter {
         ObjectRow before = row(tx, keys, object.id());
         StoredBytes.refund(tx, before);
         tx.deleteObject(keys.token(), object.id());
+        BackupHistory.addOldest(tx, object.id(), event);
         return event.token(keys.token()).stateRoot(stateRoot.removed(tx, before));
     }
 

@@ -14,10 +14,12 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.ferrohsm.core.attribute.AttributeValue;
+import org.ferrohsm.core.admin.KeyOperations;
 import org.ferrohsm.core.attribute.Template;
 import org.ferrohsm.core.boot.HsmAudit;
 import org.ferrohsm.core.boot.HsmRuntime;
@@ -29,6 +31,7 @@ import org.ferrohsm.core.ck.Cku;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.mechanism.MechanismCall;
 import org.ferrohsm.core.operation.OperationKind;
+import org.ferrohsm.core.lifecycle.Jobs;
 import org.ferrohsm.core.session.Session;
 import org.ferrohsm.store.api.StoreException;
 import org.ferrohsm.store.fixture.Background;
@@ -300,5 +303,26 @@ class ClusterTest {
 
     private void sql(String statements) {
         server.sql("SET search_path = " + PostgresServer.schema(url) + "; " + statements);
+    }
+
+    @Test
+    void another_node_finishes_the_job_of_one_that_is_cut_off_in_a_commit() {
+        long slot = near.newToken("jobs");
+        KeyUser survivor = new KeyUser(near, near.login(slot));
+        for (int i = 0; i < 17; i++) {
+            survivor.aes(KeyUser.stored("k" + i));
+        }
+        Jobs lost = far.hsm.lifecycle().jobs(far.login(slot));
+        KeyOperations.Job job =
+                lost.start(new KeyOperations.JobOrder(KeyOperations.JobKind.ROTATE, "*", Optional.of(0L)));
+        assertEquals(8, lost.step(job.id()).job().changed());
+        network.failAt("KEY_STATE", FaultyNetwork.Failure.OUTAGE);
+        assertThrows(HsmException.class, () -> lost.step(job.id()));
+
+        KeyOperations.Job done = survivor.run(job.order());
+        network.reconnect(server.port());
+        assertEquals(done, lost.step(job.id()).job());
+        assertEquals(17, done.changed());
+        assertEquals(34, survivor.search(Template.builder().put(Cka.CKA_CLASS, Cko.CKO_SECRET_KEY)).length);
     }
 }

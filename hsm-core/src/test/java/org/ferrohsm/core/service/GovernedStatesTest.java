@@ -5,7 +5,9 @@ package org.ferrohsm.core.service;
 import static org.ferrohsm.core.fault.FaultAssertions.assertFault;
 import static org.ferrohsm.core.service.KeyUser.stored;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
 import java.time.Duration;
@@ -27,6 +29,8 @@ import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.governance.Deed;
 import org.ferrohsm.core.governance.Voter;
+import org.ferrohsm.core.governance.policy.Decision;
+import org.ferrohsm.core.governance.policy.GovernedOperation;
 import org.ferrohsm.core.mechanism.MechanismCall;
 import org.ferrohsm.core.object.KeyStatus;
 import org.ferrohsm.core.object.PolicyTags;
@@ -214,5 +218,19 @@ class GovernedStatesTest {
                 .map(kind -> user.run(new JobOrder(kind, "*", Optional.empty())))
                 .map(job -> job.changed() + "/" + job.skipped())
                 .toList();
+    }
+
+    @Test
+    void an_explanation_follows_holds_states_and_dates() {
+        long held = key("explained", "case");
+        assertTrue(assertInstanceOf(Decision.Deny.class, user.explain(held, GovernedOperation.DESTROY))
+                .reason()
+                .contains("lawsuit"));
+        user.change(held, Transition.SUSPEND);
+        assertEquals(new Decision.Deny("the key is suspended"), user.explain(held, GovernedOperation.ENCRYPT));
+        assertInstanceOf(Decision.NeedsApproval.class, user.explain(held, GovernedOperation.DECRYPT));
+        long expired = user.aes(stored("expired").put(Cka.CKA_END_DATE, "20200101"));
+        assertEquals(new Decision.Deny("the key is retired"), user.explain(expired, GovernedOperation.DERIVE));
+        assertInstanceOf(Decision.Allow.class, user.explain(expired, GovernedOperation.DECRYPT));
     }
 }

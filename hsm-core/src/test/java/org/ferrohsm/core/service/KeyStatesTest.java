@@ -9,12 +9,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.ferrohsm.core.admin.KeyOperations.Job;
 import org.ferrohsm.core.admin.KeyOperations.JobKind;
 import org.ferrohsm.core.admin.KeyOperations.JobOrder;
@@ -28,6 +30,8 @@ import org.ferrohsm.core.ck.Ckk;
 import org.ferrohsm.core.ck.Ckm;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.core.governance.policy.Decision;
+import org.ferrohsm.core.governance.policy.GovernedOperation;
 import org.ferrohsm.core.mechanism.MechanismCall;
 import org.ferrohsm.core.object.KeyStatus;
 import org.ferrohsm.core.object.VersionId;
@@ -87,6 +91,11 @@ class KeyStatesTest {
                 other.search(stored(steps))[0],
                 Arrays.stream(steps.split(" ")).map(Transition::valueOf).toArray(Transition[]::new));
         assertEquals(state, user.state(key));
+        assertEquals(
+                List.of(protects, processes, readable),
+                Stream.of(GovernedOperation.ENCRYPT, GovernedOperation.DECRYPT, GovernedOperation.EXPORT)
+                        .map(operation -> user.explain(key, operation) instanceof Decision.Allow)
+                        .toList());
         assertEquals(protects, works(() -> user.encrypt(key)));
         assertEquals(processes, works(() -> user.decrypt(key, data)));
         assertEquals(
@@ -231,6 +240,7 @@ class KeyStatesTest {
         for (int i = 0; i < 40; i++) {
             user.aes(stored("job-" + i));
         }
+        TIME.passes(Duration.ofSeconds(1));
         JobOrder order = new JobOrder(JobKind.ROTATE, "job-*", Optional.of(0L));
         long id = user.jobs().start(order).id();
         assertEquals(8, user.jobs().step(id).job().changed());

@@ -13,6 +13,8 @@ import org.ferrohsm.core.attribute.AttributeValue;
 import org.ferrohsm.core.attribute.Template;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Ckm;
+import org.ferrohsm.core.governance.policy.Decision;
+import org.ferrohsm.core.governance.policy.GovernedOperation;
 import org.ferrohsm.core.lifecycle.Jobs;
 import org.ferrohsm.core.mechanism.MechanismCall;
 import org.ferrohsm.core.mechanism.parameter.RawParameters;
@@ -72,6 +74,10 @@ record KeyUser(HsmFixture fixture, Session session) {
 
     void destroy(long key) {
         fixture.hsm.objects().destroy(session, key);
+    }
+
+    Decision explain(long key, GovernedOperation operation) {
+        return fixture.hsm.governance().explain(session, key, operation, null);
     }
 
     Jobs jobs() {

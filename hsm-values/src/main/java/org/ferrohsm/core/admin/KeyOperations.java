@@ -34,7 +34,16 @@ public interface KeyOperations {
         ROTATE,
         ARCHIVE,
         TRASH,
-        PURGE
+        PURGE,
+        /** Decrypts every object, and compares it with its index and the token's recorded state. */
+        VERIFY,
+        /** The same, and repairs index columns that are wrong. */
+        REINDEX;
+
+        /** Whether the job checks all objects instead of changing the keys that are due. */
+        public boolean isCheck() {
+            return this == VERIFY || this == REINDEX;
+        }
     }
 
     /** A job that is open advances whenever somebody calls {@link #stepJob}. */

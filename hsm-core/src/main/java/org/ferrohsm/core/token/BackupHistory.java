@@ -1,0 +1,76 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.core.token;
+
+import java.nio.ByteBuffer;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.UUID;
+import org.ferrohsm.core.audit.AuditEvent;
+import org.ferrohsm.core.audit.RecordFields;
+import org.ferrohsm.store.api.Scopes;
+import org.ferrohsm.store.api.StoreReader;
+import org.ferrohsm.store.api.StoreWriter;
+
+/** The store's backups in order, so that the record of a destruction can say where the object survives (docs/spec/backup.md). */
+public final class BackupHistory {
+    private static final String NEWEST = "backups";
+    private static final byte FORMAT = 1;
+    private static final int LENGTH = 1 + Integer.BYTES + 3 * Long.BYTES;
+
+    private record Backup(int number, long time, UUID id) {}
+
+    private BackupHistory() {}
+
+    /** {@code time} must not be earlier than the backup's snapshot. */
+    public static void add(StoreWriter tx, UUID id, long time) {
+        Backup last = read(tx, NEWEST).orElse(new Backup(0, 0, id));
+        byte[] entry = ByteBuffer.allocate(LENGTH)
+                .put(FORMAT)
+                .putInt(last.number + 1)
+                .putLong(Math.max(time, last.time))
+                .put(RecordFields.bytes(id))
+                .array();
+        tx.putEntry(Scopes.STORE, NEWEST, entry);
+        tx.putEntry(Scopes.STORE, name(last.number + 1), entry);
+    }
+
+    /** Adds the oldest backup that has the object to the record. For an object of unknown age, that is the first backup. */
+    static void addOldest(StoreReader tx, UUID object, AuditEvent.Builder event) {
+        long created = Identities.created(object).orElse(0L);
+        read(tx, NEWEST)
+                .filter(newest -> newest.time >= created)
+                .map(newest -> firstSince(tx, created, newest))
+                .ifPresent(oldest ->
+                        event.detail("oldest-backup", oldest.id + " of " + Instant.ofEpochMilli(oldest.time)));
+    }
+
+    private static Backup firstSince(StoreReader tx, long time, Backup newest) {
+        Backup first = newest;
+        int low = 1;
+        int high = newest.number;
+        while (low < high) {
+            int middle = (low + high) >>> 1;
+            Backup backup = read(tx, name(middle)).orElse(first);
+            if (backup.time >= time) {
+                first = backup;
+                high = middle;
+            } else {
+                low = middle + 1;
+            }
+        }
+        return first;
+    }
+
+    /** A damaged entry counts as missing: it must not keep a key from being destroyed. */
+    private static Optional<Backup> read(StoreReader tx, String name) {
+        return tx.entry(Scopes.STORE, name)
+                .filter(entry -> entry.length == LENGTH && entry[0] == FORMAT)
+                .map(entry -> ByteBuffer.wrap(entry).position(1))
+                .map(in -> new Backup(in.getInt(), in.getLong(), new UUID(in.getLong(), in.getLong())));
+    }
+
+    private static String name(int number) {
+        return NEWEST + "/" + number;
+    }
+}

@@ -1,0 +1,130 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.jca;
+
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyPair;
+import java.security.KeyPairGenerator;
+import java.security.KeyStore;
+import java.security.PrivateKey;
+import java.security.Provider;
+import java.security.PublicKey;
+import java.security.Signature;
+import java.util.Map;
+import javax.crypto.Cipher;
+import javax.crypto.spec.IvParameterSpec;
+import javax.crypto.spec.SecretKeySpec;
+import org.ferrohsm.core.admin.KeyOperations.Transition;
+import org.ferrohsm.core.attribute.Template;
+import org.ferrohsm.core.boot.HsmConfig;
+import org.ferrohsm.core.boot.HsmRuntime;
+import org.ferrohsm.core.ck.Cka;
+import org.ferrohsm.core.ck.Ckf;
+import org.ferrohsm.core.ck.Cko;
+import org.ferrohsm.core.ck.Cku;
+import org.ferrohsm.core.secret.SecretBytes;
+import org.ferrohsm.core.session.Session;
+import org.ferrohsm.jca.spec.FerroKeySpec;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What a running Java program sees when an operator changes the states of its keys. */
+class KeyStatesInJavaTest {
+    private static Provider provider;
+    private static KeyStore store;
+    private static HsmRuntime operator;
+    private static Session session;
+
+    @BeforeAll
+    static void open(@TempDir Path folder) throws Exception {
+        TestToken token = TestToken.in(folder);
+        provider = token.provider();
+        store = TestToken.keyStore(provider);
+        operator = HsmRuntime.open(HsmConfig.load(Map.of(), token.settings()));
+        session = operator.sessions()
+                .open(operator.newApplication("operator"), 0, Ckf.CKF_SERIAL_SESSION | Ckf.CKF_RW_SESSION);
+        operator.sessions()
+                .login(session, Cku.CKU_USER, SecretBytes.adopt(TestToken.PIN.getBytes(StandardCharsets.UTF_8)));
+    }
+
+    @AfterAll
+    static void close() {
+        operator.close();
+    }
+
+    @Test
+    void a_suspension_stops_a_signature_that_has_begun_and_an_alias_follows_a_rotation() throws Exception {
+        KeyPairGenerator generator = KeyPairGenerator.getInstance("EC", provider);
+        generator.initialize(FerroKeySpec.builder().label("release").build());
+        KeyPair old = generator.generateKeyPair();
+        long handle = find(Cko.CKO_PRIVATE_KEY);
+        Signature begun = signer(old.getPrivate());
+        change(handle, Transition.SUSPEND);
+        assertRefused(begun::sign, "suspended");
+        change(handle, Transition.RESUME);
+        assertTrue(verifies(old.getPublic(), signer(old.getPrivate()).sign()));
+
+        operator.lifecycle().rotate(session, "release", "");
+        assertRefused(() -> signer(old.getPrivate()).sign(), "retired");
+        assertFalse(verifies(
+                old.getPublic(),
+                signer((PrivateKey) store.getKey("release", null)).sign()));
+    }
+
+    @Test
+    void a_replaced_key_only_decrypts_and_has_no_alias_while_it_is_archived() throws Exception {
+        store.setKeyEntry("orders", new SecretKeySpec(new byte[32], "AES"), null, null);
+        long handle = find(Cko.CKO_SECRET_KEY);
+        byte[] encrypted = crypt(Cipher.ENCRYPT_MODE, "orders", new byte[3]);
+        operator.lifecycle().rotate(session, "orders", "");
+        assertRefused(() -> crypt(Cipher.ENCRYPT_MODE, "orders@1", new byte[3]), "retired");
+        change(handle, Transition.ARCHIVE);
+        assertFalse(store.containsAlias("orders@1"));
+        change(handle, Transition.RECALL);
+        assertArrayEquals(new byte[3], crypt(Cipher.DECRYPT_MODE, "orders@1", encrypted));
+    }
+
+    private static long find(long objectClass) {
+        return operator.objects()
+                .search(
+                        session,
+                        Template.builder().put(Cka.CKA_CLASS, objectClass).build())[0];
+    }
+
+    private static void change(long key, Transition transition) {
+        operator.lifecycle().change(session, key, transition, "");
+    }
+
+    private static void assertRefused(Executable use, String state) {
+        String message = assertThrows(GeneralSecurityException.class, use).toString();
+        assertTrue(message.contains("the key is " + state), message);
+    }
+
+    private static Signature signer(PrivateKey key) throws GeneralSecurityException {
+        Signature signature = Signature.getInstance("SHA256withECDSA", provider);
+        signature.initSign(key);
+        return signature;
+    }
+
+    private static boolean verifies(PublicKey key, byte[] signed) throws GeneralSecurityException {
+        Signature signature = Signature.getInstance("SHA256withECDSA", provider);
+        signature.initVerify(key);
+        return signature.verify(signed);
+    }
+
+    private static byte[] crypt(int mode, String alias, byte[] data) throws GeneralSecurityException {
+        Cipher cipher = Cipher.getInstance("AES/CBC/PKCS5Padding", provider);
+        cipher.init(mode, store.getKey(alias, null), new IvParameterSpec(new byte[16]));
+        return cipher.doFinal(data);
+    }
+}
