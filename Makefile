@@ -85,9 +85,9 @@ pages: dist | deps  ## follows every page of the documentation, or PAGES, in bas
 	@interop-tests/pages/run.sh dist $(PAGES)
 
 .PHONY: lifecycle
-lifecycle: dist  ## imports and rotates KEYS (500) SoftHSM2 keys, killing each command KILLS (3) times
+lifecycle: dist  ## imports and rotates KEYS (1,000) SoftHSM2 keys, killing each command KILLS (3) times
 	@.ci/provision.sh test
-	@interop-tests/lifecycle/run.py dist $(or $(KEYS),500) $(KILLS)
+	@interop-tests/lifecycle/run.py dist $(or $(KEYS),1000) $(KILLS)
 
 large: dist  ## signs and encrypts a file of SIZE (5G) in constant memory
 	@.ci/provision.sh demo large
@@ -180,9 +180,18 @@ crowd: | deps  ## checks that others can still work on a token with 100,000 limi
 	@$(MVN) -pl hsm-core -am test -Dtest=CrowdedTokenTest -Dsurefire.failIfNoSpecifiedTests=false \
 		-Dferrohsm.crowd.keys=100000 -Dferrohsm.crowd.calls=10000 -Dferrohsm.crowd.store=sqlite
 
-crash: | deps  ## kills a process under load ROUNDS times (2,000, about an hour) and checks that nothing was lost; also with STORE=postgres
-	@$(MVN) -pl hsm-core -am test -Dtest=CrashTest -Dsurefire.failIfNoSpecifiedTests=false \
-		-Dferrohsm.crash.rounds=$(or $(ROUNDS),2000) -Dferrohsm.crash.store=$(STORE)
+CRASH_TEST = $(MVN) -Dspotless.check.skip -pl interop-tests -am test -Dsurefire.failIfNoSpecifiedTests=false \
+	-Dferrohsm.crash.store=$(or $(STORE),sqlite) -Dferrohsm.crash.seed=$(or $(SEED),1)
+.PHONY: disk-full import-bench
+crash: | deps  ## interrupts writes with kill -9 at POINTS (5,000) random points, and checks that nothing is lost; also with STORE=postgres
+	@$(CRASH_TEST) '-Dtest=CrashTest#kill*' -Dferrohsm.crash.points=$(or $(POINTS),5000) -Dferrohsm.crash.stores=$(or $(STORES),100)
+
+disk-full: | deps  ## fills the disk at every write of the same operations; also with STORE=postgres
+	@$(CRASH_TEST) '-Dtest=CrashTest#a_full*' -Dferrohsm.crash.writes=500
+
+import-bench: dist  ## times the import of KEYS (10,000) SoftHSM2 keys against one C_CreateObject for each
+	@.ci/provision.sh test
+	@benchmarks/import.py dist $(or $(KEYS),10000)
 
 fairness: dist  ## as root: two users sign while a third overuses their daemon for SECONDS (600)
 	@python3 -B interop-tests/fairness/run.py "$(CURDIR)/dist" $(or $(SECONDS),600) $(LOADS)

@@ -19,9 +19,11 @@ from pathlib import Path
 import PyKCS11 as p11
 
 DIST = Path(sys.argv[1]).resolve()
-KEYS = int(sys.argv[2]) if len(sys.argv) > 2 else 500
+KEYS = int(sys.argv[2]) if len(sys.argv) > 2 else 1000
 KILLS = int(sys.argv[3]) if len(sys.argv) > 3 else 3
-OLD, NEW = "/usr/lib/softhsm/libsofthsm2.so", str(DIST / "lib/libferrohsm-pkcs11.so")
+OLD = os.environ.get("SOFTHSM_MODULE", "/usr/lib/softhsm/libsofthsm2.so")
+BACKEND = os.environ.get("SOFTHSM_BACKEND", "file")
+NEW = str(DIST / "lib/libferrohsm-pkcs11.so")
 PIN = "24681357"
 CBC = "-m AES-CBC-PAD --iv " + "01" * 16
 SIGNERS = {"01": ("rsa:2048", "SHA256-RSA-PKCS"), "02": ("EC:prime256v1", "ECDSA"), "03": ("EC:edwards25519", "EDDSA")}
@@ -71,9 +73,10 @@ def interrupted(line):
 
 def fill_softhsm():
     os.mkdir("tokens")
-    Path("softhsm.conf").write_text(f"directories.tokendir = {os.getcwd()}/tokens\n")
+    Path("softhsm.conf").write_text(f"directories.tokendir = {os.getcwd()}/tokens\nobjectstore.backend = {BACKEND}\n")
     Path("data").write_bytes(os.urandom(32))
-    run(f"softhsm2-util --init-token --free --label work --so-pin {PIN} --pin {PIN}")
+    run(f"pkcs11-tool --module {OLD} --init-token --label work --so-pin {PIN}")
+    run(f"pkcs11-tool --module {OLD} --login --login-type so --so-pin {PIN} --init-pin --pin {PIN}")
     for key, (kind, _) in SIGNERS.items():
         tool(OLD, f"--keypairgen --key-type {kind} --id {key} --label key{key}")
     tool(OLD, "--keygen --key-type AES:32 --id 04 --label key04")

@@ -31,7 +31,11 @@ final class LocalApplication {
 
     void close() {
         open = false;
-        runtime.closeApplication(core);
-        SharedRuntimes.release(runtime);
+        try {
+            runtime.closeApplication(core);
+        } finally {
+            // Even if a full disk keeps its leases from being closed.
+            SharedRuntimes.release(runtime);
+        }
     }
 }

@@ -68,7 +68,7 @@ class KeyStatesInJavaTest {
         generator.initialize(FerroKeySpec.builder().label("release").build());
         KeyPair old = generator.generateKeyPair();
         long handle = find(Cko.CKO_PRIVATE_KEY);
-        Signature begun = signer(old.getPrivate());
+        Signature begun = signer((PrivateKey) store.getKey("release", null));
         change(handle, Transition.SUSPEND);
         assertRefused(begun::sign, "suspended");
         change(handle, Transition.RESUME);

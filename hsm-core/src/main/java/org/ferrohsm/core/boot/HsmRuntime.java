@@ -1,7 +1,6 @@
 // SPDX-FileCopyrightText: The FerroHSM authors
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.boot;
-//IMPORTS
 
 import java.security.SecureRandom;
 import java.time.Clock;
@@ -157,7 +156,8 @@ public final class HsmRuntime implements AutoCloseable {
                 stateRoot,
                 random,
                 auditing.checkpoints(),
-                StoreConsent.toBackup(governed, audit), clock);
+                StoreConsent.toBackup(governed, audit),
+                clock);
         stagedBackups = new StagedBackups(backups, config.stagingFolder());
         clientServices = new LazyClientServices(() -> ClientServices.of(this, governed, directory, gate, leases, time));
         worker = auditing.startWorker();

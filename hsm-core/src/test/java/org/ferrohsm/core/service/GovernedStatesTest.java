@@ -176,6 +176,7 @@ class GovernedStatesTest {
                 Fault.FUNCTION_REJECTED,
                 () -> user.run(new JobOrder(JobKind.ROTATE, "*", Optional.of(0L))),
                 "lifecycle rules");
+        TIME.passes(Duration.ofDays(90));
         assertEquals(List.of("3/0", "0/0", "0/0", "0/0"), runAllJobs());
         assertEquals(List.of("0/0", "3/0", "0/0", "0/0"), runAllJobs());
         assertEquals(List.of("0/0", "0/0", "1/2", "0/0"), runAllJobs());
@@ -215,6 +216,7 @@ class GovernedStatesTest {
     private static List<String> runAllJobs() {
         TIME.passes(Duration.ofDays(2));
         return Arrays.stream(JobKind.values())
+                .filter(kind -> !kind.isCheck())
                 .map(kind -> user.run(new JobOrder(kind, "*", Optional.empty())))
                 .map(job -> job.changed() + "/" + job.skipped())
                 .toList();

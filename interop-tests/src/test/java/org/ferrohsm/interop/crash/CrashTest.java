@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 class CrashTest {
     private static final String STORE = System.getProperty("ferrohsm.crash.store", "sqlite");
     private static final long SEED = Long.getLong("ferrohsm.crash.seed", 1);
-    private static final int POINTS = Integer.getInteger("ferrohsm.crash.points", Step.values().length);
+    private static final int POINTS = Integer.getInteger("ferrohsm.crash.points", 4);
     private static final int STORES_PER_KILL = Integer.getInteger("ferrohsm.crash.stores", 100);
 
     /** The least number of full disks. Zero means one for each step, at a random write. */
@@ -67,9 +67,14 @@ class CrashTest {
     @Test
     void kill_9_loses_nothing_that_was_acknowledged_and_tears_nothing() throws Exception {
         List<Scenario> scenarios = new ArrayList<>();
-        for (int i = 0; i < Math.min(POINTS, STORES_PER_KILL); i++) {
+        List<Step> steps = List.of(Step.values());
+        int stores = Math.min(POINTS, STORES_PER_KILL);
+        for (int i = 0; i < stores; i++) {
             scenarios.add(testbed.newScenario());
-            scenarios.get(i).advanceTo(List.of(Step.values()).get(i % Step.values().length), testbed.checker);
+            // A short run would not get to the later steps.
+            if (POINTS < stores * steps.size()) {
+                scenarios.get(i).advanceTo(steps.get(i * steps.size() / stores), testbed.checker);
+            }
         }
         for (int kills = 1; points < POINTS; kills++) {
             WorkerProcess victim = testbed.newWorker();
@@ -159,7 +164,7 @@ class CrashTest {
         Files.write(database, withoutSignatures);
         assertNoticed(scenario, "a signature is not in the log");
         Files.write(database, withoutKey);
-        assertNoticed(scenario, "found {log=verified, pin=" + Operations.OLD_PIN + "}");
+        assertNoticed(scenario, "found {log=verified, pin=" + Operations.OLD_PIN + ", root=1}");
     }
 
     private static void assertNoticed(Scenario scenario, String finding) {

@@ -19,6 +19,7 @@ import org.ferrohsm.cli.output.CliException;
 import org.ferrohsm.cli.output.ExitCode;
 import org.ferrohsm.client.Cryptoki;
 import org.ferrohsm.client.Session;
+import org.ferrohsm.core.admin.SealOperations;
 import org.ferrohsm.core.admin.StoreOperations;
 import org.ferrohsm.core.attribute.AttributeValue;
 import org.ferrohsm.core.attribute.Template;
@@ -62,6 +63,8 @@ record Inspection(Commands commands) {
             state.put("backup", report.contains("cannot be restored") ? "unusable" : "verified");
         }
         try (Cryptoki tokens = new LocalCryptoki(config(), "inspection")) {
+            SealOperations.RootStatus root = tokens.administration().seals().root();
+            state.put("root", root.version() + (root.rotating() ? " rotating" : ""));
             for (StoreOperations.TokenCheck token :
                     tokens.administration().store().check()) {
                 assertEquals(Optional.empty(), token.problem());

@@ -81,6 +81,7 @@ final class Operations {
                 commands.run(
                         "import softhsm --softhsm-pin env:OLD --pin env:NEW",
                         commands.home().resolveSibling("softhsm").toString());
+            case ROOT_ROTATION -> commands.run("seal rotate-root --yes");
             case DESTROY -> session().destroy(find(Cko.CKO_PRIVATE_KEY, "signer@1"));
             case ROTATION_JOB -> commands.run("job start rotate --labels aes* --older-than 0s --yes --pin env:NEW");
             case COPY, COPY_BACK -> {

@@ -20,6 +20,7 @@ enum Step {
     PIN_CHANGE,
     ROTATE,
     IMPORT,
+    ROOT_ROTATION,
     DESTROY,
     ROTATION_JOB,
     COPY,
@@ -47,7 +48,7 @@ enum Step {
         Map<String, String> state = new TreeMap<>(before);
         switch (this) {
             case MIGRATE, SIGN -> {}
-            case FIRST_USE -> state.put("log", "verified");
+            case FIRST_USE -> state.putAll(Map.of("log", "verified", "root", "1"));
             case TOKEN_INIT -> {
                 state.put("pin", "none");
                 stages.add(new TreeMap<>(state));
@@ -59,6 +60,11 @@ enum Step {
             case ROTATE -> List.of("private signer", "public signer").forEach(name -> rotate(state, name));
             case IMPORT ->
                 IntStream.rangeClosed(1, IMPORTED).forEach(i -> state.put("secret aes" + i, "active " + ANY));
+            case ROOT_ROTATION -> {
+                state.put("root", "2 rotating");
+                stages.add(new TreeMap<>(state));
+                state.put("root", "2");
+            }
             case DESTROY -> state.remove("private signer@1");
             case ROTATION_JOB -> {
                 IntStream.range(1, IMPORTED).forEach(i -> rotate(state, "secret aes" + i));

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The entries of a key store: the token's, plus the changes that the next {@code store} will make. Aliases are reloaded when
- * they are listed or one is unknown. An entry is read from the token each time.
+ * they are listed or one is unknown or outdated. An entry is read from the token each time.
  */
 final class Contents {
     private final StoreLogin login;
@@ -136,7 +136,7 @@ final class Contents {
 
     private @Nullable StoredEntry stored(String alias) {
         StoredEntry known = directory.get(alias);
-        if (known == null) {
+        if (known == null || !login.token().call(known.named()::isCurrent)) {
             refresh();
             known = directory.get(alias);
         }

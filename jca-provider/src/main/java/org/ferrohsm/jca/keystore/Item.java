@@ -9,6 +9,8 @@ import java.util.Objects;
 import org.ferrohsm.client.Session;
 import org.ferrohsm.core.attribute.Template;
 import org.ferrohsm.core.ck.Cka;
+import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.jca.key.ObjectAttributes;
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +22,9 @@ import org.jspecify.annotations.Nullable;
  * @param label CKA_LABEL, empty if there is none
  */
 record Item(long handle, long objectClass, String id, String label, String uniqueId) {
+    /** CKA_FERROHSM_HIDDEN, which archived and trashed keys have. */
+    private static final long HIDDEN = Cka.CKA_VENDOR_DEFINED | 0x46484d04L;
+
     /** The token's lasting objects of one class. */
     static List<Item> all(Session session, long objectClass) {
         Template wanted = Template.builder()
@@ -38,6 +43,21 @@ record Item(long handle, long objectClass, String id, String label, String uniqu
                     read.text(Cka.CKA_UNIQUE_ID)));
         }
         return items;
+    }
+
+    /** False once the object has been destroyed, hidden or renamed, as a rotation does. */
+    boolean isCurrent(Session session) {
+        try {
+            ObjectAttributes now = ObjectAttributes.read(session, handle, Cka.CKA_LABEL, Cka.CKA_UNIQUE_ID, HIDDEN);
+            return now.text(Cka.CKA_LABEL).equals(label)
+                    && now.text(Cka.CKA_UNIQUE_ID).equals(uniqueId)
+                    && now.text(HIDDEN).isEmpty();
+        } catch (HsmException e) {
+            if (e.fault() != Fault.OBJECT_HANDLE_INVALID) {
+                throw e;
+            }
+            return false;
+        }
     }
 
     /** Two items are one if they stand for the same object, whatever has changed about it. */
