@@ -137,10 +137,11 @@ class CrashTest {
         }
         disk.reset();
         testbed.awaitServer();
-        // A server that restarts may not get to say why.
-        if (!reply.get().matches("ok |STORE_FULL .*|DAMAGED .*PostgreSQL.*")) {
-            report("BAD " + scenario.step() + reply.get());
-        }
+        // C_Initialize must report a seal's failure as a general error, and a server that restarts may not get to say
+        // why.
+        assertTrue(
+                reply.get().matches("ok |STORE_FULL .*|FAILED the seal key cannot be created.*|DAMAGED .*PostgreSQL.*"),
+                scenario + ": " + reply.get());
         check(scenario);
         scenario.repeatInterrupted(testbed.checker);
     }
