@@ -58,6 +58,7 @@
     <jar.classpath>true</jar.classpath>
 
     <accp.version>2.5.0</accp.version>
+    <acme4j.version>4.0.0</acme4j.version>
     <archunit.version>1.5.0</archunit.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <grpc.version>1.85.1</grpc.version>

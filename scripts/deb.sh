@@ -87,7 +87,8 @@ END
 mkdir -p "$work/ferrohsm/$tree/lib/java" "$work/libferrohsm-pkcs11/$tree/lib/java"
 give ferrohsm usr/bin usr/share "$tree/bin" "$tree/share" \
     $(cd "$all" && ls "$tree"/lib/java/ferrohsm-cli.* "$tree"/lib/java/picocli-*.jar) \
-    $(cd "$all" && ls "$tree"/lib/java/ferrohsm-service.jar "$tree"/lib/java/jetty-*.jar "$tree"/lib/java/prometheus-*.jar "$tree"/lib/java/nimbus-*.jar)
+    $(cd "$all" && ls "$tree"/lib/java/ferrohsm-service.jar "$tree"/lib/java/jetty-*.jar "$tree"/lib/java/prometheus-*.jar "$tree"/lib/java/nimbus-*.jar) \
+    $(cd "$all" && ls "$tree"/lib/java/acme4j-*.jar "$tree"/lib/java/jose4j-*.jar)
 give libferrohsm-pkcs11 "$tree/lib/libferrohsm-pkcs11.so" \
     $(cd "$all" && ls "$tree"/lib/java/ferrohsm-pkcs11-bridge.jar)
 rm -f "$all/usr/lib/libferrohsm-pkcs11.so"

@@ -27,7 +27,7 @@ END
     libferrohsm-java)
         cat <<END
 
-Files: usr/lib/ferrohsm/lib/java/bcprov-*.jar
+Files: usr/lib/ferrohsm/lib/java/bc*.jar
 Copyright: 2000-2026 The Legion of the Bouncy Castle Inc.
 License: MIT
  Permission is hereby granted, free of charge, to any person obtaining a copy of this software and associated documentation

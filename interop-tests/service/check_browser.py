@@ -59,7 +59,7 @@ def contact_sheets():
 
 def sign_in(token, link=None):
     secrets.append(token[-64:])
-    page = browser.new_context().new_page()
+    page = browser.new_context(permissions=["clipboard-read", "clipboard-write"]).new_page()
     page.set_default_timeout(120_000)
     page.on("console", lambda message: message.type == "error" and errors.append(message.text))
     page.on("pageerror", errors.append)
@@ -87,6 +87,27 @@ def approver(name):
     return page
 
 
+def newcomer(link):
+    """Has only a link and an API token, and does what the pages say."""
+    page = sign_in(newcomers_token, link)
+    see(page, "you need a passkey")
+    photograph(page, "no-passkey")
+    press(page, "Set up a passkey")
+    press(page, "Create a passkey")
+    press(page, "Back to the request")
+    see(page, "not enrolled for this group yet")
+    page.reload()
+    press(page, "Show the steps again")
+    save(page, "Download bob", "bob.passkey")
+    press(page, "Copy the command")
+    see(page, "Copied.")
+    photograph(page, "passkey")
+    press(page, "Back to the request")
+    machine.approved(page.evaluate("navigator.clipboard.readText()") + " " + SO)
+    see(page, "Approve with passkey")
+    return page
+
+
 def ask(data, purpose, client=None):
     answer = (client or ci).post(url + "/api/v1/keys/release/sign", json={"digest": b64(hashlib.sha256(data).digest())}, headers={"FerroHSM-Purpose": purpose.encode()})
     assert answer.status_code == 202, answer.text
@@ -98,10 +119,7 @@ def approve_release():
     waiting = ask(b"release", "publish release 1.4.2")
     olga.goto(waiting["page"])
     see(olga, "You cannot vote on your own request")
-    newcomer = sign_in(newcomers_token, waiting["page"])
-    see(newcomer, "set up a passkey")
-    photograph(newcomer, "no-passkey")
-    newcomer.close()
+    bob = newcomer(waiting["page"])
     ann.goto(waiting["page"])
     for file, verdict in ("policy.json", "does not match"), ("release.tar", "exactly this file"):
         ann.get_by_label("choose the file").set_input_files(machine.home / file)
@@ -114,13 +132,22 @@ def approve_release():
     see(ann, "1 of 2 so far · you have approved")
     press(ann, "Sign once")
     assert ci.get(url + waiting["result"]).status_code == 202
-    bob.goto(waiting["page"])
+    press(bob, "I only have its checksum")
+    for data, verdict in (b"other", "of another file"), (b"release", "the file with this checksum"):
+        bob.get_by_label("Checksum").fill(hashlib.sha256(data).hexdigest() + "  release.tar")
+        bob.keyboard.press("Enter")
+        see(bob, verdict)
     press(bob, "Approve with passkey")
     see(bob, "Approved, not used yet")
     photograph(bob, "approved")
     assert ci.get(url + waiting["result"]).json()["signature"]
     see(ann, "Approved and carried out")
-    assert ask(b"release", "once more")["request"] != waiting["request"]
+    bob.close()
+    olga.goto(ask(b"release", "once more")["page"])
+    see(olga, "once more")
+    photograph(olga, "own-request")
+    press(olga, "Withdraw")
+    see(olga, "withdrawn by the requester")
 
     request = f"{url}/api/v1/requests/{waiting['request']}"
     (machine.home / "request").write_text(ci.get(request + "/file").text)
@@ -152,6 +179,11 @@ def manage_keys():
     olga.get_by_label("Type the label").fill("website")
     olga.keyboard.press("Enter")
     see(olga, "Destroy this key")
+    press(olga, "Change the label")
+    olga.get_by_label("New label").fill("shop")
+    olga.keyboard.press("Enter")
+    press(olga, "needs approval")
+    see(olga, 'the label "shop"')
 
 
 def send_marked_values():
@@ -170,19 +202,17 @@ with Machine() as machine, sync_playwright() as playwright:
     machine.daemon()
     url = machine.serve("http", "--socket", machine.socket).url
     builders = [machine.http(each) for each in machine.clients(20)]
-    newcomers_token = machine.client("nina", "--allow review", owner="nina")
+    newcomers_token = machine.client("bob", "--allow review", owner="bob")
     token = machine.client("ci", EVERYTHING + " --issuers login")
     ci = machine.http(token)
     machine.sh(f"ferrohsm issuer create login --url {url}/issuers/login --audience api {SO}")
-    ann, bob, olga = approver("ann"), approver("bob"), sign_in(token)
-    photograph(ann, "passkey")
+    ann, olga = approver("ann"), sign_in(token)
     machine.govern(approvals=[{"group": "release", "count": 2}], passkeys="allow")
     ci.post(url + "/api/v1/keys", json={"label": "release", "type": "ec:P-256", "tags": ["release"]}).raise_for_status()
     approve_release()
     deny_after_a_key_file_vote()
     manage_keys()
     ann.close()
-    bob.close()
 
     for number in range(KEYS):
         ci.post(url + "/api/v1/keys", json={"label": f"tenant-{number}", "type": "aes:256"}).raise_for_status()
@@ -195,10 +225,17 @@ with Machine() as machine, sync_playwright() as playwright:
         see(olga, text)
         print(f"{path} with {KEYS} keys: {time.monotonic() - began:.2f} s")
         photograph(olga, "search" if "?" in path else path)
+    print("the same search again:", ci.get(f"{url}/api/v1/keys?search=-{KEYS - 1}").elapsed)
+    assert ci.get(url + "/api/v1/requests").json()["pending"] >= REQUESTS
     press(olga, "Check again")
     press(olga, "Approvals")
     press(olga, "More requests")
     see(olga, "Showing 26 to")
+    olga.locator(".cards a").last.press("Enter")
+    see(olga, "Technical details")
+    olga.go_back()
+    see(olga, "Showing 26 to")
+    assert olga.evaluate("scrollY > 0 && document.activeElement.matches('li:last-child a')")
     olga.get_by_label("Key, requester").fill(f"build {REQUESTS - 1}")
     olga.keyboard.press("Enter")
     see(olga, "Showing 1 to 1 of 1")

@@ -15,7 +15,7 @@ need("curl", "openssl", "sops", "cosign", "node", "npm")
 with Machine() as machine:
     mtls = f"https://127.0.0.1:{free_port()}"
     service = machine.serve("https", "--listen-mtls", mtls)
-    token = machine.client("app", "--allow create,rotate,destroy,introspect,audit,sign,verify,encrypt,decrypt,rewrap --keys '*' --issuers login")
+    token = machine.client("app", "--allow create,rotate,destroy,edit,introspect,audit,sign,verify,encrypt,decrypt,rewrap --keys '*' --issuers login")
     machine.env |= {"VAULT_ADDR": service.url, "VAULT_TOKEN": token, "VAULT_CACERT": machine.certificate, "CURL_CA_BUNDLE": machine.certificate}
 
     print("curl with a client certificate, and OpenSSL:", machine.sh(f"""
@@ -28,6 +28,22 @@ with Machine() as machine:
         $curl {mtls}/api/v1/keys/local/public >local.pem
         $curl {mtls}/api/v1/keys/local/sign --json '{{"data": "aGk="}}' | cut -d '"' -f 10 | base64 -d >hi.sig
         printf hi | openssl dgst -sha256 -verify local.pem -signature hi.sig"""))
+
+    print("a certificate from OpenSSL, and the largest files:", machine.sh("""
+        api() { curl -fsS --oauth2-bearer $VAULT_TOKEN "$VAULT_ADDR/api/v1/$@"; }
+        upload() { api "$1" -H 'Content-Type: application/octet-stream' --data-binary "@$2"; }
+        api keys/local/csr --json '{"subject": "CN=local", "dnsNames": ["local.example"]}' >local.csr
+        openssl x509 -req -in local.csr -CA ca.crt -CAkey ca.key -copy_extensions copy | cat - ca.crt >chain.pem
+        api keys/local/certificate -T chain.pem
+        api keys/local/certificate | openssl verify -CAfile ca.crt -verify_hostname local.example
+        head -c 64M /dev/urandom >big
+        upload keys/local/sign big >big.sig
+        openssl dgst -sha256 -verify local.pem -signature big.sig big
+        api keys --json '{"label": "files", "type": "aes:256"}' >&2
+        upload keys/files/encrypt big 2>&1 | grep -q 413
+        truncate -s 63M big
+        upload keys/files/encrypt big >big.enc
+        upload keys/files/decrypt big.enc | cmp - big"""))
 
     vault = hvac.Client(service.url, token, session=machine.http())
     transit = vault.secrets.transit
@@ -76,7 +92,8 @@ with Machine() as machine:
     until(lambda: machine.http(signed).get(service.url + "/api/v1/whoami").ok, 60)
     by_jwt = hvac.Client(service.url, "", session=machine.http())
     by_jwt.auth.jwt.jwt_login("app", signed)
-    assert by_jwt.is_authenticated()
+    assert by_jwt.is_authenticated() and 0 < by_jwt.auth.token.renew_self()["auth"]["lease_duration"] <= 360
+    assert by_certificate.auth.token.renew_self()["auth"]["lease_duration"] >= 899
 
     subprocess.run(["npm", "install", "--silent", "--ignore-scripts", "--no-audit", "--prefix", PROJECT / "target/service/node", "node-vault@0.10.5"], check=True)
     print("node-vault:", machine.sh(f"JWT={signed} NODE_EXTRA_CA_CERTS=$VAULT_CACERT NODE_PATH='{PROJECT}/target/service/node/node_modules'"

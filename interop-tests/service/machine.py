@@ -18,7 +18,7 @@ import requests
 
 PROJECT = Path(__file__).resolve().parents[2]
 SO = "--so-pin env:SO_PIN"
-EVERYTHING = "--allow sign,verify,encrypt,decrypt,rewrap,wrap,unwrap,create,rotate,destroy,introspect,review,audit,monitor --keys '*'"
+EVERYTHING = "--allow sign,verify,encrypt,decrypt,rewrap,wrap,unwrap,create,rotate,destroy,edit,introspect,review,audit,monitor --keys '*'"
 NEEDS_APPROVAL = 17
 
 
@@ -115,6 +115,10 @@ class Machine(contextlib.ExitStack):
             "rules": [{"name": "release", "keys": {"tags": ["release"]}, "operations": ["sign"], **rule}]}))
         self.sh("ferrohsm approver keygen officer.key --passphrase env:PASSPHRASE")
         self.sh(f"ferrohsm approver enroll officer --group officers,release --public officer.key.pub {SO}")
-        request = re.search(r"[0-9a-f-]{36}", self.sh(f"ferrohsm policy apply policy.json {SO}", NEEDS_APPROVAL))[0]
+        self.approved(f"ferrohsm policy apply policy.json {SO}")
+
+    def approved(self, command):
+        """Runs a command that needs the officer's approval."""
+        request = re.search(r"[0-9a-f-]{36}", self.sh(command, NEEDS_APPROVAL))[0]
         self.sh(f"ferrohsm approval approve {request} --key officer.key --passphrase env:PASSPHRASE --yes")
-        self.sh(f"ferrohsm policy apply policy.json {SO}")
+        return self.sh(command)

@@ -12,6 +12,8 @@ const vault = require('node-vault')();
   const { data: second } = await vault.write('transit/rewrap/node', { ciphertext: first.ciphertext });
   assert.match(second.ciphertext, /^vault:v2:/);
   assert.equal((await vault.decryptData({ name: 'node', ciphertext: second.ciphertext })).data.plaintext, 'aGk=');
+  assert.ok((await vault.tokenRenewSelf()).auth.lease_duration > 0);
+  await vault.write('transit/keys/node/config', { deletion_allowed: true });
   await vault.delete('transit/keys/node');
   console.log('logged in, encrypted, rotated, decrypted and deleted');
 })();

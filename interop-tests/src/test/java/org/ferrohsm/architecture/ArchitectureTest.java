@@ -200,6 +200,7 @@ class ArchitectureTest {
                 "org.ferrohsm.core.governance.policy..");
         confine("org.eclipse.jetty..", "org.ferrohsm.rest.http..");
         confine("com.nimbusds..", "org.ferrohsm.rest.identity..");
+        confine("org.shredzone..", "org.ferrohsm.rest.tls..");
         confine("io.prometheus..", "org.ferrohsm.rest.watch..");
         confine("java.net.http..", "org.ferrohsm.rest..", "org.ferrohsm.core.remote..");
         confine(

@@ -45,7 +45,7 @@ public final class ClientAdd extends Verb {
             split = ",",
             paramLabel = "RIGHT",
             description =
-                    "sign, verify, encrypt, decrypt, rewrap, wrap, unwrap, create, rotate, destroy, introspect, review, audit, monitor")
+                    "sign, verify, encrypt, decrypt, rewrap, wrap, unwrap, create, rotate, destroy, edit, introspect, review, audit, audit-all, monitor")
     List<Right> rights = new ArrayList<>();
 
     @Option(

@@ -113,15 +113,19 @@ final class Frames {
 
     /** Reads the answer, whose first part is the call's id. */
     WireReader receive() throws IOException {
-        frame.clear().limit(HEADER);
-        fill();
+        // Usually one read gets the whole answer.
+        frame.clear();
+        while (frame.position() < HEADER) {
+            read();
+        }
+        used = Math.max(used, frame.position());
+        int got = frame.position() - HEADER;
         int length = frame.getInt(8);
-        if (frame.getInt(0) != number || frame.getInt(4) != 0 || length < 0 || length > LONGEST_ANSWER) {
+        if (frame.getInt(0) != number || frame.getInt(4) != 0 || length < got || length > LONGEST_ANSWER) {
             throw new IOException("the other end is not a FerroHSM daemon: it sent frame " + frame.getInt(0) + " of "
                     + Integer.toUnsignedString(length) + " bytes");
         }
-        frame.clear();
-        int got = 0;
+        frame.flip().position(HEADER).compact();
         while (got < length) {
             if (got == frame.capacity()) {
                 used = Math.max(used, got);
@@ -161,9 +165,13 @@ final class Frames {
 
     private void fill() throws IOException {
         while (frame.hasRemaining()) {
-            if (channel.read(frame) < 0) {
-                throw new EOFException("the daemon closed the connection");
-            }
+            read();
+        }
+    }
+
+    private void read() throws IOException {
+        if (channel.read(frame) < 0) {
+            throw new EOFException("the daemon closed the connection");
         }
     }
 

@@ -45,6 +45,13 @@ public final class ClientCall {
         session.actFor(new Session.Delegation(grant.requester(), purpose));
     }
 
+    /** Ends whatever a failure has left running in the session. */
+    public void abortOperations() {
+        synchronized (session) {
+            session.abortAll();
+        }
+    }
+
     /** A cache that lives as long as the credential's login. */
     public <T> T cache(Class<T> type, Supplier<T> empty) {
         return login.cache(type, empty);

@@ -96,12 +96,11 @@ final class ClientLogin {
 
     <T> T run(Grant present, Function<ClientCall, T> work) {
         Session session = Objects.requireNonNullElseGet(idle.poll(), newSession);
+        ClientCall call = new ClientCall(this, present, session);
         try {
-            return work.apply(new ClientCall(this, present, session));
+            return work.apply(call);
         } finally {
-            synchronized (session) {
-                session.abortAll();
-            }
+            call.abortOperations();
             idle.push(session);
             application.measure();
         }

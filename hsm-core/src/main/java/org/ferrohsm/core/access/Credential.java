@@ -3,6 +3,7 @@
 package org.ferrohsm.core.access;
 
 import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.Optional;
@@ -19,6 +20,9 @@ record Credential(byte[] digest, boolean certificate, long expires, Optional<Str
     /** A secret names its slot and its client, so that it is found without a search. */
     static final Pattern SECRET = Pattern.compile("fhs[mc]_([0-9]{1,9})_([a-z0-9._-]{1,64})_[0-9a-f]{64}");
 
+    /** Only ever copied, which every call does faster than asking a provider. */
+    private static final MessageDigest PREFIXED = Digests.begin("ferrohsm-credential-v1");
+
     private static final int BYTES = 32;
     private static final int ID_BYTES = 6;
 
@@ -30,7 +34,11 @@ record Credential(byte[] digest, boolean certificate, long expires, Optional<Str
     }
 
     static byte[] digestOf(String secret) {
-        return Digests.of("ferrohsm-credential-v1", secret.getBytes(StandardCharsets.UTF_8));
+        try {
+            return ((MessageDigest) PREFIXED.clone()).digest(secret.getBytes(StandardCharsets.UTF_8));
+        } catch (CloneNotSupportedException e) {
+            throw new IllegalStateException("the JDK's digests can be copied", e);
+        }
     }
 
     CredentialInfo info() {

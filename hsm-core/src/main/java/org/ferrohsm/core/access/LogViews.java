@@ -27,7 +27,7 @@ import org.ferrohsm.core.token.Transactions;
 import org.ferrohsm.store.api.AuditRow;
 import org.ferrohsm.store.api.StoreReader;
 
-/** Checkpoints, proofs and exports for clients. All tokens share the log, but a client never sees another token's records. */
+/** Checkpoints, proofs and exports for clients. All tokens share the log, but a client needs a right of its own for another token's records. */
 public record LogViews(StoredLog log, UUID id, Checkpoints checkpoints, Anchoring anchoring) {
     private static final int RECORDS_PER_PART = 256;
 
@@ -66,8 +66,11 @@ public record LogViews(StoredLog log, UUID id, Checkpoints checkpoints, Anchorin
     }
 
     public ExportPart export(ClientCall caller, long from) {
-        caller.require(Right.AUDIT);
-        if (new Transactions(log.store()).read(StoreReader::tokens).size() > 1) {
+        boolean all = caller.has(Right.AUDIT_ALL);
+        if (!all) {
+            caller.require(Right.AUDIT);
+        }
+        if (!all && new Transactions(log.store()).read(StoreReader::tokens).size() > 1) {
             throw shared(caller);
         }
         if (from != 0 && from < log.first()) {
@@ -84,7 +87,7 @@ public record LogViews(StoredLog log, UUID id, Checkpoints checkpoints, Anchorin
                     return new ExportPart(text.toString(), Optional.of(row.seq()));
                 }
                 UUID token = RecordViews.decode(row).event().token();
-                if (token != null && !token.equals(caller.token())) {
+                if (!all && token != null && !token.equals(caller.token())) {
                     throw shared(caller);
                 }
                 AuditExport.writeRecord(row, text);
@@ -97,8 +100,7 @@ public record LogViews(StoredLog log, UUID id, Checkpoints checkpoints, Anchorin
     }
 
     private static HsmException shared(ClientCall caller) {
-        return caller.refuse(
-                "cannot export a log that has records of other tokens: fetch proofs, or use `ferrohsm audit export`");
+        return caller.refuse("needs the right \"audit-all\" to export a log that has records of other tokens");
     }
 
     private long covered() {

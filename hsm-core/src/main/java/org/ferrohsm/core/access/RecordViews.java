@@ -10,8 +10,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.ferrohsm.core.admin.ClientOperations.Right;
 import org.ferrohsm.core.admin.ServiceOperations.RecordDetail;
+import org.ferrohsm.core.admin.ServiceOperations.RecordFilter;
 import org.ferrohsm.core.admin.ServiceOperations.RecordInfo;
 import org.ferrohsm.core.admin.ServiceOperations.RecordPage;
+import org.ferrohsm.core.audit.Actor;
 import org.ferrohsm.core.audit.AuditEvent;
 import org.ferrohsm.core.audit.AuditRecord;
 import org.ferrohsm.core.audit.cbor.CborException;
@@ -35,7 +37,7 @@ public final class RecordViews {
         return store.read(StoreReader::lastAudit).orElse(-1) + 1;
     }
 
-    public static RecordPage search(ClientCall caller, String search, long before, long limit) {
+    public static RecordPage search(ClientCall caller, RecordFilter filter, long before, long limit) {
         caller.require(Right.AUDIT);
         Transactions store = caller.session().access().store();
         long end = Math.max(0, Math.min(before, count(store)));
@@ -48,8 +50,13 @@ public final class RecordViews {
         for (int i = rows.size() - 1; i >= 0 && found.size() < limit; i--) {
             next = rows.get(i).seq();
             AuditRecord record = decode(rows.get(i));
-            if (caller.token().equals(record.event().token())) {
-                Optional.of(view(record)).filter(each -> matches(each, search)).ifPresent(found::add);
+            if (record.wallMillis() < filter.since()) {
+                return new RecordPage(found, Optional.empty());
+            }
+            if (caller.token().equals(record.event().token()) && passes(record.event(), filter)) {
+                Optional.of(view(record))
+                        .filter(each -> matches(each, filter.search()))
+                        .ifPresent(found::add);
             }
         }
         return new RecordPage(found, next > 0 ? Optional.of(next) : Optional.empty());
@@ -74,6 +81,15 @@ public final class RecordViews {
             throw Fault.DEVICE_ERROR.because(
                     "audit record " + row.seq() + " is damaged: run `ferrohsm audit verify`", e);
         }
+    }
+
+    private static boolean passes(AuditEvent event, RecordFilter filter) {
+        String person = event.text("person")
+                .or(() -> Optional.ofNullable(event.caller()).map(Actor::login))
+                .orElse("");
+        return (filter.operation().isEmpty() || filter.operation().equalsIgnoreCase(event.operation()))
+                && (filter.person().isEmpty() || filter.person().equals(person))
+                && (filter.key().isEmpty() || filter.key().equalsIgnoreCase(Objects.toString(event.object(), "")));
     }
 
     private static boolean matches(RecordInfo record, String search) {

@@ -6,6 +6,7 @@ import java.time.Clock;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -16,6 +17,7 @@ import org.ferrohsm.core.admin.ClientOperations.Right;
 import org.ferrohsm.core.admin.ServiceOperations.CastVote;
 import org.ferrohsm.core.admin.ServiceOperations.PasskeyVote;
 import org.ferrohsm.core.admin.ServiceOperations.RequestInfo;
+import org.ferrohsm.core.admin.ServiceOperations.RequestPage;
 import org.ferrohsm.core.admin.ServiceOperations.VotingPasskey;
 import org.ferrohsm.core.ck.Ckm;
 import org.ferrohsm.core.fault.Fault;
@@ -43,12 +45,61 @@ public final class RequestViews {
     }
 
     /** Leaves out the passkeys, which only matter for voting on one request. */
-    public List<RequestInfo> list(ClientCall caller) {
+    public RequestPage list(ClientCall caller, String state, String search, long from, long limit) {
+        if (from < 0 || limit < 1) {
+            throw Fault.ARGUMENTS_BAD.because("a page must have room for a request");
+        }
         People people = people(caller);
-        return open(caller.token())
-                .filter(each -> isVisible(caller, each))
-                .map(each -> view(each, people, List.of()))
+        List<Dossier> visible =
+                open(caller.token()).filter(each -> isVisible(caller, each)).toList();
+        List<Dossier> matching = visible.stream()
+                .filter(each ->
+                        (state.isEmpty() || lower(each.state()).equals(state)) && mentions(each.request(), search))
+                .sorted(Comparator.comparing(
+                        each -> !awaits(each, caller.client().owners(), people)))
                 .toList();
+        return new RequestPage(
+                matching.stream()
+                        .skip(from)
+                        .limit(limit)
+                        .map(each -> view(each, people, List.of()))
+                        .toList(),
+                matching.size() - from > limit ? Optional.of(from + limit) : Optional.empty(),
+                matching.size(),
+                visible.stream()
+                        .filter(each -> each.state() == RequestState.PENDING)
+                        .count());
+    }
+
+    private static boolean mentions(Request request, String search) {
+        return search.isEmpty()
+                || Stream.of(request.label(), request.subject().requester(), request.purpose(), request.description())
+                        .anyMatch(text -> text != null
+                                && text.toLowerCase(Locale.ROOT).contains(search.toLowerCase(Locale.ROOT)));
+    }
+
+    /** Whether one of these persons can vote on a request, and none of them has. */
+    private static boolean awaits(Dossier dossier, List<String> persons, People people) {
+        List<Approver> theirs = people.all().stream()
+                .filter(each -> persons.contains(each.person()))
+                .toList();
+        return dossier.state() == RequestState.PENDING
+                && theirs.stream().anyMatch(each -> canVote(each, dossier.request()))
+                && theirs.stream().noneMatch(each -> dossier.votes().containsKey(each.name()));
+    }
+
+    private static boolean canVote(Approver approver, Request request) {
+        return !approver.asks(request.subject().requester())
+                && !Collections.disjoint(
+                        approver.groups(), request.quorum().counts().keySet());
+    }
+
+    public RequestInfo withdraw(ClientCall caller, UUID id) {
+        if (!isOwn(caller, require(caller, id))) {
+            throw caller.refuse("can only withdraw its own requests");
+        }
+        governance.withdraw(caller.session(), id);
+        return show(caller, id);
     }
 
     /** A hash of what {@link #list} would return. */
@@ -126,11 +177,14 @@ public final class RequestViews {
     }
 
     private static boolean isVisible(ClientCall caller, Dossier dossier) {
-        return caller.has(Right.REVIEW)
-                || dossier.request()
-                        .subject()
-                        .requester()
-                        .startsWith(Requesters.client(caller.client().name()) + " ");
+        return caller.has(Right.REVIEW) || isOwn(caller, dossier);
+    }
+
+    private static boolean isOwn(ClientCall caller, Dossier dossier) {
+        return dossier.request()
+                .subject()
+                .requester()
+                .startsWith(Requesters.client(caller.client().name()) + " ");
     }
 
     private RequestInfo view(Dossier dossier, People people, List<VotingPasskey> passkeys) {
@@ -149,6 +203,7 @@ public final class RequestViews {
                 lower(dossier.isOverdue(clock.millis()) ? RequestState.EXPIRED : dossier.state()),
                 subject.operation().toString(),
                 request.label(),
+                request.tags(),
                 mechanism == null ? "" : Ckm.name(mechanism),
                 subject.requester(),
                 Objects.toString(request.description(), ""),
@@ -168,10 +223,7 @@ public final class RequestViews {
 
     private static List<VotingPasskey> passkeys(Request request, People people) {
         return people.all().stream()
-                .filter(each -> request.passkeys()
-                        && !each.asks(request.subject().requester())
-                        && !Collections.disjoint(
-                                each.groups(), request.quorum().counts().keySet()))
+                .filter(each -> request.passkeys() && canVote(each, request))
                 .flatMap(
                         each -> Passkey.decode(each.key())
                                 .map(key -> new VotingPasskey(each.person(), key.origin(), key.id()))

@@ -18,11 +18,18 @@ import org.ferrohsm.core.issuer.IssuerDirectory;
 import org.ferrohsm.core.issuer.Issuers;
 import org.ferrohsm.core.issuer.JwtSigner;
 import org.ferrohsm.core.issuer.JwtVerifier;
+import org.ferrohsm.core.keyring.DeletionGuard;
+import org.ferrohsm.core.keyring.KeyCertificates;
+import org.ferrohsm.core.keyring.KeyEdits;
 import org.ferrohsm.core.keyring.KeyRings;
+import org.ferrohsm.core.keyring.KeySearch;
 import org.ferrohsm.core.keyring.KeyUses;
 import org.ferrohsm.core.keyring.RingCalls;
+import org.ferrohsm.core.keyring.VersionReceipts;
+import org.ferrohsm.core.lifecycle.ClientChanges;
 import org.ferrohsm.core.service.Gate;
 import org.ferrohsm.core.service.StoredLog;
+import org.ferrohsm.core.token.ObjectSealer;
 import org.ferrohsm.core.token.Slots;
 
 /** The parts behind the HTTP service. */
@@ -30,6 +37,9 @@ public record ClientServices(
         Clients clients,
         ClientLogins logins,
         KeyRings rings,
+        KeySearch search,
+        KeyCertificates certificates,
+        DeletionGuard deletion,
         RingCalls calls,
         RequestViews requests,
         IssuerDirectory directory,
@@ -51,12 +61,27 @@ public record ClientServices(
         Registry registry = new Registry(governance, slots);
         IssuerDirectory directory = new IssuerDirectory(registry, slots, time);
         Issuers issuers = new Issuers(registry, directory, engines);
+        DeletionGuard deletion = new DeletionGuard(gate, runtime.auditLog(), random);
+        KeyCertificates certificates = new KeyCertificates(runtime.objects());
         KeyUses uses = new KeyUses(
-                runtime.crypto(), runtime.messages(), runtime.objects(), runtime.keys(), runtime.governance());
+                runtime.crypto(),
+                runtime.messages(),
+                runtime.objects(),
+                runtime.keys(),
+                runtime.governance(),
+                new KeyEdits(runtime.objects(), gate, governance, runtime.auditLog()),
+                deletion);
         return new ClientServices(
                 new Clients(registry, clock, random),
                 new ClientLogins(registry, slots, runtime.sessions(), gate, runtime.auditLog(), clock, random),
-                new KeyRings(runtime.keys(), runtime.objects(), clock, random),
+                new KeyRings(
+                        runtime.keys(),
+                        runtime.objects(),
+                        new ClientChanges(runtime.lifecycle()),
+                        new VersionReceipts(runtime.auditLog(), clock, random)),
+                new KeySearch(new ObjectSealer(random), runtime.objects()),
+                certificates,
+                deletion,
                 new RingCalls(uses, runtime.governance(), runtime.auditLog(), clock, random),
                 new RequestViews(runtime.governance(), clock),
                 directory,

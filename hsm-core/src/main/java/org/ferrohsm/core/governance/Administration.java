@@ -191,6 +191,26 @@ public final class Administration {
         return after;
     }
 
+    /** Closes a request for its requester. A review cannot be withdrawn, because it checks on the requester. */
+    public void withdraw(UUID token, Asker asker, UUID request) {
+        change(token, (tx, book) -> {
+            Dossier dossier = governance
+                    .desk()
+                    .find(tx, book, request)
+                    .filter(each -> !each.state().isOver())
+                    .orElseThrow(() -> Fault.OPERATION_ACTIVE.because("the request is already closed"));
+            if (dossier.request().subject().operation() == GovernedOperation.REVIEW) {
+                throw Fault.ACTION_PROHIBITED.because("a review cannot be withdrawn: its approvers must decide it");
+            }
+            List<AuditEvent.Builder> events = new ArrayList<>();
+            governance
+                    .desk()
+                    .end(tx, book, dossier, RequestState.Event.SUPERSESSION, "withdrawn by the requester", events);
+            governance.ledger().save(tx, book, List.of(events.get(0).actor(asker.actor())));
+            return Optional.empty();
+        });
+    }
+
     /** The open requests, oldest first; what is overdue is shown as what it is once somebody touches it. */
     public List<Dossier> requests(UUID token) {
         return governance

@@ -8,9 +8,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
@@ -48,14 +50,11 @@ final class Desk {
     private static final int HINT = 16;
     private static final int NONCE = 32;
 
-    /** Requests that are remembered. */
-    private static final int SEEN = 4 * RequestRoom.OF_KEYS;
-
     private final Ballot ballot;
     private final SecureRandom random;
 
-    /** Requests by the digests of their rows, of which many are looked at whenever one is opened. */
-    private final Map<ByteBuffer, Dossier> seen = new ConcurrentHashMap<>();
+    /** Each token's open requests by the digests of their rows. All are looked at whenever one is opened. */
+    private final Map<UUID, Map<ByteBuffer, Dossier>> seen = new ConcurrentHashMap<>();
 
     Desk(Ballot ballot, SecureRandom random) {
         this.ballot = ballot;
@@ -79,16 +78,19 @@ final class Desk {
 
     /** Every open request, oldest first. */
     List<Dossier> all(StoreReader tx, Book book) {
-        List<Dossier> all = new ArrayList<>();
-        if (seen.size() > SEEN) {
-            seen.clear();
-        }
-        book.forEach((name, hint) -> {
+        Map<ByteBuffer, Dossier> before = seen.getOrDefault(book.token(), Map.of());
+        Map<ByteBuffer, Dossier> now = new LinkedHashMap<>();
+        book.forEachDigest((name, digest) -> {
             if (name.startsWith(ROW)) {
-                all.add(seen.computeIfAbsent(
-                        book.digest(name), digest -> decode(book.row(tx, name).orElseThrow())));
+                now.put(
+                        digest,
+                        Objects.requireNonNullElseGet(
+                                before.get(digest),
+                                () -> decode(book.row(tx, name).orElseThrow())));
             }
         });
+        seen.put(book.token(), now);
+        List<Dossier> all = new ArrayList<>(now.values());
         all.sort(java.util.Comparator.comparingLong(dossier -> dossier.request().opened()));
         return all;
     }

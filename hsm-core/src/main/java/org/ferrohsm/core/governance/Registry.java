@@ -85,6 +85,16 @@ public final class Registry {
                         .flatMap(book -> reader.apply(new Rows(tx, book, initialisation))));
     }
 
+    /** Whether any token has this row, in the caller's transaction. */
+    public boolean existsAnywhere(StoreReader tx, String name) {
+        return tx.tokens().stream()
+                .flatMap(token -> governance.ledger().read(tx, token.id()).stream())
+                .anyMatch(book -> new Rows(
+                                tx, book, slots.initialisation(tx, book.token()).number())
+                        .get(name)
+                        .isPresent());
+    }
+
     /** Like {@link #read}, but reads again only after the token's governance has changed. */
     public <T> Supplier<Optional<T>> watch(UUID token, Function<Rows, Optional<T>> reader) {
         record Seen<V>(byte @Nullable [] book, Initialisation initialisation, Optional<V> value) {}

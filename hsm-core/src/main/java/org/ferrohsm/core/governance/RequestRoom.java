@@ -18,7 +18,7 @@ import org.ferrohsm.core.governance.policy.GovernedOperation;
  */
 final class RequestRoom {
     /** Requests for operations with keys. */
-    static final int OF_KEYS = 300;
+    static final int OF_KEYS = 1000;
 
     private static final int OF_TOKEN = 50;
 

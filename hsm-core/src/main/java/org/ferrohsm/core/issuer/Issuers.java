@@ -43,15 +43,15 @@ public final class Issuers {
         this.engines = engines;
     }
 
-    /** Synchronized because names are unique across tokens. */
-    public synchronized void create(Session session, IssuerSettings settings) {
+    /** Names are unique across tokens. */
+    public void create(Session session, IssuerSettings settings) {
         Clients.requireOfficer(session);
         check(settings);
-        boolean taken = directory.find(settings.name()).isPresent();
+
         IssuerKey first = generate(session, settings);
         IssuerKey second = generate(session, settings);
         change(session, rows -> {
-            if (taken || Issuer.find(rows, settings.name()).isPresent()) {
+            if (registry.existsAnywhere(rows.tx(), Issuer.KIND + settings.name())) {
                 throw Fault.ARGUMENTS_BAD.because("this store already has an issuer " + settings.name());
             }
             if (rows.all(Issuer.KIND).size() >= MAX_ISSUERS) {

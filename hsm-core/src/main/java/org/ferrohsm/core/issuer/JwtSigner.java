@@ -12,7 +12,7 @@ import org.ferrohsm.core.access.PrivateRows;
 import org.ferrohsm.core.admin.ClientOperations.Client;
 import org.ferrohsm.core.admin.IssuerOperations.IssuedJwt;
 import org.ferrohsm.core.admin.IssuerOperations.IssuerSettings;
-import org.ferrohsm.core.admin.IssuerOperations.JwtOrder;
+import org.ferrohsm.core.admin.IssuerOperations.JwtRequest;
 import org.ferrohsm.core.audit.AuditAction;
 import org.ferrohsm.core.audit.LeaseKey;
 import org.ferrohsm.core.audit.UsageLeases;
@@ -49,7 +49,7 @@ public final class JwtSigner {
         this.clock = clock;
     }
 
-    public IssuedJwt issue(ClientCall caller, String name, JwtOrder order) {
+    public IssuedJwt issue(ClientCall caller, String name, JwtRequest order) {
         if (!caller.client().issuers().contains(name)) {
             throw caller.refuse("cannot use that issuer");
         }
@@ -67,7 +67,7 @@ public final class JwtSigner {
                 signed + "." + Jwk.base64(sign(caller, issuer, key, signed)), key.kid(), claims.lifetime());
     }
 
-    private Claims claims(ClientCall caller, IssuerSettings settings, JwtOrder order) {
+    private Claims claims(ClientCall caller, IssuerSettings settings, JwtRequest order) {
         Client client = caller.client();
         String subject = order.subject().orElse(client.name());
         if (!subject.equals(client.name()) && !Glob.matchesAny(client.subjects(), subject)) {

@@ -68,7 +68,7 @@ record Algorithm(String name, MechanismCall call, byte[] input) {
         if (type.defaultSignature.isEmpty()) {
             throw unfit(call);
         }
-        String name = call.algorithm().isEmpty() ? type.defaultSignature : call.algorithm();
+        String name = call.algorithm().isEmpty() ? type.defaultSignature : chosen(type, call.algorithm());
         if (call.prehashed() && (type == RingType.ED25519 || type == RingType.HMAC)) {
             throw Fault.MECHANISM_INVALID.because("this key needs the data itself, not a digest");
         }
@@ -76,12 +76,24 @@ record Algorithm(String name, MechanismCall call, byte[] input) {
             return new Algorithm(name, MechanismCall.of(Ckm.CKM_EDDSA), call.data());
         }
         Suite suite = name.length() > 2 ? SUITES.get(name.substring(2)) : null;
-        boolean fits =
-                name.regionMatches(0, type.defaultSignature, 0, 2) || (type == RingType.RSA && name.startsWith("PS"));
-        if (suite == null || !fits || type == RingType.ED25519) {
+
+        if (suite == null || !fits(type, name) || type == RingType.ED25519) {
             throw Fault.MECHANISM_INVALID.because("the algorithm does not fit this key: try " + type.defaultSignature);
         }
         return hashed(name, suite, call.data(), call.prehashed());
+    }
+
+    private static String chosen(RingType type, String names) {
+        for (String name : names.split(" ", -1)) {
+            if (fits(type, name)) {
+                return name;
+            }
+        }
+        return names;
+    }
+
+    private static boolean fits(RingType type, String name) {
+        return name.regionMatches(0, type.defaultSignature, 0, 2) || (type == RingType.RSA && name.startsWith("PS"));
     }
 
     private static Algorithm hashed(String name, Suite suite, byte[] data, boolean prehashed) {

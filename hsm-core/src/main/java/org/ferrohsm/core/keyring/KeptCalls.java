@@ -2,9 +2,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.keyring;
 
+import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -17,8 +19,12 @@ import java.util.stream.Stream;
 import org.ferrohsm.core.access.ClientCall;
 import org.ferrohsm.core.access.PrivateRows;
 import org.ferrohsm.core.access.RowFields;
+import org.ferrohsm.core.admin.ServiceOperations.KeyCall;
+import org.ferrohsm.core.audit.AuditAction;
+import org.ferrohsm.core.audit.AuditEvent;
 import org.ferrohsm.core.audit.RecordFields;
 import org.ferrohsm.core.audit.cbor.CborWriter;
+import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.token.TokenAccess;
 import org.ferrohsm.core.token.Transactions;
 import org.ferrohsm.store.api.StoreReader;
@@ -26,6 +32,9 @@ import org.ferrohsm.store.api.StoreWriter;
 
 /** The store entries with one client's kept calls. No approval depends on them. */
 final class KeptCalls {
+    /** Stands for the request of a call that needed no approval. */
+    static final UUID NO_REQUEST = new UUID(0, 0);
+
     private static final long KEEP_MILLIS = TimeUnit.HOURS.toMillis(1);
     private static final long UNDECIDED = Long.MAX_VALUE;
     private static final int MAX_KEPT = 256;
@@ -77,12 +86,12 @@ final class KeptCalls {
     }
 
     /** The index, after starting the last hour of calls whose request has closed, and removing those that are past it. */
-    List<Entry> tidy(Predicate<UUID> isClosed) {
+    List<Entry> tidy(Predicate<Entry> isClosed) {
         List<Entry> entries = store.read(this::entries);
         Set<UUID> closed = entries.stream()
                 .filter(each -> each.until == UNDECIDED)
-                .map(Entry::request)
                 .filter(isClosed)
+                .map(Entry::request)
                 .collect(Collectors.toSet());
         if (closed.isEmpty() && entries.stream().allMatch(each -> each.until > now)) {
             return entries;
@@ -95,23 +104,72 @@ final class KeptCalls {
                                 : each)));
     }
 
+    /**
+     * The id of a call with an idempotency key. One half stands for that key and the other for the call, so neither is stored.
+     *
+     * @throws org.ferrohsm.core.fault.HsmException DATA_INVALID if the key has been used for another call
+     */
+    UUID idOf(String idempotencyKey, KeyCall call) {
+        String prefix = index + idempotencyKey + "\0";
+        UUID id = new UUID(
+                half(prefix),
+                half(prefix + HexFormat.of().formatHex(new KeptCall(NO_REQUEST, call, Optional.empty()).digest())));
+        if (current()
+                .anyMatch(each ->
+                        each.id.getMostSignificantBits() == id.getMostSignificantBits() && !each.id.equals(id))) {
+            throw Fault.DATA_INVALID.because(
+                    "this Idempotency-Key has been used for a different call: use a new one for each");
+        }
+        return id;
+    }
+
+    private long half(String text) {
+        return HexFormat.fromHexDigitsToLong(
+                sealer.fingerprint(text.getBytes(StandardCharsets.UTF_8)), 0, 2 * Long.BYTES);
+    }
+
+    boolean has(UUID id) {
+        return current().anyMatch(each -> each.id.equals(id));
+    }
+
+    private Stream<Entry> current() {
+        return store.read(this::entries).stream().filter(each -> each.until > now);
+    }
+
     Optional<KeptCall> get(UUID id) {
         return store.read(tx -> read(tx, index + id, KeptCall::decode));
     }
 
     void put(UUID id, UUID request, KeptCall call) {
         boolean finished = call.result().isPresent();
-        Entry entry = new Entry(id, request, call.digest(), finished, finished ? now + KEEP_MILLIS : UNDECIDED);
+        Entry entry = new Entry(
+                id,
+                request,
+                call.digest(),
+                finished,
+                finished || request.equals(NO_REQUEST) ? now + KEEP_MILLIS : UNDECIDED);
         byte[] sealed = sealer.seal(index + id, call.encode());
         store.write(tx -> {
             List<Entry> before = entries(tx);
-            // Another node may have just spent the approval and kept the result.
-            if (before.stream().anyMatch(each -> each.id.equals(id) && each.finished)) {
+            // Another node may have just kept the result, or planned the same new key.
+            if (before.stream()
+                    .anyMatch(each -> each.id.equals(id)
+                            && each.until > now
+                            && (each.finished || (!finished && request.equals(NO_REQUEST))))) {
                 return before;
             }
             tx.putEntry(token, index + id, sealed);
             return write(tx, Stream.concat(Stream.of(entry), before.stream().filter(each -> !each.id.equals(id))));
         });
+    }
+
+    /** The record of a result that is given again. */
+    static AuditEvent.Builder repetition(ClientCall caller, KeptCall call) {
+        return AuditEvent.of(AuditAction.RESULT_READ)
+                .actor(caller.session().access().actor())
+                .token(caller.token())
+                .detail("call", call.call().operation().toString())
+                .detail("label", call.call().key());
     }
 
     private List<Entry> write(StoreWriter tx, Stream<Entry> entries) {

@@ -3,14 +3,17 @@
 package org.ferrohsm.core.keyring;
 
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.LongStream;
 import org.ferrohsm.core.access.ClientCall;
+import org.ferrohsm.core.admin.ServiceOperations.Conditions;
 import org.ferrohsm.core.admin.ServiceOperations.KeyInfo;
 import org.ferrohsm.core.admin.ServiceOperations.KeyVersion;
 import org.ferrohsm.core.attribute.AttributeSet;
@@ -21,12 +24,16 @@ import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.object.PolicyTags;
 import org.ferrohsm.core.object.VersionId;
+import org.ferrohsm.core.seal.Binding;
+import org.ferrohsm.core.seal.HostJce;
+import org.ferrohsm.core.service.ObjectService;
 import org.ferrohsm.core.token.StateRoot;
 import org.ferrohsm.core.token.TokenAccess;
 
 /** The versions of a key by number. There is at least one. */
 record KeyRing(NavigableMap<Long, RingKey> versions, boolean ambiguous) {
     private static final int MAX_CACHED = 1024;
+    private static final int ETAG_BYTES = 12;
 
     private record Seen(long revision, byte[] state, Optional<KeyRing> ring) {}
 
@@ -99,9 +106,11 @@ record KeyRing(NavigableMap<Long, RingKey> versions, boolean ambiguous) {
     private static Optional<KeyRing> read(TokenAccess access, String label) {
         NavigableMap<Long, RingKey> versions = new TreeMap<>();
         boolean ambiguous = false;
-        long[] handles = LongStream.of(VersionId.FAMILY, Cka.CKA_LABEL)
+        // A rotation moves a version from the label to the family, so in this order none is missed.
+        long[] handles = LongStream.of(Cka.CKA_LABEL, VersionId.FAMILY)
                 .flatMap(name -> Arrays.stream(
                         search(access, Template.builder().put(name, label).build())))
+                .distinct()
                 .toArray();
         for (long handle : handles) {
             RingKey key = open(access, handle).orElse(null);
@@ -119,12 +128,18 @@ record KeyRing(NavigableMap<Long, RingKey> versions, boolean ambiguous) {
     static long[] duplicates(TokenAccess access, RingKey key) {
         return Arrays.stream(search(
                         access,
-                        Template.builder().put(Cka.CKA_LABEL, key.label()).build()))
+                        Template.builder()
+                                .put(Cka.CKA_LABEL, key.attributes().bytes(Cka.CKA_LABEL))
+                                .build()))
                 .filter(handle -> handle != key.handle()
                         && open(access, handle)
                                 .filter(other -> other.number() == key.number())
                                 .isPresent())
                 .toArray();
+    }
+
+    boolean contains(UUID id) {
+        return versions.values().stream().anyMatch(key -> key.id().equals(id));
     }
 
     RingKey newest() {
@@ -140,7 +155,21 @@ record KeyRing(NavigableMap<Long, RingKey> versions, boolean ambiguous) {
         return key;
     }
 
-    KeyInfo info() {
+    /** Refuses a change by a caller who has seen the key in another state. */
+    KeyRing matching(Conditions conditions) {
+        if (!conditions.etags().isEmpty() && !conditions.etags().contains(etag())) {
+            throw Fault.SAVED_STATE_INVALID.because("the key has changed since it had that ETag: fetch it again");
+        }
+        return this;
+    }
+
+    String etag() {
+        Binding all = Binding.of("ferrohsm etag");
+        versions.values().forEach(key -> all.with(key.id()).with(key.revision()));
+        return HexFormat.of().formatHex(HostJce.sha256().digest(all.bytes()), 0, ETAG_BYTES);
+    }
+
+    KeyInfo info(ClientCall caller, ObjectService objects) {
         RingKey key = newest();
         AttributeSet attributes = key.attributes();
         return new KeyInfo(
@@ -150,7 +179,13 @@ record KeyRing(NavigableMap<Long, RingKey> versions, boolean ambiguous) {
                 attributes.flag(Cka.CKA_DECRYPT),
                 List.copyOf(PolicyTags.of(attributes)),
                 versions.values().stream()
-                        .map(each -> new KeyVersion(each.number(), each.id(), each.created(), each.publicKey()))
-                        .toList());
+                        .map(each -> new KeyVersion(
+                                each.number(),
+                                each.id(),
+                                each.state(caller.session(), objects).toString(),
+                                each.created(),
+                                each.publicKey()))
+                        .toList(),
+                etag());
     }
 }

@@ -2,39 +2,36 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.keyring;
 
-import java.security.SecureRandom;
-import java.time.Clock;
-import java.util.ArrayList;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Locale;
-import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.ferrohsm.core.access.ClientCall;
 import org.ferrohsm.core.admin.ClientOperations.Right;
+import org.ferrohsm.core.admin.ServiceOperations.Conditions;
+import org.ferrohsm.core.admin.ServiceOperations.KeyCall;
 import org.ferrohsm.core.admin.ServiceOperations.KeyInfo;
-import org.ferrohsm.core.admin.ServiceOperations.KeyPage;
+import org.ferrohsm.core.attribute.AttributeSet;
 import org.ferrohsm.core.attribute.Template;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.fault.Fault;
-import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.core.lifecycle.ClientChanges;
 import org.ferrohsm.core.mechanism.MechanismCall;
 import org.ferrohsm.core.object.PolicyTags;
-import org.ferrohsm.core.object.VersionId;
 import org.ferrohsm.core.quota.RunningCall;
 import org.ferrohsm.core.service.KeyPairHandles;
 import org.ferrohsm.core.service.KeyService;
 import org.ferrohsm.core.service.ObjectService;
-import org.ferrohsm.core.token.TokenAccess;
-import org.ferrohsm.store.api.StoreException;
 
-/** Lists, creates and rotates a client's keys. */
+/** Creates and rotates a client's keys. */
 public final class KeyRings {
     private static final Pattern LABEL = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,127}");
-    private static final int MAX_PAGE = 1000;
 
-    /** Bounds the work for one page, however few keys match. */
-    private static final int MAX_OPENED = 2000;
+    /** A key to generate. If neither {@code signs} nor {@code decrypts} is set, the type decides. */
+    public record KeyRequest(String label, String type, boolean signs, boolean decrypts, List<String> tags) {}
 
     /** The restrictions that a new version inherits. */
     private static final List<Long> INHERITED = List.of(
@@ -47,107 +44,143 @@ public final class KeyRings {
 
     private final KeyService keys;
     private final ObjectService objects;
-    private final Clock clock;
-    private final SecureRandom random;
+    private final ClientChanges changes;
+    private final VersionReceipts receipts;
     private final NamedLocks locks = new NamedLocks();
 
-    public KeyRings(KeyService keys, ObjectService objects, Clock clock, SecureRandom random) {
+    public KeyRings(KeyService keys, ObjectService objects, ClientChanges changes, VersionReceipts receipts) {
         this.keys = keys;
         this.objects = objects;
-        this.clock = clock;
-        this.random = random;
+        this.changes = changes;
+        this.receipts = receipts;
     }
 
     public KeyInfo describe(ClientCall caller, String label) {
-        return KeyRing.require(caller, label).info();
+        return KeyRing.require(caller, label).info(caller, objects);
     }
 
-    public KeyPage list(ClientCall caller, String search, long from, long limit) {
-        if (from < 0 || limit < 1 || limit > MAX_PAGE) {
-            throw Fault.ARGUMENTS_BAD.because("a page can have 1 to " + MAX_PAGE + " keys");
-        }
-        TokenAccess access = caller.session().access();
-        long[] handles = caller.client().keys().isEmpty() ? new long[0] : KeyRing.search(access, Template.EMPTY);
-        List<KeyInfo> found = new ArrayList<>();
-        long at = from;
-        while (at < handles.length && at - from < MAX_OPENED && found.size() < limit) {
-            listed(caller, handles[(int) at++], search).ifPresent(found::add);
-        }
-        return new KeyPage(found, at < handles.length ? Optional.of(at) : Optional.empty());
-    }
-
-    /** A key is listed where its newest version is. A damaged one is recorded and left out, so that it does not hide the others. */
-    private static Optional<KeyInfo> listed(ClientCall caller, long handle, String search) {
-        try {
-            return KeyRing.open(caller.session().access(), handle)
-                    .filter(key -> matches(key, search))
-                    .flatMap(key -> KeyRing.find(caller, key.label()))
-                    .filter(ring -> ring.newest().handle() == handle)
-                    .map(KeyRing::info);
-        } catch (HsmException e) {
-            if (e.fault() != Fault.DEVICE_ERROR || e.getCause() instanceof StoreException) {
-                throw e;
-            }
-            return Optional.empty();
-        }
-    }
-
-    private static boolean matches(RingKey key, String search) {
-        String text = key.label() + " " + key.type().nameOf(key.attributes()) + " "
-                + String.join(" ", PolicyTags.of(key.attributes()));
-        return text.toLowerCase(Locale.ROOT).contains(search.toLowerCase(Locale.ROOT));
-    }
-
-    public KeyInfo create(
-            ClientCall caller, String label, String typeName, boolean signs, boolean decrypts, List<String> tags) {
+    public KeyInfo create(ClientCall caller, KeyRequest request, Conditions conditions) {
+        String label = request.label;
         caller.require(Right.CREATE);
         requireLabel(caller, label);
-        RingType type = RingType.named(typeName);
+        RingType type = RingType.named(request.type);
         boolean cipher = type == RingType.AES;
-        if (cipher ? signs : (decrypts && type != RingType.RSA)) {
+        if (cipher ? request.signs : (request.decrypts && type != RingType.RSA)) {
             throw Fault.KEY_TYPE_INCONSISTENT.because(
-                    "a key of type " + typeName + " cannot " + (cipher ? "sign" : "encrypt"));
+                    "a key of type " + request.type + " cannot " + (cipher ? "sign" : "encrypt"));
         }
         Template.Builder restrictions = Template.builder();
-        if (!tags.isEmpty()) {
-            restrictions.put(PolicyTags.ATTRIBUTE, String.join(",", tags));
+        if (!request.tags.isEmpty()) {
+            restrictions.put(PolicyTags.ATTRIBUTE, String.join(",", request.tags));
         }
-        KeyInfo wanted =
-                new KeyInfo(label, typeName, signs || !(decrypts || cipher), decrypts || cipher, tags, List.of());
+        KeyRequest wanted = new KeyRequest(
+                label,
+                request.type,
+                request.signs || !(request.decrypts || cipher),
+                request.decrypts || cipher,
+                request.tags);
+        String details = String.join(
+                " ",
+                request.type,
+                Boolean.toString(wanted.signs),
+                Boolean.toString(wanted.decrypts),
+                String.join(",", request.tags));
+        return once(
+                caller,
+                conditions,
+                KeyCall.of(Right.CREATE, label, 0, details.getBytes(StandardCharsets.UTF_8), new byte[0]),
+                () -> new VersionReceipts.Plan(new UUID(0, 0), 1, receipts.newId(1)),
+                plan -> {
+                    if (KeyRing.find(caller, label).isPresent()
+                            || !generate(caller, wanted, 1, plan.id(), restrictions)) {
+                        throw Fault.OPERATION_ACTIVE.because("a key with that label already exists");
+                    }
+                });
+    }
+
+    public KeyInfo rotate(ClientCall caller, String label, Conditions conditions) {
+        caller.require(Right.ROTATE);
+        return once(
+                caller,
+                conditions,
+                KeyCall.of(Right.ROTATE, label, 0, new byte[0], new byte[0]),
+                () -> {
+                    RingKey newest =
+                            rotatable(caller, label).matching(conditions).newest();
+                    return new VersionReceipts.Plan(newest.id(), newest.number() + 1, new byte[0]);
+                },
+                plan -> {
+                    // A stored plan can be older than the client's present rights.
+                    rotatable(caller, label);
+                    changes.rotate(caller.session(), label, plan.replaces());
+                });
+    }
+
+    private KeyInfo once(
+            ClientCall caller,
+            Conditions conditions,
+            KeyCall call,
+            Supplier<VersionReceipts.Plan> planner,
+            Consumer<VersionReceipts.Plan> maker) {
         RunningCall.slow();
-        return locks.with(caller.token() + label, () -> {
-            if (KeyRing.find(caller, label).isPresent() || !generate(caller, wanted, 1, restrictions)) {
-                throw Fault.OPERATION_ACTIVE.because("a key with that label already exists");
-            }
-            return describe(caller, label);
+        return locks.with(caller.token() + call.key(), () -> {
+            receipts.once(caller, conditions, call, planner, maker);
+            return describe(caller, call.key());
         });
     }
 
-    public KeyInfo rotate(ClientCall caller, String label) {
+    private static KeyRing rotatable(ClientCall caller, String label) {
+        KeyRing ring = KeyRing.require(caller, label);
+        AttributeSet newest = ring.newest().attributes();
+        if (!newest.flag(Cka.CKA_SIGN) && !newest.flag(Cka.CKA_DECRYPT)) {
+            throw Fault.KEY_FUNCTION_NOT_PERMITTED.because("only keys that sign or decrypt can be rotated");
+        }
+        return ring;
+    }
+
+    public void retireBelow(ClientCall caller, String label, long version) {
+        caller.require(Right.ROTATE);
+        KeyRing ring = KeyRing.require(caller, label);
+        if (version > ring.newest().number()) {
+            throw Fault.ARGUMENTS_BAD.because(
+                    "the newest version is " + ring.newest().number() + ", and it must stay in use");
+        }
+        changes.retire(
+                caller.session(),
+                ring.versions().headMap(version).values().stream()
+                        .map(key -> caller.session().access().open(key.handle(), Fault.KEY_HANDLE_INVALID))
+                        .toList());
+    }
+
+    /** Leaves the older versions as they are. */
+    public KeyInfo addVersion(ClientCall caller, String label) {
         caller.require(Right.ROTATE);
         RunningCall.slow();
         return locks.with(caller.token() + label, () -> {
-            KeyRing ring = KeyRing.require(caller, label);
-            KeyInfo before = ring.info();
-            if (!before.signs() && !before.decrypts()) {
-                throw Fault.KEY_FUNCTION_NOT_PERMITTED.because("only keys that sign or decrypt can be rotated");
-            }
+            KeyRing ring = rotatable(caller, label);
+            KeyInfo before = ring.info(caller, objects);
             Template.Builder restrictions = Template.builder();
             ring.newest().attributes().asMap().forEach((type, value) -> {
                 if (INHERITED.contains(type) && value.length() > 0) {
                     restrictions.put(type, value);
                 }
             });
-            generate(caller, before, ring.newest().number() + 1, restrictions);
+            long number = ring.newest().number() + 1;
+            generate(
+                    caller,
+                    new KeyRequest(label, before.type(), before.signs(), before.decrypts(), before.tags()),
+                    number,
+                    receipts.newId(number),
+                    restrictions);
             return describe(caller, label);
         });
     }
 
     /** Returns false if another process has made this version first. */
-    private boolean generate(ClientCall caller, KeyInfo like, long number, Template.Builder secret) {
+    private boolean generate(ClientCall caller, KeyRequest like, long number, byte[] id, Template.Builder secret) {
         RingType type = RingType.named(like.type());
         Template.Builder open = type.isSecret() ? secret : Template.builder();
-        byte[] id = VersionId.next(number, clock, random);
+
         Stream.of(secret, open)
                 .distinct()
                 .forEach(half -> half.put(Cka.CKA_TOKEN, true)

@@ -5,6 +5,7 @@ package org.ferrohsm.core.keyring;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.ferrohsm.core.access.ClientCall;
 import org.ferrohsm.core.admin.ClientOperations.Right;
 import org.ferrohsm.core.admin.ServiceOperations.CallResult;
@@ -18,6 +19,7 @@ import org.ferrohsm.core.governance.policy.Decision;
 import org.ferrohsm.core.governance.policy.GovernedOperation;
 import org.ferrohsm.core.mechanism.family.EcdsaSignature;
 import org.ferrohsm.core.mechanism.parameter.MessageParameters;
+import org.ferrohsm.core.object.KeyState;
 import org.ferrohsm.core.operation.OperationKind;
 import org.ferrohsm.core.operation.Output;
 import org.ferrohsm.core.service.CryptoService;
@@ -37,13 +39,19 @@ public final class KeyUses {
     private final ObjectService objects;
     private final KeyTransfers transfers;
     private final GovernanceService governance;
+    private final KeyEdits edits;
+    private final DeletionGuard deletion;
 
     public KeyUses(
             CryptoService crypto,
             MessageService messages,
             ObjectService objects,
             KeyService keys,
-            GovernanceService governance) {
+            GovernanceService governance,
+            KeyEdits edits,
+            DeletionGuard deletion) {
+        this.edits = edits;
+        this.deletion = deletion;
         this.transfers = new KeyTransfers(keys);
         this.crypto = crypto;
         this.messages = messages;
@@ -52,7 +60,17 @@ public final class KeyUses {
     }
 
     boolean needsApproval(Session session, RingKey key, KeyCall call) {
-        return isGoverned(session) && explain(session, key, call) instanceof Decision.NeedsApproval;
+        return isGoverned(session)
+                && (call.operation() == Right.EDIT || explain(session, key, call) instanceof Decision.NeedsApproval);
+    }
+
+    /** The emergency stop also holds back the results that a key has already made. */
+    void requireUsable(Session session, RingKey key) {
+        KeyState state = key.state(session, objects);
+        if (!state.allowsExport()) {
+            throw Fault.KEY_FUNCTION_NOT_PERMITTED.because(
+                    "the key is " + state + ", so its results cannot be fetched again");
+        }
     }
 
     boolean isGoverned(Session session) {
@@ -75,8 +93,13 @@ public final class KeyUses {
 
     CallResult run(ClientCall caller, RingKey key, KeyCall call) {
         Session session = caller.session();
+        if (call.operation() == Right.EDIT) {
+            edits.apply(caller, call);
+            return new CallResult(Right.EDIT, key.number(), "", NOTHING, Optional.empty());
+        }
         if (call.operation() == Right.DESTROY) {
             destroy(session, key);
+            deletion.forgetIfGone(caller, call.key());
             return new CallResult(Right.DESTROY, key.number(), "", NOTHING, Optional.empty());
         }
         if (key.attributes().flag(Cka.CKA_ALWAYS_AUTHENTICATE)) {
@@ -145,11 +168,17 @@ public final class KeyUses {
                 Objects.requireNonNull(sealed.tag()));
     }
 
-    /** The public key goes too, and so does a duplicate that would take over the number, unless the policy protects them separately. */
+    /** The public key and the certificate go too, and so does a duplicate that would take over the number, unless the policy protects them separately. */
     private void destroy(Session session, RingKey key) {
         long[] duplicates = KeyRing.duplicates(session.access(), key);
         objects.destroy(session, key.handle());
-        LongStream.concat(LongStream.of(duplicates), key.publicHalf(session.access()).stream())
+        // A key in the trash may come back, and then needs its certificate.
+        long[] certificates =
+                session.access().load(key.id()) == null && !key.type().isSecret()
+                        ? session.access().find(key.certificates())
+                        : new long[0];
+        Stream.of(LongStream.of(duplicates), LongStream.of(certificates), key.publicHalf(session.access()).stream())
+                .flatMapToLong(handles -> handles)
                 .filter(other ->
                         governance.explain(session, other, GovernedOperation.DESTROY, null) instanceof Decision.Allow)
                 .forEach(other -> objects.destroy(session, other));

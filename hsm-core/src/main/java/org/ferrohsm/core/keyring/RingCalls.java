@@ -9,15 +9,16 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.ferrohsm.core.access.ClientCall;
 import org.ferrohsm.core.admin.ClientOperations.Right;
 import org.ferrohsm.core.admin.ServiceOperations.CallResult;
+import org.ferrohsm.core.admin.ServiceOperations.Conditions;
 import org.ferrohsm.core.admin.ServiceOperations.KeyCall;
 import org.ferrohsm.core.admin.ServiceOperations.Waiting;
-import org.ferrohsm.core.audit.AuditAction;
 import org.ferrohsm.core.audit.AuditEvent;
 import org.ferrohsm.core.audit.AuditLog;
 import org.ferrohsm.core.fault.Fault;
@@ -34,6 +35,8 @@ public final class RingCalls {
     private static final int MAX_WAITING = 64;
     private static final int MAX_KEPT_BYTES = 64 * 1024;
     private static final int LONGEST_PURPOSE = 200;
+    private static final int MAX_ATTEMPTS = 8;
+    private static final Set<Right> CHANGES = Set.of(Right.DESTROY, Right.EDIT, Right.UNWRAP);
 
     private final KeyUses uses;
     private final GovernanceService governance;
@@ -50,28 +53,76 @@ public final class RingCalls {
         this.random = random;
     }
 
-    public CallResult perform(ClientCall caller, KeyCall call, boolean mayAsk, String purpose) {
-        RingKey key = authorize(caller, call);
+    public CallResult perform(ClientCall caller, KeyCall call, boolean mayAsk, String purpose, Conditions conditions) {
         if (purpose.length() > LONGEST_PURPOSE) {
             throw Fault.ARGUMENTS_BAD.because("the purpose can have at most " + LONGEST_PURPOSE + " characters");
         }
         caller.statePurpose(purpose);
+        if (conditions.idempotencyKey().isEmpty()) {
+            return withCurrentVersion(
+                    caller, call, conditions, key -> run(caller, key, call, mayAsk, Optional.empty()));
+        }
+        return locks.with(caller.token() + caller.client().name() + " " + conditions.idempotencyKey(), () -> {
+            KeptCalls kept = new KeptCalls(caller, random, clock.millis());
+            UUID id = kept.idOf(conditions.idempotencyKey(), call);
+            return kept.has(id)
+                    ? result(caller, id)
+                    : withCurrentVersion(
+                            caller, call, conditions, key -> run(caller, key, call, mayAsk, Optional.of(id)));
+        });
+    }
+
+    /** A rotation can retire the newest version in the middle of a call, which then starts again with its successor. */
+    private static CallResult withCurrentVersion(
+            ClientCall caller, KeyCall call, Conditions conditions, Function<RingKey, CallResult> work) {
+        caller.require(call.operation());
+        KeyRing ring = KeyRing.require(caller, call.key());
+        for (int attempt = 1; ; attempt++) {
+            try {
+                return work.apply(version(ring.matching(conditions), call));
+            } catch (HsmException e) {
+                if (e.fault() != Fault.KEY_FUNCTION_NOT_PERMITTED || attempt == MAX_ATTEMPTS) {
+                    throw e;
+                }
+                String before = ring.etag();
+                ring = KeyRing.require(caller, call.key());
+                if (ring.etag().equals(before)) {
+                    throw e;
+                }
+                caller.abortOperations();
+            }
+        }
+    }
+
+    /** {@code id} is that of the call's idempotency key. */
+    private CallResult run(ClientCall caller, RingKey key, KeyCall call, boolean mayAsk, Optional<UUID> id) {
         if (call.operation() == Right.REWRAP) {
             return rewrap(caller, key, call);
         }
-        // The rules of either key can ask for the approval of a wrap.
-        if (mayAsk
-                && (call.operation() == Right.WRAP
-                        ? uses.isGoverned(caller.session())
-                        : uses.needsApproval(caller.session(), key, call))) {
-            return withKept(caller, kept -> ask(caller, kept, key, KeptCall.of(key, call)));
+        if (!mayAsk) {
+            return withoutAsking(caller, key, call);
         }
-        return mayAsk ? uses.run(caller, key, call) : withoutAsking(caller, key, call);
+        // The rules of either key can ask for the approval of a wrap.
+        if (call.operation() == Right.WRAP
+                ? uses.isGoverned(caller.session())
+                : uses.needsApproval(caller.session(), key, call)) {
+            return withKept(caller, kept -> ask(caller, kept, key, KeptCall.of(key, call), id));
+        }
+        // Other calls can simply be repeated, and their results are better not stored.
+        return id.isPresent() && CHANGES.contains(call.operation())
+                ? withKept(caller, kept -> attempt(caller, kept, key, KeptCall.of(key, call), Optional.empty(), id))
+                : uses.run(caller, key, call);
     }
 
     public CallResult result(ClientCall caller, UUID id) {
         return withKept(caller, kept -> {
-            KeptCalls.Entry entry = tidy(caller, kept, open(caller)).stream()
+            // Polling looks up one request, however many are open.
+            KeptCalls.Entry entry = kept
+                    .tidy(each -> each.id().equals(id)
+                            && governance
+                                    .standing(caller.token(), each.request())
+                                    .isOver())
+                    .stream()
                     .filter(each -> each.id().equals(id))
                     .findFirst()
                     .orElseThrow(RingCalls::unknown);
@@ -86,7 +137,7 @@ public final class RingCalls {
             }
             return state == RequestState.PENDING
                     ? waiting(call, id, entry.request())
-                    : attempt(caller, kept, key, call, Optional.of(entry));
+                    : attempt(caller, kept, key, call, Optional.of(entry), Optional.empty());
         });
     }
 
@@ -105,9 +156,7 @@ public final class RingCalls {
         KeptCalls.clear(session.access(), client);
     }
 
-    private static RingKey authorize(ClientCall caller, KeyCall call) {
-        caller.require(call.operation());
-        KeyRing ring = KeyRing.require(caller, call.key());
+    private static RingKey version(KeyRing ring, KeyCall call) {
         RingKey key = ring.version(call.version());
         if (call.operation() == Right.DESTROY
                 && ring.versions().size() > 1
@@ -119,7 +168,8 @@ public final class RingCalls {
     }
 
     private static RingKey sameKey(ClientCall caller, KeptCall call) {
-        RingKey key = authorize(caller, call.call());
+        caller.require(call.call().operation());
+        RingKey key = version(KeyRing.require(caller, call.call().key()), call.call());
         if (!key.id().equals(call.key())) {
             throw Fault.KEY_HANDLE_INVALID.because("the call's key has been destroyed");
         }
@@ -148,7 +198,7 @@ public final class RingCalls {
         }
     }
 
-    private CallResult ask(ClientCall caller, KeptCalls kept, RingKey key, KeptCall call) {
+    private CallResult ask(ClientCall caller, KeptCalls kept, RingKey key, KeptCall call, Optional<UUID> id) {
         if (call.call().data().length + call.call().extra().length > MAX_KEPT_BYTES) {
             throw Fault.DATA_LEN_RANGE.because(
                     "a call that needs approval can have at most 64 KiB of data: sign a digest, or encrypt a data key");
@@ -165,29 +215,39 @@ public final class RingCalls {
                 throw closed(entry, state);
             }
         });
-        if (same.filter(entry -> open.containsKey(entry.request())).isEmpty()
+        if ((id.isPresent()
+                        || same.filter(entry -> open.containsKey(entry.request()))
+                                .isEmpty())
                 && entries.stream()
                                 .filter(each -> open.get(each.request()) == RequestState.PENDING)
                                 .count()
                         >= MAX_WAITING) {
             throw Fault.SESSION_COUNT.because("this client already has " + MAX_WAITING + " calls waiting for approval");
         }
-        return attempt(caller, kept, key, call, same);
+        return attempt(caller, kept, key, call, same, id);
     }
 
     private CallResult attempt(
-            ClientCall caller, KeptCalls kept, RingKey key, KeptCall call, Optional<KeptCalls.Entry> known) {
+            ClientCall caller,
+            KeptCalls kept,
+            RingKey key,
+            KeptCall call,
+            Optional<KeptCalls.Entry> known,
+            Optional<UUID> chosen) {
         try {
             CallResult result = uses.run(caller, key, call.call());
             known.ifPresent(entry -> kept.put(entry.id(), entry.request(), call.finished(result)));
+            chosen.ifPresent(id -> kept.put(
+                    id, known.map(KeptCalls.Entry::request).orElse(KeptCalls.NO_REQUEST), call.finished(result)));
             return result;
         } catch (HsmException e) {
             UUID request = e.request();
             if (request == null) {
                 throw e;
             }
-            UUID id = known.map(KeptCalls.Entry::id).orElseGet(() -> Identities.next(random));
-            if (known.filter(entry -> entry.request().equals(request)).isEmpty()) {
+            UUID id = chosen.or(() -> known.map(KeptCalls.Entry::id)).orElseGet(() -> Identities.next(random));
+            if (chosen.isPresent()
+                    || known.filter(entry -> entry.request().equals(request)).isEmpty()) {
                 kept.put(id, request, call);
             }
             return waiting(call, id, request);
@@ -196,16 +256,17 @@ public final class RingCalls {
 
     /** A kept result is only as available as its key and the client's right to it. */
     private CallResult repeat(ClientCall caller, KeptCalls.Entry entry, KeptCall call) {
-        if (call.call().operation() != Right.DESTROY) {
-            sameKey(caller, call);
+        caller.require(call.call().operation());
+        if (!CHANGES.contains(call.call().operation())) {
+            uses.requireUsable(caller.session(), sameKey(caller, call));
         }
         if (call.call().operation() == Right.WRAP) {
             KeyRing.require(caller, KeyTransfers.otherLabel(call.call()));
         }
-        audit.append(AuditEvent.of(AuditAction.RESULT_READ)
-                .actor(caller.session().access().actor())
-                .token(caller.token())
-                .detail("request", entry.request().toString())
+        AuditEvent.Builder event = KeptCalls.repetition(caller, call);
+        audit.append((entry.request().equals(KeptCalls.NO_REQUEST)
+                        ? event
+                        : event.detail("request", entry.request().toString()))
                 .build());
         return call.result().orElseThrow();
     }
@@ -218,8 +279,8 @@ public final class RingCalls {
 
     /** Another process may have opened a request since {@code open} was read. */
     private List<KeptCalls.Entry> tidy(ClientCall caller, KeptCalls kept, Map<UUID, RequestState> open) {
-        return kept.tidy(request -> !open.containsKey(request)
-                && governance.standing(caller.token(), request).isOver());
+        return kept.tidy(each -> !open.containsKey(each.request())
+                && governance.standing(caller.token(), each.request()).isOver());
     }
 
     private Map<UUID, RequestState> open(ClientCall caller) {
@@ -237,7 +298,9 @@ public final class RingCalls {
         boolean refused = state == RequestState.DENIED || state == RequestState.REVOKED;
         return Fault.FUNCTION_REJECTED.because("request " + entry.request() + " is "
                 + state.name().toLowerCase(Locale.ROOT)
-                + (refused ? ": the same call is refused for an hour" : ": make the call again to open a new request"));
+                + (refused
+                        ? ": the same call is refused for an hour"
+                        : ": make the call again, with a new Idempotency-Key if it had one"));
     }
 
     private static HsmException unknown() {

@@ -3,6 +3,8 @@
 package org.ferrohsm.core.keyring;
 
 import java.util.Arrays;
+import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.UUID;
@@ -13,17 +15,34 @@ import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.object.HsmObject;
+import org.ferrohsm.core.object.KeyState;
 import org.ferrohsm.core.object.VersionId;
+import org.ferrohsm.core.service.ObjectService;
+import org.ferrohsm.core.session.Session;
 import org.ferrohsm.core.token.TokenAccess;
 
 /**
  * One version of a key: an ordinary private or secret key whose CKA_ID contains its number. A key with any other CKA_ID is
  * version 1.
  */
-record RingKey(long handle, UUID id, RingType type, AttributeSet attributes, long number, Optional<Long> created) {
+record RingKey(
+        long handle,
+        UUID id,
+        long revision,
+        RingType type,
+        AttributeSet attributes,
+        long number,
+        Optional<Long> created) {
     static RingKey of(long handle, HsmObject key) {
         VersionId version = VersionId.of(key.attributes());
-        return new RingKey(handle, key.id(), RingType.of(key), key.attributes(), version.number(), version.created());
+        return new RingKey(
+                handle,
+                key.id(),
+                key.version(),
+                RingType.of(key),
+                key.attributes(),
+                version.number(),
+                version.created());
     }
 
     String label() {
@@ -54,5 +73,22 @@ record RingKey(long handle, UUID id, RingType type, AttributeSet attributes, lon
                 .orElseThrow(() -> Fault.KEY_FUNCTION_NOT_PERMITTED.because(
                         "the token has no public key with this key's label and id: fetch the public key and "
                                 + operation + " locally"));
+    }
+
+    /** Finds the certificates that have this key's label and id, and that a user can change. */
+    Template certificates() {
+        return Template.builder()
+                .put(Cka.CKA_CLASS, Cko.CKO_CERTIFICATE)
+                .put(Cka.CKA_ID, attributes.bytes(Cka.CKA_ID))
+                .put(Cka.CKA_LABEL, attributes.bytes(Cka.CKA_LABEL))
+                .put(Cka.CKA_TRUSTED, false)
+                .build();
+    }
+
+    KeyState state(Session session, ObjectService objects) {
+        return KeyState.valueOf(Objects.requireNonNull(
+                        objects.read(session, handle, KeyState.ATTRIBUTE).get(0).value())
+                .asText()
+                .toUpperCase(Locale.ROOT));
     }
 }

@@ -123,6 +123,11 @@ public final class GovernanceService {
         return administration.vote(token, request, vote);
     }
 
+    /** Closes a request, which the caller has found to be the session's own. */
+    public void withdraw(Session session, UUID request) {
+        administration.withdraw(session.access().token(), Gate.asker(session), request);
+    }
+
     private Given given(GovernedOperation operation, @Nullable Long mechanism, boolean choosesNonce) {
         OptionalLong use = operation.use();
         return mechanism == null || use.isEmpty()

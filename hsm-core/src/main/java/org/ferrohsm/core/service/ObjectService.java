@@ -24,6 +24,7 @@ import org.ferrohsm.core.object.ObjectDraft;
 import org.ferrohsm.core.object.ObjectResolver;
 import org.ferrohsm.core.object.ObjectSchema;
 import org.ferrohsm.core.object.Origin;
+import org.ferrohsm.core.object.PolicyTags;
 import org.ferrohsm.core.policy.Policy;
 import org.ferrohsm.core.secret.SecretBytes;
 import org.ferrohsm.core.session.Session;
@@ -151,6 +152,16 @@ public final class ObjectService {
         }
         AttributeSet attributes = resolver.retag(before.attributes(), tags);
         keeper.retag(session, before, before.changed(purposeKept(before, attributes, false)));
+    }
+
+    /** The attributes that a key would have with these policy tags, which may be none. */
+    public AttributeSet withTags(HsmObject key, String tags) {
+        return purposeKept(
+                key,
+                tags.isEmpty()
+                        ? key.attributes().without(PolicyTags.ATTRIBUTE)
+                        : resolver.retag(key.attributes(), tags),
+                false);
     }
 
     /** The object's size in bytes. */

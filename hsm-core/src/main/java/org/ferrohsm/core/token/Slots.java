@@ -134,7 +134,7 @@ public final class Slots {
      *
      * @throws HsmException TOKEN_NOT_PRESENT if there is no such token; DEVICE_ERROR if its row has been changed
      */
-    Initialisation initialisation(StoreReader reader, UUID token) {
+    public Initialisation initialisation(StoreReader reader, UUID token) {
         return reader.token(token)
                 .map(row -> open(row).sound().initialisation())
                 .orElseThrow(() -> Fault.TOKEN_NOT_PRESENT.because("token " + token + " is gone"));

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Many governed keys and one program that asks without end: `make crowd` has 100,000 and 10,000 of them. */
 class CrowdedTokenTest {
     private static final int KEYS = Integer.getInteger("ferrohsm.crowd.keys", 20);
-    private static final int CALLS = Integer.getInteger("ferrohsm.crowd.calls", 320);
+    private static final int CALLS = Integer.getInteger("ferrohsm.crowd.calls", 1020);
     private static final String STORE = System.getProperty("ferrohsm.crowd.store", "memory:");
 
     private static final String POLICY = """
@@ -147,7 +147,7 @@ class CrowdedTokenTest {
         governed.approve(urgent, governed.olga);
         governed.sign(other, release, "urgent");
 
-        assertTrue(governed.governance().requests(governed.token).size() <= 301);
+        assertTrue(governed.governance().requests(governed.token).size() <= 1001);
         governed.fixture.hsm.sessions().close(other);
         governed.apply(officer(), POLICY.replace("\"version\": 2", "\"version\": 3"), governed.olga);
         assertEquals(1, governed.governance().requests(governed.token).size(), "the review of the emergency");

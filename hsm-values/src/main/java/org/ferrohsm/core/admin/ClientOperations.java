@@ -20,18 +20,22 @@ public interface ClientOperations {
         CREATE,
         ROTATE,
         DESTROY,
+        /** Change the labels, tags and certificates of keys. */
+        EDIT,
         /** Have JWTs of the token's issuers verified. */
         INTROSPECT,
         /** Read the policy and all approval requests, and submit signed votes. */
         REVIEW,
         /** Read the token's audit records. */
         AUDIT,
+        /** Export the whole audit log, with the records of other tokens. */
+        AUDIT_ALL,
         /** Read metrics and the status. */
         MONITOR;
 
         @Override
         public String toString() {
-            return name().toLowerCase(Locale.ROOT);
+            return name().toLowerCase(Locale.ROOT).replace('_', '-');
         }
     }
 

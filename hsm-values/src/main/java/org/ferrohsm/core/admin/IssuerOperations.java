@@ -44,7 +44,7 @@ public interface IssuerOperations {
      * @param claims a JSON object with further claims
      * @param nextKey whether the next key signs it, to test verifiers before a rotation
      */
-    record JwtOrder(
+    record JwtRequest(
             Optional<String> subject,
             Optional<String> audience,
             Optional<Long> lifetime,
@@ -100,7 +100,7 @@ public interface IssuerOperations {
     void remove(long session, String name);
 
     /** Signs a JWT for the client that {@code credential} belongs to. */
-    IssuedJwt issue(String credential, String name, JwtOrder order);
+    IssuedJwt issue(String credential, String name, JwtRequest order);
 
     /** For the SO: lets {@link #verify} accept tokens with the HS256 secret that this issuer replaces. */
     void importSecret(long session, String name, String kid, byte[] secret, long keepFor);

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.admin;
 
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -21,11 +22,30 @@ public interface ServiceOperations {
     record Identity(long slot, String token, Client client, CredentialInfo credential) {}
 
     /** One version of a key. {@code publicKey} is a SubjectPublicKeyInfo, and empty for a secret key. */
-    record KeyVersion(long number, UUID id, Optional<Long> created, byte[] publicKey) {}
+    record KeyVersion(long number, UUID id, String state, Optional<Long> created, byte[] publicKey) {}
 
-    /** The keys with one label, oldest first. The other fields describe the newest. */
+    /** The keys with one label, oldest first. {@code etag} changes with any of them; the other fields describe the newest. */
     record KeyInfo(
-            String label, String type, boolean signs, boolean decrypts, List<String> tags, List<KeyVersion> versions) {}
+            String label,
+            String type,
+            boolean signs,
+            boolean decrypts,
+            List<String> tags,
+            List<KeyVersion> versions,
+            String etag) {}
+
+    /** Empty texts match every key. {@code label} and {@code type} can contain {@code *}; {@code search} is a part of any of the three. */
+    record KeyFilter(String search, String label, String type, String tag) {}
+
+    /**
+     * What makes a change safe to repeat, and to run beside others.
+     *
+     * @param idempotencyKey unless it is empty, a repeated call takes effect only once
+     * @param etags unless there are none, the call fails with SAVED_STATE_INVALID if the key has another
+     */
+    record Conditions(String idempotencyKey, List<String> etags) {
+        public static final Conditions NONE = new Conditions("", List.of());
+    }
 
     /** Some keys, and where to continue. A page can be empty and still have a successor. */
     record KeyPage(List<KeyInfo> keys, Optional<Long> next) {}
@@ -33,9 +53,9 @@ public interface ServiceOperations {
     /**
      * One use of a key.
      *
-     * @param operation SIGN, VERIFY, ENCRYPT, DECRYPT, REWRAP, WRAP, UNWRAP or DESTROY
+     * @param operation SIGN, VERIFY, ENCRYPT, DECRYPT, REWRAP, WRAP, UNWRAP, EDIT or DESTROY
      * @param version 0 for the newest
-     * @param algorithm empty for the key's default; for UNWRAP, the type of the new key
+     * @param algorithm empty for the key's default, or several names with spaces, of which the key's type picks one; for UNWRAP, the type of the new key
      * @param extra the signature to verify, the associated data of a cipher, or the label of the key to wrap or to create
      * @param prehashed whether {@code data} is a digest
      * @param der whether an ECDSA signature is DER; otherwise it is r and s
@@ -52,6 +72,19 @@ public interface ServiceOperations {
         /** A call that is not about a signature. */
         public static KeyCall of(Right operation, String key, long version, byte[] data, byte[] associated) {
             return new KeyCall(operation, key, version, "", data, associated, false, false);
+        }
+
+        /** A call that gives a key another label, other comma-separated tags, or both. */
+        public static KeyCall edit(String key, String label, Optional<String> tags) {
+            return new KeyCall(
+                    Right.EDIT,
+                    key,
+                    0,
+                    tags.isPresent() ? "tags" : "",
+                    label.getBytes(StandardCharsets.UTF_8),
+                    tags.orElse("").getBytes(StandardCharsets.UTF_8),
+                    false,
+                    false);
         }
     }
 
@@ -73,6 +106,7 @@ public interface ServiceOperations {
             String state,
             String operation,
             String key,
+            String tags,
             String mechanism,
             String requester,
             String description,
@@ -88,6 +122,12 @@ public interface ServiceOperations {
             List<CastVote> votes,
             boolean allowsPasskeys,
             List<VotingPasskey> passkeys) {}
+
+    /** Some open requests. {@code matching} counts those of all pages, and {@code pending} ignores the filter. */
+    record RequestPage(List<RequestInfo> requests, Optional<Long> next, long matching, long pending) {}
+
+    /** Empty texts match every record. {@code person} is a login or an approver, and {@code key} the id of a version. */
+    record RecordFilter(String search, long since, String operation, String person, String key) {}
 
     /** A WebAuthn assertion that casts a vote; {@code verdict} is approve, deny or revoke. */
     record PasskeyVote(
@@ -133,16 +173,39 @@ public interface ServiceOperations {
 
     Identity identify(String credential);
 
-    /** The client's keys whose label, type or tags contain {@code search}. */
-    KeyPage keys(String credential, String search, long from, long limit);
+    KeyPage keys(String credential, KeyFilter filter, long from, long limit);
 
     KeyInfo key(String credential, String label);
 
     /** Generates a key. If neither {@code signs} nor {@code decrypts} is set, the type decides. */
-    KeyInfo createKey(String credential, String label, String type, boolean signs, boolean decrypts, List<String> tags);
+    KeyInfo createKey(
+            String credential,
+            String label,
+            String type,
+            boolean signs,
+            boolean decrypts,
+            List<String> tags,
+            Conditions conditions);
 
-    /** Adds a version with the same type, uses and tags. */
-    KeyInfo rotateKey(String credential, String label);
+    /** Adds a version with the same type, uses and tags, and retires the older ones. */
+    KeyInfo rotateKey(String credential, String label, Conditions conditions);
+
+    /** Adds a version as Vault does, which leaves the older ones in use. */
+    KeyInfo addVersion(String credential, String label);
+
+    /** Retires the active versions below a number. */
+    void retireBelow(String credential, String label, long version);
+
+    /** Vault's {@code deletion_allowed}. It guards against mistakes, and grants no right. */
+    boolean deletionAllowed(String credential, String label);
+
+    void allowDeletion(String credential, String label, boolean allowed);
+
+    /** The certificate of a version (0 is the newest) and its issuers, in DER. */
+    List<byte[]> certificates(String credential, String label, long version);
+
+    /** Replaces them. An empty chain removes the certificate. */
+    void setCertificates(String credential, String label, long version, List<byte[]> chain);
 
     /**
      * Uses a key.
@@ -152,11 +215,17 @@ public interface ServiceOperations {
      */
     CallResult perform(String credential, KeyCall call, boolean mayAsk, String purpose);
 
+    /** The same under conditions. The call may open an approval request. */
+    CallResult performIf(String credential, KeyCall call, String purpose, Conditions conditions);
+
     /** Carries out a waiting call once it is approved, and repeats its result for an hour. */
     CallResult result(String credential, UUID call);
 
-    /** The open requests that the client may see, oldest first. */
-    List<RequestInfo> requests(String credential);
+    /** The open requests that the client may see: first those that lack its owners' votes, and otherwise oldest first. */
+    RequestPage requests(String credential, String state, String search, long from, long limit);
+
+    /** Closes one of the client's own requests. */
+    RequestInfo withdraw(String credential, UUID id);
 
     RequestInfo request(String credential, UUID id);
 
@@ -168,8 +237,8 @@ public interface ServiceOperations {
     /** The text of the policy in force. */
     Optional<byte[]> policy(String credential);
 
-    /** The token's records below the number {@code before} that contain {@code search}. */
-    RecordPage records(String credential, String search, long before, long limit);
+    /** The token's records below the number {@code before} that match. */
+    RecordPage records(String credential, RecordFilter filter, long before, long limit);
 
     TokenStatus status(String credential);
 
@@ -191,7 +260,7 @@ public interface ServiceOperations {
     /** A proof that one of the token's records is in the log. */
     String prove(String credential, long seq);
 
-    /** A part of the log, which must have no records of other tokens. The first part is that from 0. */
+    /** A part of the log. The first part is that from 0. */
     ExportPart export(String credential, long from);
 
     /** Runs the self-check, unless the last one is less than an hour old, or with {@code fresh}, a minute. */

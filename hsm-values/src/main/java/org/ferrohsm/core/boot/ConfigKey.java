@@ -152,6 +152,15 @@ public enum ConfigKey {
             "serve.folder",
             "${config}/service",
             "The service's files: tls.crt, tls.key, and the credentials for certificates and JWTs in clients/."),
+    SERVE_ACME(
+            "serve.acme",
+            "",
+            "The directory URL of an ACME server, from which the service gets and renews its certificate. Setting it accepts that server's terms."),
+    SERVE_ACME_LISTEN(
+            "serve.acme.listen",
+            "http://0.0.0.0:80",
+            "Where the service answers the ACME server's challenge, while it is ordering a certificate."),
+    SERVE_ACME_CA("serve.acme.ca", "", "A PEM file with the CA of a private ACME server's own TLS certificate."),
     SERVE_RATE(
             "serve.rate",
             "200",

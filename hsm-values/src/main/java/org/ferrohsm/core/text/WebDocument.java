@@ -90,7 +90,8 @@ public record WebDocument(String text, Optional<Long> maxAge) {
                         .max(Long::compare));
     }
 
-    private static SSLContext trusting(String authorities) throws GeneralSecurityException, IOException {
+    /** A context that trusts exactly these PEM certificates. */
+    public static SSLContext trusting(String authorities) throws GeneralSecurityException, IOException {
         KeyStore anchors = KeyStore.getInstance("JKS");
         anchors.load(null, null);
         for (Certificate each : CertificateFactory.getInstance("X.509")

@@ -78,14 +78,15 @@ final class ValueCodec {
 
     /** Reads a value; lists may have up to {@code maxItems} items. */
     static Object read(Type type, WireReader in, int maxItems) {
-        if (type instanceof ParameterizedType container) {
+        if (!(type instanceof Class<?> plain)) {
+            ParameterizedType container = (ParameterizedType) type;
             Type item = container.getActualTypeArguments()[0];
             if (container.getRawType() == Optional.class) {
                 return in.flag() ? Optional.of(read(item, in, maxItems)) : Optional.empty();
             }
             return readList(item, in, maxItems);
         }
-        Class<?> plain = (Class<?>) type;
+
         if (plain == long.class || plain == Long.class) {
             return in.ulong();
         } else if (plain == boolean.class) {
@@ -117,10 +118,12 @@ final class ValueCodec {
     }
 
     private static Object constant(Class<?> type, String name) {
-        return Arrays.stream(type.getEnumConstants())
-                .filter(constant -> ((Enum<?>) constant).name().equals(name))
-                .findFirst()
-                .orElseThrow(() -> Fault.DEVICE_ERROR.because("malformed message: unknown " + type.getSimpleName()));
+        for (Object constant : type.getEnumConstants()) {
+            if (((Enum<?>) constant).name().equals(name)) {
+                return constant;
+            }
+        }
+        throw Fault.DEVICE_ERROR.because("malformed message: unknown " + type.getSimpleName());
     }
 
     private static void writeRecord(Record value, WireWriter out) {

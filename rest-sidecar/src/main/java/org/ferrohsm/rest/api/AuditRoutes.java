@@ -4,13 +4,17 @@ package org.ferrohsm.rest.api;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.time.DateTimeException;
+import java.time.OffsetDateTime;
 import org.ferrohsm.core.admin.AuditOperations.SignedCheckpoint;
 import org.ferrohsm.core.admin.ServiceOperations;
 import org.ferrohsm.core.admin.ServiceOperations.ExportPart;
+import org.ferrohsm.core.admin.ServiceOperations.RecordFilter;
 import org.ferrohsm.core.admin.ServiceOperations.RecordInfo;
 import org.ferrohsm.core.admin.ServiceOperations.RecordPage;
 import org.ferrohsm.rest.http.Exchange;
 import org.ferrohsm.rest.http.Json;
+import org.ferrohsm.rest.http.Problem;
 import org.ferrohsm.rest.http.Reply;
 import org.ferrohsm.rest.http.Router;
 
@@ -52,10 +56,23 @@ public record AuditRoutes(ServiceOperations service) {
     private Reply records(Exchange call) {
         RecordPage page = service.records(
                 call.credential(),
-                call.query("search").orElse(""),
+                new RecordFilter(
+                        call.text("search"),
+                        call.query("since").map(AuditRoutes::millis).orElse(0L),
+                        call.text("operation"),
+                        call.text("person"),
+                        call.text("key")),
                 call.number("cursor", 0, Long.MAX_VALUE).orElse(Long.MAX_VALUE),
                 call.number("limit", 1, 1000).orElse(100L));
         return Reply.json(Json.page(page.records(), AuditRoutes::record, page.next()));
+    }
+
+    private static long millis(String time) {
+        try {
+            return OffsetDateTime.parse(time).toInstant().toEpochMilli();
+        } catch (DateTimeException | ArithmeticException e) {
+            throw new Problem(422, "unsuitable", "\"since\" must be a time such as 2026-01-31T12:00:00Z");
+        }
     }
 
     private static JsonNode record(RecordInfo record) {

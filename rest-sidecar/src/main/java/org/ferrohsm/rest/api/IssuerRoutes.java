@@ -9,7 +9,7 @@ import org.ferrohsm.core.admin.IssuerOperations;
 import org.ferrohsm.core.admin.IssuerOperations.CheckedJwt;
 import org.ferrohsm.core.admin.IssuerOperations.IssuedJwt;
 import org.ferrohsm.core.admin.IssuerOperations.IssuerInfo;
-import org.ferrohsm.core.admin.IssuerOperations.JwtOrder;
+import org.ferrohsm.core.admin.IssuerOperations.JwtRequest;
 import org.ferrohsm.core.admin.IssuerOperations.JwtVerdict;
 import org.ferrohsm.core.admin.IssuerOperations.KeyState;
 import org.ferrohsm.core.text.Jwk;
@@ -36,7 +36,7 @@ public record IssuerRoutes(IssuerOperations issuers) {
         IssuedJwt jwt = issuers.issue(
                 call.credential(),
                 call.variable("name"),
-                new JwtOrder(
+                new JwtRequest(
                         body.optionalText("subject"),
                         body.optionalText("audience"),
                         body.number("lifetime"),

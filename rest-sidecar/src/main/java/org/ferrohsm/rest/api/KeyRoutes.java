@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Comparator;
 import java.util.Optional;
 import org.ferrohsm.core.admin.ServiceOperations;
+import org.ferrohsm.core.admin.ServiceOperations.KeyFilter;
 import org.ferrohsm.core.admin.ServiceOperations.KeyInfo;
 import org.ferrohsm.core.admin.ServiceOperations.KeyPage;
 import org.ferrohsm.core.admin.ServiceOperations.KeyVersion;
@@ -22,24 +23,31 @@ import org.ferrohsm.rest.tls.Pem;
 
 /** Lists, shows, creates and rotates keys. */
 public record KeyRoutes(ServiceOperations service) {
+    static final String PEM = "application/x-pem-file";
+    private static final String JWK = "application/jwk+json";
+    private static final String JSON = "application/json";
+
     public void addTo(Router router) {
         router.add("GET", "/api/v1/keys", this::list);
         router.add("POST", "/api/v1/keys", this::create);
+        router.add("GET", "/api/v1/keys/{label}", this::show);
         router.add(
                 "GET",
-                "/api/v1/keys/{label}",
-                call -> Reply.json(view(service.key(call.credential(), call.variable("label")))));
-        router.add("GET", "/api/v1/keys/{label}/public", this::publicKey);
+                "/api/v1/keys/{label}/public",
+                call -> publicKey(
+                        call,
+                        call.query("format")
+                                .orElseGet(() -> call.accepted(PEM, JWK, JSON).equals(PEM) ? "pem" : "jwk")));
         router.add(
                 "POST",
                 "/api/v1/keys/{label}/rotate",
-                call -> Reply.json(view(service.rotateKey(call.credential(), call.variable("label")))));
+                call -> reply(service.rotateKey(call.credential(), call.label(), ConditionHeaders.of(call))));
     }
 
     private Reply list(Exchange call) {
         KeyPage page = service.keys(
                 call.credential(),
-                call.query("search").orElse(""),
+                new KeyFilter(call.text("search"), call.text("label"), call.text("type"), call.text("tag")),
                 call.number("cursor", 0, Long.MAX_VALUE).orElse(0L),
                 call.number("limit", 1, 1000).orElse(100L));
         return Reply.json(Json.page(page.keys(), KeyRoutes::view, page.next()));
@@ -54,18 +62,30 @@ public record KeyRoutes(ServiceOperations service) {
                 body.text("type"),
                 usage.equals("sign"),
                 usage.equals("encrypt"),
-                body.texts("tags"));
-        return Reply.json(view(key)).status(201).header("Location", "/api/v1/keys/" + key.label());
+                body.texts("tags"),
+                ConditionHeaders.of(call));
+        return reply(key).status(201).header("Location", "/api/v1/keys/" + key.label());
     }
 
-    private Reply publicKey(Exchange call) {
+    private Reply show(Exchange call) {
+        String type = call.accepted(JSON, PEM, JWK);
+        return type.equals(JSON)
+                ? reply(service.key(call.credential(), call.label()))
+                : publicKey(call, type.equals(PEM) ? "pem" : "jwk").header("Content-Type", type);
+    }
+
+    private static Reply reply(KeyInfo key) {
+        return Reply.json(view(key)).header("ETag", '"' + key.etag() + '"');
+    }
+
+    private Reply publicKey(Exchange call, String format) {
         Optional<Long> wanted = call.number("version", 1, Integer.MAX_VALUE);
-        KeyVersion version = service.key(call.credential(), call.variable("label")).versions().stream()
+        KeyVersion version = service.key(call.credential(), call.label()).versions().stream()
                 .filter(each -> each.publicKey().length > 0 && wanted.orElse(each.number()) == each.number())
                 .max(Comparator.comparingLong(KeyVersion::number))
                 .orElseThrow(() -> Problem.notFound("the key is a secret key, or has no such version"));
-        return switch (call.query("format").orElse("pem")) {
-            case "pem" -> Reply.text("application/x-pem-file", Pem.write("PUBLIC KEY", version.publicKey()));
+        return switch (format) {
+            case "pem" -> Reply.text(PEM, Pem.write("PUBLIC KEY", version.publicKey()));
             case "jwk" -> Reply.json(jwk(version.publicKey(), version.id().toString()));
             default -> throw Problem.invalid("\"format\" must be pem or jwk");
         };
@@ -81,7 +101,8 @@ public record KeyRoutes(ServiceOperations service) {
     }
 
     private static JsonNode view(KeyInfo key) {
-        ObjectNode view = Json.object().put("label", key.label()).put("type", key.type());
+        ObjectNode view =
+                Json.object().put("label", key.label()).put("type", key.type()).put("etag", '"' + key.etag() + '"');
         ArrayNode usage = view.putArray("usage");
         if (key.signs()) {
             usage.add("sign");
@@ -93,6 +114,7 @@ public record KeyRoutes(ServiceOperations service) {
         return view.set("versions", Json.array(key.versions(), version -> {
             ObjectNode item = Json.object()
                     .put("version", version.number())
+                    .put("state", version.state())
                     .put("id", version.id().toString());
             version.created().ifPresent(time -> item.put("created", Json.time(time)));
             return item;

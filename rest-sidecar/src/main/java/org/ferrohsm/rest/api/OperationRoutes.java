@@ -4,13 +4,18 @@ package org.ferrohsm.rest.api;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Locale;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.ferrohsm.core.admin.ClientOperations.Right;
 import org.ferrohsm.core.admin.GovernanceOperations.Explanation;
 import org.ferrohsm.core.admin.ServiceOperations;
 import org.ferrohsm.core.admin.ServiceOperations.CallResult;
+import org.ferrohsm.core.admin.ServiceOperations.Conditions;
 import org.ferrohsm.core.admin.ServiceOperations.KeyCall;
 import org.ferrohsm.core.admin.ServiceOperations.Waiting;
 import org.ferrohsm.rest.http.Exchange;
@@ -22,39 +27,63 @@ import org.ferrohsm.rest.http.Router;
 import org.ferrohsm.rest.http.Waits;
 
 /** The operations that a policy can govern, and their results after an approval. {@code url} is the service's own. */
-public record OperationRoutes(ServiceOperations service, String url, Waits waits) {
+public record OperationRoutes(ServiceOperations service, String url, Waits waits, UploadedCalls uploads) {
     private static final Pattern WAIT = Pattern.compile("\\bwait=([0-9]{1,9})");
     private static final int LONGEST_WAIT = 60;
+    private static final String JSON = "application/json";
     private static final byte[] NOTHING = new byte[0];
 
     public void addTo(Router router) {
-        router.add(
-                "POST",
-                "/api/v1/keys/{label}/sign",
+        addWithUploads(
+                router,
+                Right.SIGN,
                 call -> signature(call, Right.SIGN, call.fields("data", "digest", "algorithm", "format", "version")));
-        router.add(
-                "POST",
-                "/api/v1/keys/{label}/verify",
+        addWithUploads(
+                router,
+                Right.VERIFY,
                 call -> signature(
                         call,
                         Right.VERIFY,
                         call.fields("data", "digest", "algorithm", "format", "version", "signature")));
-        router.add("POST", "/api/v1/keys/{label}/encrypt", this::encrypt);
-        router.add("POST", "/api/v1/keys/{label}/decrypt", call -> open(call, Right.DECRYPT));
+        addWithUploads(router, Right.ENCRYPT, this::encrypt);
+        addWithUploads(router, Right.DECRYPT, call -> open(call, Right.DECRYPT));
         router.add("POST", "/api/v1/keys/{label}/rewrap", call -> open(call, Right.REWRAP));
         router.add("POST", "/api/v1/keys/{label}/wrap", this::wrap);
         router.add("POST", "/api/v1/keys/{label}/unwrap", this::unwrap);
         router.add("POST", "/api/v1/policy/explain", this::explain);
         router.add("DELETE", "/api/v1/keys/{label}", this::destroy);
+        router.add("PATCH", "/api/v1/keys/{label}", this::edit);
         router.add(
                 "GET",
                 "/api/v1/results/{id}",
-                call -> reply(await(call, service.result(call.credential(), call.id()))));
+                call -> reply(wantsBytes(call), await(call, service.result(call.credential(), call.id()))));
+    }
+
+    private void addWithUploads(Router router, Right operation, Function<Exchange, Reply> withJson) {
+        router.add("POST", "/api/v1/keys/{label}/" + operation, call -> {
+            if (call.hasType(Uploads.TYPE)) {
+                return perform(call, uploads.read(call, operation));
+            }
+            UploadedCalls.refuseOptions(call);
+            return withJson.apply(call);
+        });
     }
 
     /** Where people decide a request. */
-    public static String page(String url, Waiting waiting) {
+    private static String page(String url, Waiting waiting) {
         return url + "/#/requests/" + waiting.request();
+    }
+
+    /** For callers who cannot fetch a result later, a call that waits is an error. */
+    public static CallResult requireDone(CallResult result, String url) {
+        if (result.waiting().isPresent()) {
+            throw new Problem(
+                    403,
+                    "rejected",
+                    "this needs approval at " + page(url, result.waiting().get())
+                            + " - repeat the call once it is approved");
+        }
+        return result;
     }
 
     private Reply signature(Exchange call, Right operation, Fields body) {
@@ -66,7 +95,7 @@ public record OperationRoutes(ServiceOperations service, String url, Waits waits
                 call,
                 new KeyCall(
                         operation,
-                        call.variable("label"),
+                        call.label(),
                         body.number("version").orElse(0L),
                         body.optionalText("algorithm").orElse(""),
                         body.bytes(prehashed ? "digest" : "data"),
@@ -80,11 +109,7 @@ public record OperationRoutes(ServiceOperations service, String url, Waits waits
         return perform(
                 call,
                 KeyCall.of(
-                        Right.ENCRYPT,
-                        call.variable("label"),
-                        0,
-                        body.bytes("plaintext"),
-                        body.bytesOrEmpty("associatedData")));
+                        Right.ENCRYPT, call.label(), 0, body.bytes("plaintext"), body.bytesOrEmpty("associatedData")));
     }
 
     private Reply open(Exchange call, Right operation) {
@@ -94,7 +119,7 @@ public record OperationRoutes(ServiceOperations service, String url, Waits waits
                 call,
                 KeyCall.of(
                         operation,
-                        call.variable("label"),
+                        call.label(),
                         ciphertext.version(),
                         ciphertext.bytes(),
                         body.bytesOrEmpty("associatedData")));
@@ -105,7 +130,7 @@ public record OperationRoutes(ServiceOperations service, String url, Waits waits
                 call,
                 KeyCall.of(
                         Right.WRAP,
-                        call.variable("label"),
+                        call.label(),
                         0,
                         NOTHING,
                         call.fields("key").text("key").getBytes(StandardCharsets.UTF_8)));
@@ -117,7 +142,7 @@ public record OperationRoutes(ServiceOperations service, String url, Waits waits
                 call,
                 new KeyCall(
                         Right.UNWRAP,
-                        call.variable("label"),
+                        call.label(),
                         0,
                         body.text("type"),
                         body.bytes("wrapped"),
@@ -145,11 +170,47 @@ public record OperationRoutes(ServiceOperations service, String url, Waits waits
     private Reply destroy(Exchange call) {
         long version = call.number("version", 1, Integer.MAX_VALUE)
                 .orElseThrow(() -> Problem.invalid("say which version to destroy, such as ?version=1"));
-        return perform(call, KeyCall.of(Right.DESTROY, call.variable("label"), version, NOTHING, NOTHING));
+        if (call.header("If-Match").isEmpty()) {
+            throw new Problem(
+                    428,
+                    "precondition-required",
+                    "send the key's ETag as If-Match, or * to destroy whichever key has that label now");
+        }
+        return perform(call, KeyCall.of(Right.DESTROY, call.label(), version, NOTHING, NOTHING));
+    }
+
+    private Reply edit(Exchange call) {
+        Fields body = call.fields("label", "tags");
+        List<String> tags = body.texts("tags");
+        if (body.object().isEmpty() || tags.stream().anyMatch(tag -> !tag.matches("[a-z0-9][a-z0-9._-]{0,63}"))) {
+            throw Problem.invalid(
+                    "send \"label\", \"tags\" or both; a tag has lower-case letters, digits, dots, dashes and underscores");
+        }
+        String label = call.label();
+        return perform(
+                call,
+                KeyCall.edit(
+                        label,
+                        body.optionalText("label").orElse(label),
+                        body.get("tags").map(given -> String.join(",", new TreeSet<>(tags)))));
     }
 
     private Reply perform(Exchange call, KeyCall use) {
-        return reply(await(call, service.perform(call.credential(), use, true, call.purpose())));
+        boolean bytes = wantsBytes(call);
+        Conditions conditions = ConditionHeaders.of(call);
+        return reply(
+                bytes,
+                await(
+                        call,
+                        conditions.equals(Conditions.NONE)
+                                ? service.perform(call.credential(), use, true, call.purpose())
+                                : service.performIf(call.credential(), use, call.purpose(), conditions)));
+    }
+
+    /** Unless the caller says otherwise, an answer has the type of its request. */
+    private static boolean wantsBytes(Exchange call) {
+        return (call.hasType(Uploads.TYPE) ? call.accepted(Uploads.TYPE, JSON) : call.accepted(JSON, Uploads.TYPE))
+                .equals(Uploads.TYPE);
     }
 
     /** Waits for the approval for as long as the header Prefer says (RFC 7240). */
@@ -157,8 +218,10 @@ public record OperationRoutes(ServiceOperations service, String url, Waits waits
         if (first.waiting().isEmpty()) {
             return first;
         }
-        Matcher wish = WAIT.matcher(call.header("Prefer").orElse(""));
-        int seconds = wish.find() && waits.admit(call) ? Math.min(LONGEST_WAIT, Integer.parseInt(wish.group(1))) : 0;
+        Matcher preference = WAIT.matcher(call.header("Prefer").orElse(""));
+        int seconds = preference.find() && waits.admit(call)
+                ? Math.min(LONGEST_WAIT, Integer.parseInt(preference.group(1)))
+                : 0;
         CallResult result = first;
         for (int second = 0; second < seconds && result.waiting().isPresent() && waits.pause(); second++) {
             result = service.result(call.credential(), result.waiting().get().call());
@@ -166,7 +229,7 @@ public record OperationRoutes(ServiceOperations service, String url, Waits waits
         return result;
     }
 
-    private Reply reply(CallResult result) {
+    private Reply reply(boolean bytes, CallResult result) {
         if (result.waiting().isPresent()) {
             Waiting waiting = result.waiting().get();
             String location = "/api/v1/results/" + waiting.call();
@@ -177,6 +240,14 @@ public record OperationRoutes(ServiceOperations service, String url, Waits waits
                     .status(202)
                     .header("Location", location)
                     .header("Retry-After", "5");
+        }
+        if (bytes
+                && Set.of(Right.SIGN, Right.ENCRYPT, Right.DECRYPT, Right.WRAP).contains(result.operation())) {
+            return Reply.of(
+                            Uploads.TYPE,
+                            result.operation() == Right.ENCRYPT ? Versioned.binary(result) : result.data())
+                    .header("FerroHSM-Version", Long.toString(result.version()))
+                    .header("FerroHSM-Algorithm", result.algorithm());
         }
         ObjectNode view = Json.object().put("version", result.version()).put("algorithm", result.algorithm());
         return switch (result.operation()) {

@@ -4,16 +4,16 @@ package org.ferrohsm.rest.api;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.HexFormat;
-import java.util.Optional;
+import java.util.List;
 import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.ferrohsm.core.admin.ServiceOperations;
 import org.ferrohsm.core.admin.ServiceOperations.PasskeyVote;
 import org.ferrohsm.core.admin.ServiceOperations.RequestInfo;
+import org.ferrohsm.core.admin.ServiceOperations.RequestPage;
 import org.ferrohsm.rest.http.Exchange;
 import org.ferrohsm.rest.http.Fields;
 import org.ferrohsm.rest.http.Json;
@@ -26,11 +26,11 @@ public record RequestRoutes(ServiceOperations service) {
     private static final Pattern VOTE_FILE = Pattern.compile("ferrohsm-approval-vote 1 [0-9a-f-]{36}\\s+(\\S+)\\s*");
 
     public void addTo(Router router) {
+        router.add("GET", "/api/v1/requests", this::list);
         router.add(
-                "GET",
-                "/api/v1/requests",
-                call -> Reply.json(
-                        Json.page(service.requests(call.credential()), RequestRoutes::view, Optional.empty())));
+                "DELETE",
+                "/api/v1/requests/{id}",
+                call -> Reply.json(view(service.withdraw(call.credential(), call.id()))));
         router.add(
                 "GET",
                 "/api/v1/requests/{id}",
@@ -57,8 +57,23 @@ public record RequestRoutes(ServiceOperations service) {
                                 .orElseThrow(() -> Problem.notFound("no policy is in force"))));
     }
 
+    private Reply list(Exchange call) {
+        if (!call.query("state").orElse("pending").matches("pending|approved")) {
+            throw Problem.invalid("\"state\" must be pending or approved: closed requests are in the audit log");
+        }
+        RequestPage page = service.requests(
+                call.credential(),
+                call.text("state"),
+                call.text("search"),
+                call.number("cursor", 0, Long.MAX_VALUE).orElse(0L),
+                call.number("limit", 1, 1000).orElse(100L));
+        return Reply.json(Json.page(page.requests(), RequestRoutes::view, page.next())
+                .put("matching", page.matching())
+                .put("pending", page.pending()));
+    }
+
     private RequestInfo byFile(Exchange call) {
-        Matcher file = VOTE_FILE.matcher(new String(call.body(), StandardCharsets.UTF_8));
+        Matcher file = VOTE_FILE.matcher(call.textBody());
         if (!file.matches()) {
             throw Problem.invalid("the body must be a file from `ferrohsm approval sign` (curl --data-binary @FILE)");
         }
@@ -101,6 +116,12 @@ public record RequestRoutes(ServiceOperations service) {
                 .put("until", Json.time(request.until()))
                 .put("reason", request.reason())
                 .put("digest", HexFormat.of().formatHex(request.digest()));
+        view.set(
+                "tags",
+                Json.texts(
+                        request.tags().isEmpty()
+                                ? List.of()
+                                : List.of(request.tags().split(",", -1))));
         request.dataDigest()
                 .ifPresent(digest -> view.put("dataDigest", HexFormat.of().formatHex(digest)));
         view.set(

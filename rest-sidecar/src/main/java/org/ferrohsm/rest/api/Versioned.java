@@ -2,6 +2,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.rest.api;
 
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -11,6 +14,7 @@ import org.ferrohsm.rest.http.Problem;
 
 /** Bytes with the version of the key that made them, written as {@code PREFIX:v1:BASE64}. */
 public record Versioned(long version, byte[] bytes) {
+    private static final int LONGEST_PREFIX = 20;
     private static final Pattern START = Pattern.compile("(?:fhsm|vault):v([1-9][0-9]{0,8}):");
 
     /** Reads a field with either prefix, so that both APIs understand each other's ciphertexts. */
@@ -22,6 +26,24 @@ public record Versioned(long version, byte[] bytes) {
                     "\"" + name + "\" must include its prefix with the key's version, exactly as it was returned");
         }
         return new Versioned(Long.parseLong(start.group(1)), Fields.base64(name, text.substring(start.end())));
+    }
+
+    /** Reads the binary form, which has the same prefix and then the bytes themselves. */
+    static Versioned read(byte[] body) {
+        Matcher start =
+                START.matcher(new String(body, 0, Math.min(body.length, LONGEST_PREFIX), StandardCharsets.ISO_8859_1));
+        if (!start.lookingAt()) {
+            throw new Problem(422, "invalid-ciphertext", "the body must be a ciphertext exactly as it was returned");
+        }
+        return new Versioned(Long.parseLong(start.group(1)), Arrays.copyOfRange(body, start.end(), body.length));
+    }
+
+    static byte[] binary(CallResult result) {
+        byte[] prefix = ("fhsm:v" + result.version() + ":").getBytes(StandardCharsets.US_ASCII);
+        return ByteBuffer.allocate(prefix.length + result.data().length)
+                .put(prefix)
+                .put(result.data())
+                .array();
     }
 
     public static String write(String prefix, CallResult result) {

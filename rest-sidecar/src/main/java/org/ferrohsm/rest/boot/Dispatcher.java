@@ -12,6 +12,7 @@ import org.ferrohsm.rest.http.Reply;
 import org.ferrohsm.rest.http.Router;
 import org.ferrohsm.rest.identity.Authenticator;
 import org.ferrohsm.rest.transit.Vault;
+import org.ferrohsm.rest.watch.Health;
 import org.ferrohsm.rest.watch.Log;
 import org.ferrohsm.rest.watch.Metrics;
 import org.ferrohsm.rest.watch.Traces;
@@ -21,6 +22,7 @@ record Dispatcher(
         Router router,
         Authenticator authenticator,
         Metrics metrics,
+        Health health,
         Optional<Traces> traces,
         Log log,
         LongSupplier nanos) {
@@ -45,7 +47,7 @@ record Dispatcher(
     }
 
     private Reply failed(Exchange exchange, RuntimeException failure) {
-        Problem problem = Problem.of(failure);
+        Problem problem = health.explain(Problem.of(failure));
         UUID id = UUID.randomUUID();
         if (problem.status() >= 500) {
             log.failed(id, failure);

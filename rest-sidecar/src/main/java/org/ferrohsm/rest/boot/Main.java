@@ -121,7 +121,9 @@ public final class Main {
         if (settings.listenMtls().isPresent()) {
             System.out.println("Client certificates: https://" + settings.host() + ":" + service.mtlsPort());
         }
-        String trust = Settings.isSecure(settings.listen()) ? " --cacert '" + service.certificateFile() + "'" : "";
+        String trust = Settings.isSecure(settings.listen()) && settings.acme().isEmpty()
+                ? " --cacert '" + service.certificateFile() + "'"
+                : "";
         System.out.printf("""
 
                 To make a first call (after `ferrohsm token init`, if you have no token yet):

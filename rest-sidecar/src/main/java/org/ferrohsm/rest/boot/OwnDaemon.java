@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The daemon that the service starts if the machine has none, so that keys are never in the process that speaks HTTP. */
 final class OwnDaemon implements AutoCloseable {
-    private static final long PATIENCE_SECONDS = 120;
+    private static final long TIMEOUT_SECONDS = 120;
     private static final long POLL_MILLIS = 50;
 
     /**
@@ -71,7 +71,7 @@ final class OwnDaemon implements AutoCloseable {
         long began = System.nanoTime();
         while (!Files.exists(socket())) {
             if (started.waitFor(POLL_MILLIS, TimeUnit.MILLISECONDS)
-                    || System.nanoTime() - began > TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS)) {
+                    || System.nanoTime() - began > TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS)) {
                 throw new IOException("the daemon did not start: run `ferrohsm doctor`");
             }
         }
@@ -83,7 +83,7 @@ final class OwnDaemon implements AutoCloseable {
         if (process != null) {
             process.destroy();
             process.onExit()
-                    .completeOnTimeout(process, PATIENCE_SECONDS, TimeUnit.SECONDS)
+                    .completeOnTimeout(process, TIMEOUT_SECONDS, TimeUnit.SECONDS)
                     .join();
         }
         try (Stream<Path> files = Files.list(folder)) {

@@ -14,14 +14,18 @@ import java.util.function.LongSupplier;
 import javax.net.ssl.SSLContext;
 import org.ferrohsm.core.admin.Administration;
 import org.ferrohsm.core.admin.IssuerOperations;
+import org.ferrohsm.core.admin.SealOperations;
 import org.ferrohsm.core.admin.ServiceOperations;
 import org.ferrohsm.rest.api.AuditRoutes;
+import org.ferrohsm.rest.api.CertificateRoutes;
 import org.ferrohsm.rest.api.IssuerRoutes;
 import org.ferrohsm.rest.api.KeyRoutes;
 import org.ferrohsm.rest.api.OperationRoutes;
 import org.ferrohsm.rest.api.RequestEvents;
 import org.ferrohsm.rest.api.RequestRoutes;
 import org.ferrohsm.rest.api.StatusRoutes;
+import org.ferrohsm.rest.api.UploadedCalls;
+import org.ferrohsm.rest.api.Uploads;
 import org.ferrohsm.rest.http.Router;
 import org.ferrohsm.rest.http.Waits;
 import org.ferrohsm.rest.http.WebServer;
@@ -30,6 +34,7 @@ import org.ferrohsm.rest.identity.CertificateClients;
 import org.ferrohsm.rest.identity.JwtClients;
 import org.ferrohsm.rest.kms.KmsPlugin;
 import org.ferrohsm.rest.page.StaticFiles;
+import org.ferrohsm.rest.tls.AcmeRenewal;
 import org.ferrohsm.rest.tls.ServerCertificate;
 import org.ferrohsm.rest.transit.LoginRoutes;
 import org.ferrohsm.rest.transit.SystemRoutes;
@@ -53,6 +58,7 @@ final class Service implements AutoCloseable {
     private final WebServer server;
     private final ServerCertificate certificate;
     private final CertificateClients clients;
+    private final Optional<AcmeRenewal> acme;
     private final JwtClients jwts;
     private final Waits waits;
     private final DaemonCalls calls;
@@ -74,6 +80,8 @@ final class Service implements AutoCloseable {
         this.clock = clock;
         certificate = new ServerCertificate(settings.folder());
         clients = new CertificateClients(settings.folder().resolve("clients"));
+        acme = settings.acme()
+                .map(authority -> new AcmeRenewal(authority, certificate, settings.host(), log::say, clock));
         SSLContext tls = null;
         if (settings.usesTls()) {
             certificate.createIfAbsent(settings.host(), clock.instant());
@@ -92,7 +100,7 @@ final class Service implements AutoCloseable {
         IssuerOperations issuers = calls.watch(IssuerOperations.class, hsm.issuers());
         jwts = new JwtClients(settings.folder().resolve("clients"), issuers, log, clock, nanos);
         waits = new Waits(settings.connections() / 2);
-        health = new Health(service, log, nanos);
+        health = new Health(service, calls.watch(SealOperations.class, hsm.seals()), log, nanos);
         traces = settings.collector().map(collector -> new Traces(collector, service, log, clock));
         Metrics metrics = new Metrics(service, operations, health, certificate::expiry, clock);
         addRoutes(issuers, metrics);
@@ -100,6 +108,7 @@ final class Service implements AutoCloseable {
                 router,
                 new Authenticator(service, clients, jwts, settings.rate(), settings.concurrency(), nanos),
                 metrics,
+                health,
                 traces,
                 log,
                 nanos);
@@ -116,7 +125,14 @@ final class Service implements AutoCloseable {
     }
 
     private void addRoutes(IssuerOperations issuers, Metrics metrics) {
-        new OperationRoutes(service, url, waits).addTo(router);
+        new OperationRoutes(
+                        service,
+                        url,
+                        waits,
+                        new UploadedCalls(
+                                service, new Uploads(Runtime.getRuntime().maxMemory())))
+                .addTo(router);
+        new CertificateRoutes(service, url).addTo(router);
         new IssuerRoutes(issuers).addTo(router);
         new TransitOperations(service, url, new SecureRandom()).addTo(router);
         new KeyRoutes(service).addTo(router);
@@ -127,7 +143,7 @@ final class Service implements AutoCloseable {
         new TransitKeys(service).addTo(router);
         new TransitDeletion(service, url).addTo(router);
         new LoginRoutes(service, jwts, clients, clock).addTo(router);
-        new SystemRoutes(service, health::requireReady, clock).addTo(router);
+        new SystemRoutes(service, health, clock).addTo(router);
         health.addTo(router);
         metrics.addTo(router);
         StaticFiles.addTo(router);
@@ -187,6 +203,7 @@ final class Service implements AutoCloseable {
         clients.outdatedLists(clock.instant())
                 .forEach(issuer -> log.say("the revocation list of " + issuer + " is out of date: replace it"));
         jwts.reload();
+        acme.ifPresent(AcmeRenewal::refresh);
         traces.ifPresent(Traces::exportInBackground);
         health.check();
     }
@@ -200,6 +217,7 @@ final class Service implements AutoCloseable {
             waits.stop();
         } finally {
             timer.cancel();
+            acme.ifPresent(AcmeRenewal::close);
         }
         traces.ifPresent(last -> last.export().join());
     }

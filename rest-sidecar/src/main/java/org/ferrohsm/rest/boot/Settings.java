@@ -11,6 +11,7 @@ import java.util.Set;
 import org.ferrohsm.core.boot.ConfigKey;
 import org.ferrohsm.core.boot.ConfigValues;
 import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.rest.tls.AcmeServer;
 
 /** The {@code serve.*} settings, checked. */
 record Settings(
@@ -24,7 +25,8 @@ record Settings(
         Duration timeout,
         Optional<URI> collector,
         Optional<Path> kmsSocket,
-        String kmsKey) {
+        String kmsKey,
+        Optional<AcmeServer> acme) {
     static Settings of(ConfigValues config) {
         Optional<URI> mtls = listener(config, ConfigKey.SERVE_LISTEN_MTLS);
         if (mtls.isPresent() && !isSecure(mtls.get())) {
@@ -42,7 +44,29 @@ record Settings(
                 address(config, ConfigKey.SERVE_OTLP),
                 Optional.of(config.path(ConfigKey.SERVE_KMS_SOCKET))
                         .filter(path -> !path.toString().isEmpty()),
-                config.value(ConfigKey.SERVE_KMS_KEY));
+                config.value(ConfigKey.SERVE_KMS_KEY),
+                config.value(ConfigKey.SERVE_ACME).isEmpty() ? Optional.empty() : Optional.of(acme(config)));
+    }
+
+    private static AcmeServer acme(ConfigValues config) {
+        String directory = config.value(ConfigKey.SERVE_ACME);
+        if (!directory.matches("https://[\\w.-]+(:[0-9]+)?/[\\w./~-]*")) {
+            throw config.wrong(ConfigKey.SERVE_ACME, "must look like https://HOST/directory");
+        }
+        if (address(config, ConfigKey.SERVE_URL).isEmpty()
+                || !config.value(ConfigKey.SERVE_LISTEN).startsWith("https:")) {
+            throw config.wrong(
+                    ConfigKey.SERVE_ACME,
+                    "needs https:// in serve.listen, and the certificate's host name in serve.url");
+        }
+        return new AcmeServer(
+                URI.create(directory),
+                address(config, ConfigKey.SERVE_ACME_LISTEN)
+                        .filter(listen -> !isSecure(listen) && listen.getPort() > 0)
+                        .orElseThrow(
+                                () -> config.wrong(ConfigKey.SERVE_ACME_LISTEN, "must look like http://HOST:PORT")),
+                Optional.of(config.path(ConfigKey.SERVE_ACME_CA))
+                        .filter(path -> !path.toString().isEmpty()));
     }
 
     static boolean isSecure(URI address) {

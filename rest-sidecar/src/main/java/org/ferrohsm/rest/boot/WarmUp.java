@@ -22,10 +22,12 @@ final class WarmUp {
     static void run(Health health) throws IOException {
         long began = System.nanoTime();
         try (WebServer server = new WebServer(2)) {
-            server.rehearse(REQUEST, count -> count < MAX_REQUESTS && System.nanoTime() - began < MAX_NANOS, call -> {
-                health.check();
-                return Reply.json(Json.object().put("data", call.fields("data").bytes("data")));
-            });
+            server.serveInMemory(
+                    REQUEST, count -> count < MAX_REQUESTS && System.nanoTime() - began < MAX_NANOS, call -> {
+                        health.check();
+                        return Reply.json(
+                                Json.object().put("data", call.fields("data").bytes("data")));
+                    });
         }
     }
 }

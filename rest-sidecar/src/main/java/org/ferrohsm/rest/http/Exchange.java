@@ -2,22 +2,31 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.rest.http;
 
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import org.eclipse.jetty.http.HttpException;
+import org.eclipse.jetty.http.HttpHeader;
+import org.eclipse.jetty.http.QuotedQualityCSV;
+import org.eclipse.jetty.io.Content;
 import org.eclipse.jetty.io.EndPoint;
 import org.eclipse.jetty.server.Request;
+import org.eclipse.jetty.util.Blocker;
+import org.ferrohsm.core.text.TextLines;
 import org.ferrohsm.core.text.Trace;
 import org.jspecify.annotations.Nullable;
 
@@ -25,8 +34,7 @@ import org.jspecify.annotations.Nullable;
 public final class Exchange {
     private static final int MAX_BODY = 1 << 20;
     private static final int MAX_LOGIN_BODY = 32 * 1024;
-    private static final int CHUNK = 2048;
-    private static final long BODY_DEADLINE = TimeUnit.SECONDS.toNanos(30);
+    private static final int BODY_SECONDS = 30;
 
     private final Request request;
     private Map<String, String> variables = Map.of();
@@ -114,6 +122,14 @@ public final class Exchange {
         return variables.getOrDefault(name, "");
     }
 
+    /** The variable {@code label}. One that a path cannot have is written as ~ and its base64url. */
+    public String label() {
+        String label = variable("label");
+        return label.startsWith("~")
+                ? new String(Fields.base64("label", label.substring(1)), StandardCharsets.UTF_8)
+                : label;
+    }
+
     /** The variable {@code id}. */
     public UUID id() {
         try {
@@ -121,6 +137,10 @@ public final class Exchange {
         } catch (IllegalArgumentException e) {
             throw Problem.notFound("the id is not a UUID");
         }
+    }
+
+    public boolean hasQuery() {
+        return request.getHttpURI().getQuery() != null;
     }
 
     public Optional<String> query(String name) {
@@ -136,6 +156,11 @@ public final class Exchange {
         return values.stream().findFirst();
     }
 
+    /** A query parameter, or nothing. */
+    public String text(String name) {
+        return query(name).orElse("");
+    }
+
     public Optional<Long> number(String name, long least, long most) {
         return query(name).map(text -> {
             long number = text.matches("[0-9]{1,18}") ? Long.parseLong(text) : -1;
@@ -147,7 +172,8 @@ public final class Exchange {
     }
 
     public boolean hasType(String type) {
-        return header("Content-Type").orElse("").split(";", 2)[0].strip().equalsIgnoreCase(type);
+        String sent = header("Content-Type").orElse("");
+        return sent.equals(type) || sent.split(";", 2)[0].strip().equalsIgnoreCase(type);
     }
 
     /** The JSON body, which can have only the fields that are {@code known}. */
@@ -163,27 +189,99 @@ public final class Exchange {
         return body(MAX_BODY);
     }
 
+    /** A body that is a text file, which may have been saved on Windows. */
+    public String textBody() {
+        StringBuilder text = new StringBuilder();
+        try (TextLines lines = TextLines.openDamaged("the body", new ByteArrayInputStream(body()), MAX_BODY)) {
+            for (String line = lines.next(); line != null; line = lines.next()) {
+                text.append(line).append('\n');
+            }
+        } catch (IOException e) {
+            throw Problem.invalid("the body is not text");
+        }
+        return text.toString();
+    }
+
     /** The body of a request that has no credential yet. */
     public byte[] loginBody() {
         return body(MAX_LOGIN_BODY);
     }
 
     private byte[] body(int limit) {
-        requireSize(request.getLength(), limit);
         ByteArrayOutputStream body = new ByteArrayOutputStream();
-        byte[] chunk = new byte[CHUNK];
-        try (InputStream in = Request.asInputStream(request)) {
-            for (int length = in.read(chunk); length >= 0; length = in.read(chunk)) {
-                body.write(chunk, 0, length);
-                requireSize(body.size(), limit);
-                if (System.nanoTime() - request.getHeadersNanoTime() > BODY_DEADLINE) {
-                    throw new Problem(408, "timeout", "the body did not arrive within 30 seconds");
+        read(limit, BODY_SECONDS, part -> append(part, body));
+        return body.toByteArray();
+    }
+
+    public static void append(ByteBuffer part, ByteArrayOutputStream body) {
+        byte[] bytes = new byte[part.remaining()];
+        part.get(bytes);
+        body.writeBytes(bytes);
+    }
+
+    /** Passes the body to {@code sink} as it arrives. */
+    public void read(int limit, int seconds, Consumer<ByteBuffer> sink) {
+        requireSize(request.getLength(), limit);
+        long total = 0;
+        for (boolean last = false; !last; ) {
+            Content.Chunk chunk = nextChunk();
+            try {
+                if (chunk.getFailure() instanceof TimeoutException
+                        || System.nanoTime() - request.getHeadersNanoTime() > TimeUnit.SECONDS.toNanos(seconds)) {
+                    throw new Problem(408, "timeout", "the body stalled, or took more than " + seconds + " seconds");
+                }
+                if (chunk.getFailure() != null) {
+                    throw Problem.invalid("the body is incomplete");
+                }
+                total += chunk.remaining();
+                requireSize(total, limit);
+                sink.accept(chunk.getByteBuffer());
+                last = chunk.isLast();
+            } finally {
+                chunk.release();
+            }
+        }
+    }
+
+    /** The connection's idle timeout bounds the wait. */
+    private Content.Chunk nextChunk() {
+        Content.Chunk chunk = request.read();
+        while (chunk == null) {
+            try (Blocker.Runnable arrived = Blocker.runnable()) {
+                request.demand(arrived);
+                arrived.block();
+            } catch (IOException e) {
+                throw Problem.invalid("the body is incomplete");
+            }
+            chunk = request.read();
+        }
+        return chunk;
+    }
+
+    /** The media type that the caller likes best (RFC 9110 section 12.5.1). The first one is the default. */
+    public String accepted(String... offered) {
+        if (header("Accept")
+                .filter(types -> !types.isBlank() && !types.equals("*/*"))
+                .isEmpty()) {
+            return offered[0];
+        }
+        for (String preference : mediaRanges()) {
+            String range = preference.split(";", 2)[0].strip().toLowerCase(Locale.ROOT);
+            for (String type : offered) {
+                if (range.equals(type) || range.equals("*/*") || range.equals(type.split("/", 2)[0] + "/*")) {
+                    return type;
                 }
             }
-        } catch (IOException | HttpException.RuntimeException e) {
-            throw Problem.invalid("the body is incomplete");
         }
-        return body.toByteArray();
+        throw new Problem(406, "not-acceptable", "this route answers with " + String.join(" or ", offered));
+    }
+
+    private List<String> mediaRanges() {
+        try {
+            return request.getHeaders().getQualityCSV(HttpHeader.ACCEPT, QuotedQualityCSV.MOST_SPECIFIC_MIME_ORDERING);
+        } catch (RuntimeException e) {
+            throw Problem.invalid("the header Accept is malformed");
+        }
     }
 
     private static void requireSize(long length, int limit) {
@@ -191,8 +289,9 @@ public final class Exchange {
             throw new Problem(
                     413,
                     "too-large",
-                    limit == MAX_BODY
-                            ? "a body can have at most 1 MiB: sign a digest, or encrypt a data key"
+                    limit >= MAX_BODY
+                            ? "this body can have at most " + (limit >> 20)
+                                    + " MiB: sign a digest, or encrypt a data key"
                             : "a login can have at most 32 KiB");
         }
     }

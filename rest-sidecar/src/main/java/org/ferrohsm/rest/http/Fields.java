@@ -5,6 +5,7 @@ package org.ferrohsm.rest.http;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 
@@ -22,8 +23,10 @@ public record Fields(JsonNode object, boolean lenient) {
 
     /** Refuses other fields, because a misspelt one might have been meant to protect something. */
     Fields only(List<String> known) {
-        if (!object.properties().stream().allMatch(field -> known.contains(field.getKey()))) {
-            throw Problem.invalid("the body has an unknown field; it can have " + String.join(", ", known));
+        for (Map.Entry<String, JsonNode> field : object.properties()) {
+            if (!known.contains(field.getKey())) {
+                throw Problem.invalid("the body has an unknown field; it can have " + String.join(", ", known));
+            }
         }
         return this;
     }
@@ -42,6 +45,9 @@ public record Fields(JsonNode object, boolean lenient) {
 
     /** One of some words; the first is the default. */
     public String choice(String name, String... words) {
+        if (!object.has(name)) {
+            return words[0];
+        }
         return typed(
                         name,
                         value -> List.of(words).contains(value.asText()) || (lenient && "".equals(value.textValue())),
@@ -91,7 +97,10 @@ public record Fields(JsonNode object, boolean lenient) {
     public static byte[] base64(String name, String text) {
         try {
             return Base64.getDecoder()
-                    .decode(text.replace('-', '+').replace('_', '/').replace("\n", ""));
+                    .decode(text.replace('-', '+')
+                            .replace('_', '/')
+                            .replace("\n", "")
+                            .replace("\r", ""));
         } catch (IllegalArgumentException e) {
             throw Problem.invalid("\"" + name + "\" must be base64");
         }

@@ -2,10 +2,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.rest.http;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.UUID;
 import org.eclipse.jetty.http.HttpStatus;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
+import org.jspecify.annotations.Nullable;
 
 /** A failed request. Its message goes to the caller, and never repeats a credential or the caller's data. */
 public final class Problem extends RuntimeException {
@@ -14,6 +16,7 @@ public final class Problem extends RuntimeException {
     private final int status;
     private final String code;
     private final String reason;
+    private @Nullable Fault fault;
 
     public Problem(int status, String code, String detail) {
         this(status, code, code, detail);
@@ -43,8 +46,15 @@ public final class Problem extends RuntimeException {
         if (failure instanceof Problem problem) {
             return problem;
         }
-        String detail = String.valueOf(failure.getMessage());
-        return switch (failure instanceof HsmException known ? known.fault() : Fault.GENERAL_ERROR) {
+        Fault fault = failure instanceof HsmException known ? known.fault() : Fault.GENERAL_ERROR;
+        Problem problem = of(fault, String.valueOf(failure.getMessage()));
+        // Like its detail, a ciphertext's fault could tell an attacker which check has failed.
+        problem.fault = problem.code.equals("invalid-ciphertext") ? null : fault;
+        return problem;
+    }
+
+    private static Problem of(Fault fault, String detail) {
+        return switch (fault) {
             case ARGUMENTS_BAD,
                     ATTRIBUTE_READ_ONLY,
                     ATTRIBUTE_TYPE_INVALID,
@@ -80,6 +90,7 @@ public final class Problem extends RuntimeException {
                     UNWRAPPING_KEY_HANDLE_INVALID,
                     WRAPPING_KEY_HANDLE_INVALID -> notFound(detail);
             case OPERATION_ACTIVE -> new Problem(409, "conflict", detail);
+            case SAVED_STATE_INVALID -> new Problem(412, "precondition-failed", detail);
             case SESSION_COUNT -> new Problem(429, "too-many-waiting", detail);
             case DEVICE_REMOVED,
                     FUNCTION_CANCELED,
@@ -118,7 +129,6 @@ public final class Problem extends RuntimeException {
                     USER_TYPE_INVALID,
                     USER_ANOTHER_ALREADY_LOGGED_IN,
                     RANDOM_SEED_NOT_SUPPORTED,
-                    SAVED_STATE_INVALID,
                     STATE_UNSAVEABLE,
                     CRYPTOKI_ALREADY_INITIALIZED,
                     OPERATION_CANCEL_FAILED,
@@ -144,13 +154,16 @@ public final class Problem extends RuntimeException {
     /** The reply of RFC 9457. {@code id} finds the log's line about a 5xx. */
     public Reply reply(UUID id) {
         boolean retry = status == 429 || status == 503;
-        Reply reply = Reply.json(Json.object()
-                        .put("title", HttpStatus.getMessage(status))
-                        .put("status", status)
-                        .put("code", code)
-                        .put("detail", detail())
-                        .put("retry", retry)
-                        .put("instance", "urn:uuid:" + id))
+        ObjectNode body = Json.object()
+                .put("type", "/problems/" + code)
+                .put("title", HttpStatus.getMessage(status))
+                .put("status", status)
+                .put("code", code)
+                .put("detail", detail())
+                .put("retry", retry)
+                .put("effect", status < 500 ? "none" : "unknown")
+                .put("instance", "urn:uuid:" + id);
+        Reply reply = Reply.json(fault == null ? body : body.put("fault", fault.name()))
                 .status(status)
                 .header("Content-Type", "application/problem+json");
         if (status == 401) {

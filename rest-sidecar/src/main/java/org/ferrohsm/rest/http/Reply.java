@@ -6,9 +6,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.util.LinkedHashMap;
 import java.util.Map;
+import org.eclipse.jetty.http.HttpField;
 import org.eclipse.jetty.http.HttpFields;
+import org.eclipse.jetty.http.HttpHeader;
+import org.eclipse.jetty.http.PreEncodedHttpField;
 import org.eclipse.jetty.io.Content;
 import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
@@ -26,7 +28,11 @@ public final class Reply {
         void writeTo(Sink out) throws IOException;
     }
 
-    private final Map<String, String> headers = new LinkedHashMap<>();
+    private static final HttpField NO_STORE = new PreEncodedHttpField(HttpHeader.CACHE_CONTROL, "no-store");
+    private static final HttpField NO_SNIFFING = new PreEncodedHttpField("X-Content-Type-Options", "nosniff");
+    private static final HttpField JSON_TYPE = new PreEncodedHttpField(HttpHeader.CONTENT_TYPE, "application/json");
+
+    private final HttpFields.Mutable headers = HttpFields.build(4).add(NO_STORE).add(NO_SNIFFING);
     private final byte[] body;
     private Map<String, String> trailers = Map.of();
     private int status = 200;
@@ -34,8 +40,6 @@ public final class Reply {
 
     private Reply(byte[] body) {
         this.body = body;
-        headers.put("Cache-Control", "no-store");
-        headers.put("X-Content-Type-Options", "nosniff");
     }
 
     public static Reply of(String type, byte[] body) {
@@ -47,7 +51,9 @@ public final class Reply {
     }
 
     public static Reply json(JsonNode body) {
-        return of("application/json", Json.bytes(body));
+        Reply reply = new Reply(Json.bytes(body));
+        reply.headers.add(JSON_TYPE);
+        return reply;
     }
 
     public static Reply stream(String type, Producer producer) {
@@ -82,7 +88,9 @@ public final class Reply {
     /** Sends all but the last write, which {@link #finish} makes. */
     void begin(Response response) throws IOException {
         response.setStatus(status);
-        headers.forEach(response.getHeaders()::put);
+        for (HttpField header : headers) {
+            response.getHeaders().put(header);
+        }
         if (!trailers.isEmpty()) {
             HttpFields.Mutable fields = HttpFields.build();
             trailers.forEach(fields::put);

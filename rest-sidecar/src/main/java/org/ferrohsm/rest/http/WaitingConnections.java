@@ -9,8 +9,8 @@ import org.eclipse.jetty.io.Connection;
 
 /** The connections that have not sent a complete request yet. An idle timeout alone would let a caller keep one by sending a byte now and then. */
 final class WaitingConnections implements Connection.Listener {
-    private static final long PATIENCE = TimeUnit.SECONDS.toNanos(30);
-    private static final long PATIENCE_WHEN_FULL = TimeUnit.SECONDS.toNanos(1);
+    private static final long TIMEOUT = TimeUnit.SECONDS.toNanos(30);
+    private static final long TIMEOUT_WHEN_FULL = TimeUnit.SECONDS.toNanos(1);
     private static final long BUSY = Long.MIN_VALUE;
 
     private final Map<Connection, Long> since = new ConcurrentHashMap<>();
@@ -40,7 +40,7 @@ final class WaitingConnections implements Connection.Listener {
     }
 
     void closeOverdue() {
-        long patience = since.size() >= limit ? PATIENCE_WHEN_FULL : PATIENCE;
+        long patience = since.size() >= limit ? TIMEOUT_WHEN_FULL : TIMEOUT;
         since.forEach((connection, began) -> {
             if (began != BUSY && System.nanoTime() - began > patience) {
                 connection.getEndPoint().close();

@@ -8,18 +8,18 @@ import java.util.concurrent.TimeUnit;
 
 /** Lets requests wait for a change. Only so many may do that, so that they cannot take all connections, and none holds up a shutdown. */
 public final class Waits {
-    private final Semaphore places;
+    private final Semaphore permits;
     private final CountDownLatch stopping = new CountDownLatch(1);
 
-    public Waits(int places) {
-        this.places = new Semaphore(places);
+    public Waits(int permits) {
+        this.permits = new Semaphore(permits);
     }
 
-    /** Whether the request may wait. It keeps its place until it has been answered. */
+    /** Whether the request may wait. It keeps its permit until it has been answered. */
     public boolean admit(Exchange call) {
-        boolean admitted = places.tryAcquire();
+        boolean admitted = permits.tryAcquire();
         if (admitted) {
-            call.whenAnswered(places::release);
+            call.whenAnswered(permits::release);
         }
         return admitted;
     }

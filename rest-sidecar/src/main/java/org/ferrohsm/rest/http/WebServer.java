@@ -79,7 +79,9 @@ public final class WebServer implements AutoCloseable {
         config.setRequestHeaderSize(MAX_HEADERS);
         // The cache would keep credentials, and match them regardless of case.
         config.setHeaderCacheSize(0);
-        config.addCustomizer(new SecureRequestCustomizer(false));
+        if (tls != null) {
+            config.addCustomizer(new SecureRequestCustomizer(false));
+        }
         HttpConnectionFactory http = new HttpConnectionFactory(config);
         http.addBean(waiting);
         ServerConnector connector = tls == null
@@ -151,7 +153,8 @@ public final class WebServer implements AutoCloseable {
     }
 
     /** Answers a request in memory, for as long as {@code goOn} accepts the count. */
-    public void rehearse(String request, IntPredicate goOn, Function<Exchange, Reply> application) throws IOException {
+    public void serveInMemory(String request, IntPredicate goOn, Function<Exchange, Reply> application)
+            throws IOException {
         LocalConnector connector = new LocalConnector(server);
         server.addConnector(connector);
         server.setStopTimeout(0);

@@ -75,7 +75,8 @@ public final class Authenticator {
         }
     }
 
-    private Principal caller(Exchange exchange) {
+    /** The tokens in a request's headers. An authenticated request has one, or a certificate. */
+    public static List<String> tokens(Exchange exchange) {
         List<String> tokens = new ArrayList<>(exchange.headers("X-Vault-Token"));
         exchange.headers("Authorization")
                 .forEach(value -> tokens.add(
@@ -83,6 +84,11 @@ public final class Authenticator {
                                 ? value.substring(BEARER.length()).strip()
                                 : ""));
         tokens.remove(LoginToken.FOR_CERTIFICATE);
+        return tokens;
+    }
+
+    private Principal caller(Exchange exchange) {
+        List<String> tokens = tokens(exchange);
         List<X509Certificate> chain = exchange.certificates();
         if (tokens.size() > (chain.isEmpty() ? 1 : 0)) {
             throw Problem.invalid("the request has more than one credential");

@@ -18,13 +18,13 @@ final class ClientLimits {
     private final long interval;
     private final LongSupplier nanos;
     private final AtomicLong paidUntil;
-    private final Semaphore places;
+    private final Semaphore permits;
 
     ClientLimits(int perSecond, int concurrency, LongSupplier nanos) {
         this.interval = TimeUnit.SECONDS.toNanos(1) / perSecond;
         this.nanos = nanos;
         this.paidUntil = new AtomicLong(nanos.getAsLong());
-        this.places = new Semaphore(concurrency);
+        this.permits = new Semaphore(concurrency);
     }
 
     /** Counts a request until {@link #leave}, or refuses it. */
@@ -35,7 +35,7 @@ final class ClientLimits {
             throw new Problem(
                     429, "rate-limited", "this client is making more calls than serve.rate allows: slow down");
         }
-        if (!places.tryAcquire()) {
+        if (!permits.tryAcquire()) {
             throw new Problem(
                     429,
                     "too-many-at-once",
@@ -44,7 +44,7 @@ final class ClientLimits {
     }
 
     void leave() {
-        places.release();
+        permits.release();
     }
 
     /** Counts further calls in a request that has been admitted. */

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.UUID;
 import org.ferrohsm.core.admin.ClientOperations.Right;
 import org.ferrohsm.core.admin.ServiceOperations;
+import org.ferrohsm.core.admin.ServiceOperations.CallResult;
 import org.ferrohsm.core.admin.ServiceOperations.KeyCall;
 import org.ferrohsm.core.admin.ServiceOperations.KeyVersion;
 import org.ferrohsm.core.fault.Fault;
@@ -58,27 +59,31 @@ public record KmsPlugin(ServiceOperations service, String label, Path tokenFile,
                 service.checkReady();
                 yield GrpcMessage.encode(ascii("v2"), ascii("ok"), ascii(newest.id()));
             }
-            case SERVICE + "Encrypt" ->
-                GrpcMessage.encode(use(credential, Right.ENCRYPT, newest, request.field(1)), ascii(newest.id()));
+            case SERVICE + "Encrypt" -> {
+                // The daemon picks the version, because a rotation may just have retired the one that was read.
+                CallResult sealed = use(credential, Right.ENCRYPT, 0, request.field(1));
+                KeyVersion used = service.key(credential, label).versions().stream()
+                        .filter(each -> each.number() == sealed.version())
+                        .findFirst()
+                        .orElseThrow(() -> Problem.notFound("the key has just been destroyed"));
+                yield GrpcMessage.encode(sealed.data(), ascii(used.id()));
+            }
             case SERVICE + "Decrypt" -> {
                 KeyVersion version = versions.stream()
                         .filter(each -> Arrays.equals(ascii(each.id()), request.field(3)))
                         .findFirst()
                         .orElseThrow(() -> Problem.notFound("the key has no version with that key id"));
-                yield GrpcMessage.encode(use(credential, Right.DECRYPT, version, request.field(1)));
+                yield GrpcMessage.encode(use(credential, Right.DECRYPT, version.number(), request.field(1))
+                        .data());
             }
             default -> throw new Problem(405, "method-not-allowed", "this socket serves KMS v2 only");
         };
     }
 
     /** The associated data keeps the socket from opening anything else that the key has encrypted. */
-    private byte[] use(String credential, Right operation, KeyVersion version, byte[] data) {
+    private CallResult use(String credential, Right operation, long version, byte[] data) {
         return service.perform(
-                        credential,
-                        KeyCall.of(operation, label, version.number(), data, ascii("kubernetes-kms-v2")),
-                        false,
-                        "")
-                .data();
+                credential, KeyCall.of(operation, label, version, data, ascii("kubernetes-kms-v2")), false, "");
     }
 
     private String credential() {

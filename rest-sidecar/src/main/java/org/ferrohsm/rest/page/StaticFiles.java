@@ -5,6 +5,7 @@ package org.ferrohsm.rest.page;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
 import org.ferrohsm.rest.http.Reply;
@@ -20,6 +21,18 @@ public final class StaticFiles {
     public static void addTo(Router router) {
         add(router, "/", "index.html", "text/html");
         add(router, "/openapi.yaml", "openapi.yaml", "application/yaml");
+        publish(
+                router,
+                "/openapi-3.1.yaml",
+                "application/yaml",
+                read("openapi.yaml")
+                        .replace("openapi: 3.0.3", "openapi: 3.1.0")
+                        .replace("format: byte", "format: byte, contentEncoding: base64"));
+        read("problems.txt")
+                .lines()
+                .filter(line -> !line.startsWith("#"))
+                .map(line -> line.split(": ", 2))
+                .forEach(problem -> publish(router, "/problems/" + problem[0], "text/plain", problem[1] + "\n"));
         add(router, "/ui/style.css", "style.css", "text/css");
         add(router, "/ui/icon.svg", "icon.svg", "image/svg+xml");
         for (String script : List.of("app", "api", "dom", "requests", "passkey", "keys", "audit", "status")) {
@@ -28,14 +41,22 @@ public final class StaticFiles {
     }
 
     private static void add(Router router, String path, String file, String type) {
+        publish(router, path, type, read(file));
+    }
+
+    private static void publish(Router router, String path, String type, String text) {
+        byte[] content = text.getBytes(StandardCharsets.UTF_8);
+        router.publish(
+                path,
+                call -> Reply.of(type + "; charset=utf-8", content)
+                        .header("Content-Security-Policy", POLICY)
+                        .header("Referrer-Policy", "no-referrer")
+                        .header("Cross-Origin-Opener-Policy", "same-origin"));
+    }
+
+    private static String read(String file) {
         try (InputStream in = Objects.requireNonNull(StaticFiles.class.getResourceAsStream(file), file)) {
-            byte[] content = in.readAllBytes();
-            router.publish(
-                    path,
-                    call -> Reply.of(type + "; charset=utf-8", content)
-                            .header("Content-Security-Policy", POLICY)
-                            .header("Referrer-Policy", "no-referrer")
-                            .header("Cross-Origin-Opener-Policy", "same-origin"));
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

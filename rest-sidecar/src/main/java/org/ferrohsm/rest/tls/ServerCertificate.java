@@ -5,10 +5,13 @@ package org.ferrohsm.rest.tls;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.GeneralSecurityException;
 import java.security.InvalidKeyException;
 import java.security.KeyFactory;
+import java.security.KeyPair;
 import java.security.KeyStore;
 import java.security.PrivateKey;
 import java.security.PublicKey;
@@ -66,15 +69,11 @@ public final class ServerCertificate {
             Files.createDirectories(
                     keyFile.resolveSibling(""),
                     PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
-            Files.writeString(
-                    Files.createFile(
-                            keyFile,
-                            PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"))),
-                    made.key());
+            writePrivately(keyFile, made.key());
             Files.writeString(certificateFile, made.certificate());
         } catch (GeneralSecurityException | IOException e) {
             throw new IOException(
-                    "cannot create " + certificateFile + " (" + e
+                    "cannot create " + certificateFile + " (" + Causes.of(e)
                             + "): set serve.folder to a folder that you can write to",
                     e);
         }
@@ -94,6 +93,26 @@ public final class ServerCertificate {
             return Optional.of(context);
         } catch (GeneralSecurityException | IOException | IllegalArgumentException e) {
             throw new IOException("cannot use " + certificateFile + " with tls.key: " + Causes.of(e), e);
+        }
+    }
+
+    /** The first certificate in the file. */
+    X509Certificate read() throws GeneralSecurityException, IOException {
+        return Pem.certificates(Files.readString(certificateFile)).get(0);
+    }
+
+    KeyPair keyPair() throws GeneralSecurityException, IOException {
+        PublicKey certified = read().getPublicKey();
+        return new KeyPair(certified, key(certified));
+    }
+
+    /** Replaces a file in one step, with one that only this user can read. */
+    static void writePrivately(Path file, String text) throws IOException {
+        Path draft = Files.createTempFile(file.resolveSibling(""), ".", ".new");
+        try {
+            Files.move(Files.writeString(draft, text, StandardOpenOption.SYNC), file, StandardCopyOption.ATOMIC_MOVE);
+        } finally {
+            Files.deleteIfExists(draft);
         }
     }
 

@@ -17,6 +17,7 @@ import org.ferrohsm.rest.http.Principal;
 import org.ferrohsm.rest.http.Problem;
 import org.ferrohsm.rest.http.Reply;
 import org.ferrohsm.rest.http.Router;
+import org.ferrohsm.rest.identity.Authenticator;
 import org.ferrohsm.rest.identity.CertificateClients;
 import org.ferrohsm.rest.identity.JwtClients;
 import org.ferrohsm.rest.identity.LoginToken;
@@ -29,9 +30,7 @@ public record LoginRoutes(ServiceOperations service, JwtClients jwts, Certificat
         for (String method : List.of("POST", "PUT")) {
             router.publish(method, "/v1/auth/{mount}/login", Vault.checkingHeaders(this::login));
         }
-        Vault.write(router, "/v1/auth/token/renew-self", (call, body) -> {
-            throw Problem.invalid("lease is not renewable: log in again, or create a new API token");
-        });
+        Vault.write(router, "/v1/auth/token/renew-self", (call, body) -> renew(call));
     }
 
     private Reply login(Exchange call) {
@@ -47,22 +46,37 @@ public record LoginRoutes(ServiceOperations service, JwtClients jwts, Certificat
         if (!role.isEmpty() && !role.equals(client)) {
             throw Problem.unauthenticated("certificate", "the certificate belongs to another client");
         }
-        Instant now = clock.instant();
-        Instant latest = now.plusSeconds(LEASE_SECONDS);
+        Instant latest = clock.instant().plusSeconds(LEASE_SECONDS);
         Instant until = caller.until().filter(latest::isAfter).orElse(latest);
+        return jwt.isPresent()
+                ? lease(identity, LoginToken.issue(caller.credential(), client, until), until)
+                : lease(identity, LoginToken.FOR_CERTIFICATE, until);
+    }
+
+    /** A token has its whole life from the start, so this is what Vault answers at a token's maximum TTL. Only a certificate is a new proof. */
+    private Reply renew(Exchange call) {
+        Identity identity = service.identify(call.credential());
+        return call.certificates().isEmpty()
+                ? lease(
+                        identity,
+                        Authenticator.tokens(call).get(0),
+                        call.caller().until().orElse(Instant.MAX))
+                : lease(identity, LoginToken.FOR_CERTIFICATE, clock.instant().plusSeconds(LEASE_SECONDS));
+    }
+
+    private Reply lease(Identity identity, String token, Instant until) {
+        long end = Math.min(
+                until.getEpochSecond(),
+                TimeUnit.MILLISECONDS.toSeconds(identity.credential().expires()));
         ObjectNode answer = Vault.envelope();
         ObjectNode auth = answer.putObject("auth")
-                .put(
-                        "client_token",
-                        jwt.isPresent()
-                                ? LoginToken.issue(caller.credential(), client, until)
-                                : LoginToken.FOR_CERTIFICATE)
+                .put("client_token", token)
                 .put("accessor", identity.credential().id())
-                .put("lease_duration", Math.max(1, until.getEpochSecond() - now.getEpochSecond()))
-                .put("renewable", false)
-                .put("token_type", "batch");
+                .put("lease_duration", Math.max(1, end - clock.instant().getEpochSecond()))
+                .put("renewable", true)
+                .put("token_type", "service");
         auth.set("policies", Json.texts(identity.client().rights()));
-        auth.putObject("metadata").put("role", client);
+        auth.putObject("metadata").put("role", identity.client().name());
         return Reply.json(answer);
     }
 }

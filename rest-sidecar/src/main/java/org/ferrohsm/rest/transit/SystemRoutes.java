@@ -11,22 +11,27 @@ import org.ferrohsm.rest.http.Exchange;
 import org.ferrohsm.rest.http.Json;
 import org.ferrohsm.rest.http.Reply;
 import org.ferrohsm.rest.http.Router;
+import org.ferrohsm.rest.watch.Health;
 
-/** What Vault clients ask before they use a key. {@code checkReady} throws unless the service is ready. */
-public record SystemRoutes(ServiceOperations service, Runnable checkReady, Clock clock) {
+/** What Vault clients ask before they use a key.  */
+public record SystemRoutes(ServiceOperations service, Health health, Clock clock) {
     public void addTo(Router router) {
-        router.publish("/v1/sys/health", call -> health());
-        router.publish("/v1/sys/seal-status", call -> health());
+        router.publish("/v1/sys/health", call -> status(503));
+        router.publish("/v1/sys/seal-status", call -> status(200));
         Vault.route(router, "GET", "/v1/auth/token/lookup-self", this::lookup);
     }
 
-    private Reply health() {
-        checkReady.run();
+    private Reply status(int ifSealed) {
+        boolean sealed = health.isSealed();
+        if (!sealed) {
+            health.requireReady();
+        }
         return Reply.json(Json.object()
-                .put("initialized", true)
-                .put("sealed", false)
-                .put("standby", false)
-                .put("server_time_utc", clock.instant().getEpochSecond()));
+                        .put("initialized", true)
+                        .put("sealed", sealed)
+                        .put("standby", false)
+                        .put("server_time_utc", clock.instant().getEpochSecond()))
+                .status(sealed ? ifSealed : 200);
     }
 
     private Reply lookup(Exchange call) {
@@ -37,8 +42,8 @@ public record SystemRoutes(ServiceOperations service, Runnable checkReady, Clock
         return Vault.data(Json.object()
                 .put("accessor", identity.credential().id())
                 .put("display_name", identity.client().name())
-                .put("type", call.credential().startsWith("fhsm_") ? "service" : "batch")
-                .put("renewable", false)
+                .put("type", "service")
+                .put("renewable", true)
                 .put("expire_time", Json.time(expires))
                 .put("ttl", TimeUnit.MILLISECONDS.toSeconds(expires - clock.millis()))
                 .set("policies", Json.texts(identity.client().rights())));

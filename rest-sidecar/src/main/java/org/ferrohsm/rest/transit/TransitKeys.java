@@ -13,6 +13,8 @@ import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.ferrohsm.core.admin.ServiceOperations;
+import org.ferrohsm.core.admin.ServiceOperations.Conditions;
+import org.ferrohsm.core.admin.ServiceOperations.KeyFilter;
 import org.ferrohsm.core.admin.ServiceOperations.KeyInfo;
 import org.ferrohsm.core.admin.ServiceOperations.KeyPage;
 import org.ferrohsm.core.admin.ServiceOperations.KeyVersion;
@@ -62,8 +64,13 @@ public record TransitKeys(ServiceOperations service) {
         Vault.write(
                 router,
                 "/v1/{mount}/keys/{name}/rotate",
-                (call, body) -> view(call, service.rotateKey(call.credential(), call.variable("name"))));
+                (call, body) -> view(call, service.addVersion(call.credential(), call.variable("name"))));
 
+        Stream.of("restore", "restore/{name}")
+                .forEach(path -> Vault.write(
+                        router,
+                        "/v1/{mount}/" + path,
+                        (call, body) -> refuse("FerroHSM cannot read Vault's backups: use `ferrohsm import`")));
         Stream.of("export/{type}/{name}", "export/{type}/{name}/{version}", "backup/{name}")
                 .forEach(path -> Vault.route(
                         router,
@@ -84,7 +91,7 @@ public record TransitKeys(ServiceOperations service) {
         Set<String> names = new TreeSet<>();
         Optional<Long> next = Optional.of(0L);
         while (next.isPresent()) {
-            KeyPage page = service.keys(call.credential(), "", next.get(), PAGE);
+            KeyPage page = service.keys(call.credential(), new KeyFilter("", "", "", ""), next.get(), PAGE);
             page.keys().forEach(key -> names.add(key.label()));
             next = page.next();
         }
@@ -101,7 +108,10 @@ public record TransitKeys(ServiceOperations service) {
         }
         boolean both = type.startsWith("rsa");
         try {
-            return view(call, service.createKey(call.credential(), call.variable("name"), type, both, both, List.of()));
+            return view(
+                    call,
+                    service.createKey(
+                            call.credential(), call.variable("name"), type, both, both, List.of(), Conditions.NONE));
         } catch (HsmException e) {
             // Vault clients create their key at every start.
             if (e.fault() == Fault.OPERATION_ACTIVE && read(call).type().equals(type)) {
@@ -121,14 +131,20 @@ public record TransitKeys(ServiceOperations service) {
         ObjectNode view = Json.object()
                 .put("name", key.label())
                 .put("type", type)
-                .put("deletion_allowed", TransitDeletion.isAllowed(service, call))
+                .put("deletion_allowed", service.deletionAllowed(call.credential(), key.label()))
+                .put(
+                        "min_encryption_version",
+                        versions.stream()
+                                .filter(each -> each.state().equals("retired"))
+                                .mapToLong(each -> each.number() + 1)
+                                .max()
+                                .orElse(0))
                 .put("latest_version", versions.get(versions.size() - 1).number())
                 .put("min_decryption_version", versions.get(0).number())
                 .put("supports_signing", key.signs() && !type.equals("hmac"))
                 .put("supports_encryption", key.decrypts())
                 .put("supports_decryption", key.decrypts());
-        Stream.of("min_available_version", "min_encryption_version", "auto_rotate_period")
-                .forEach(name -> view.put(name, 0));
+        Stream.of("min_available_version", "auto_rotate_period").forEach(name -> view.put(name, 0));
         Stream.of("supports_derivation", "derived", "exportable", "allow_plaintext_backup")
                 .forEach(name -> view.put(name, false));
         ObjectNode keys = view.putObject("keys");

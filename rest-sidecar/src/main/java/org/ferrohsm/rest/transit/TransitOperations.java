@@ -18,6 +18,7 @@ import org.ferrohsm.core.admin.ServiceOperations.CallResult;
 import org.ferrohsm.core.admin.ServiceOperations.KeyCall;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.text.Jwk;
+import org.ferrohsm.rest.api.OperationRoutes;
 import org.ferrohsm.rest.api.Versioned;
 import org.ferrohsm.rest.http.Exchange;
 import org.ferrohsm.rest.http.Fields;
@@ -172,33 +173,37 @@ public record TransitOperations(ServiceOperations service, String url, SecureRan
     }
 
     private CallResult signature(Item item, Right operation, String field, Versioned signature) {
-        String type = service.key(item.call.credential(), item.key()).type();
-        if (field.equals("hmac") != type.startsWith("hmac")) {
-            throw Problem.invalid("HMACs need a key of type hmac, and signatures a key pair");
-        }
+
         item.fields.choice("salt_length", "auto", "hash");
-        String algorithm = switch (type.split(":", 2)[0]) {
-            case "ed25519" -> "EdDSA";
-            case "hmac" -> "HS" + hashBits(item);
-            case "rsa" ->
-                (item.fields.choice("signature_algorithm", "pss", "pkcs1v15").equals("pss") ? "PS" : "RS")
-                        + hashBits(item);
-            default -> "ES" + hashBits(item);
-        };
-        return perform(
-                item,
-                new KeyCall(
-                        operation,
-                        item.key(),
-                        signature.version(),
-                        algorithm,
-                        item.fields.bytes("input"),
-                        signature.bytes(),
-                        item.fields.flag("prehashed"),
-                        !isJws(item)));
+        String bits = hashBits(item);
+        String rsa =
+                item.fields.choice("signature_algorithm", "pss", "pkcs1v15").equals("pss") ? "PS" : "RS";
+        String algorithm = field.equals("hmac") ? "HS" + bits : "ES" + bits + " " + rsa + bits + " EdDSA";
+        try {
+            return perform(
+                    item,
+                    new KeyCall(
+                            operation,
+                            item.key(),
+                            signature.version(),
+                            algorithm,
+                            item.fields.bytes("input"),
+                            signature.bytes(),
+                            item.fields.flag("prehashed"),
+                            !isJws(item)));
+        } catch (HsmException e) {
+            if (Problem.of(e).status() == 422
+                    && field.equals("hmac")
+                            != service.key(item.call.credential(), item.key())
+                                    .type()
+                                    .startsWith("hmac")) {
+                throw Problem.invalid("HMACs need a key of type hmac, and signatures a key pair");
+            }
+            throw e;
+        }
     }
 
-    private static String hashBits(Item item) {
+    private String hashBits(Item item) {
         String hash = Stream.of(
                         item.call.variable("hash"),
                         item.fields.optionalText("hash_algorithm").orElse(""),
@@ -207,6 +212,10 @@ public record TransitOperations(ServiceOperations service, String url, SecureRan
                 .findFirst()
                 .orElse("sha2-256");
         if (!List.of("sha2-256", "sha2-384", "sha2-512").contains(hash)) {
+            // Ed25519 has no choice of hash, and Vault ignores whichever is named.
+            if (service.key(item.call.credential(), item.key()).type().equals("ed25519")) {
+                return "512";
+            }
             throw Problem.invalid("the hash must be sha2-256, sha2-384 or sha2-512");
         }
         return hash.substring("sha2-".length());
@@ -217,7 +226,8 @@ public record TransitOperations(ServiceOperations service, String url, SecureRan
     }
 
     private CallResult perform(Item item, KeyCall use) {
-        return Vault.requireDone(service.perform(item.call.credential(), use, item.mayAsk, item.call.purpose()), url);
+        return OperationRoutes.requireDone(
+                service.perform(item.call.credential(), use, item.mayAsk, item.call.purpose()), url);
     }
 
     private Reply randomBytes(Exchange call, Fields body) {

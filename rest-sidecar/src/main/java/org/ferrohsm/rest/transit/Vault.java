@@ -10,8 +10,6 @@ import java.util.UUID;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.ferrohsm.core.admin.ServiceOperations.CallResult;
-import org.ferrohsm.rest.api.OperationRoutes;
 import org.ferrohsm.rest.http.Exchange;
 import org.ferrohsm.rest.http.Fields;
 import org.ferrohsm.rest.http.Json;
@@ -88,19 +86,6 @@ public final class Vault {
     static Fields parse(byte[] bytes) {
         JsonNode body = Json.parse(bytes);
         return fields(body.isMissingNode() || body.isNull() ? Json.object() : body);
-    }
-
-    /** Vault clients take any 2xx for a result, so a call that waits is an error. */
-    static CallResult requireDone(CallResult result, String url) {
-        if (result.waiting().isPresent()) {
-            throw new Problem(
-                    403,
-                    "rejected",
-                    "this needs approval at "
-                            + OperationRoutes.page(url, result.waiting().get())
-                            + " - repeat the call once it is approved");
-        }
-        return result;
     }
 
     static Fields fields(JsonNode object) {

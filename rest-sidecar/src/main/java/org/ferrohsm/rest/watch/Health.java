@@ -5,7 +5,9 @@ package org.ferrohsm.rest.watch;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import org.ferrohsm.core.admin.SealOperations;
 import org.ferrohsm.core.admin.ServiceOperations;
+import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.rest.http.Json;
 import org.ferrohsm.rest.http.Problem;
@@ -16,14 +18,18 @@ import org.ferrohsm.rest.http.Router;
 public final class Health {
     private static final long VALID_NANOS = TimeUnit.SECONDS.toNanos(30);
 
+    private static final String SEALED = "sealed";
+
     private record Finding(long at, Optional<Problem> problem) {}
 
     private final ServiceOperations service;
+    private final SealOperations seals;
     private final Log log;
     private final LongSupplier nanos;
     private volatile Finding last;
 
-    public Health(ServiceOperations service, Log log, LongSupplier nanos) {
+    public Health(ServiceOperations service, SealOperations seals, Log log, LongSupplier nanos) {
+        this.seals = seals;
         this.service = service;
         this.log = log;
         this.nanos = nanos;
@@ -47,8 +53,31 @@ public final class Health {
             last = new Finding(nanos.getAsLong(), Optional.empty());
         } catch (HsmException e) {
             log.say("not ready: " + e.getMessage());
-            last = new Finding(nanos.getAsLong(), Optional.of(Problem.of(e)));
+            last = new Finding(
+                    nanos.getAsLong(),
+                    Optional.of(
+                            isBecauseOfSeal(e)
+                                    ? new Problem(
+                                            503, SEALED, "the daemon is sealed: open it with `ferrohsm seal unseal`")
+                                    : Problem.of(e)));
         }
+    }
+
+    private boolean isBecauseOfSeal(HsmException failure) {
+        try {
+            return failure.fault() == Fault.DEVICE_ERROR && seals.status().sealed();
+        } catch (HsmException e) {
+            return false;
+        }
+    }
+
+    public boolean isSealed() {
+        return problem().filter(problem -> problem.reason().equals(SEALED)).isPresent();
+    }
+
+    /** A request's problem, or the seal if that is behind it. */
+    public Problem explain(Problem problem) {
+        return problem.status() == 503 && isSealed() ? problem().orElse(problem) : problem;
     }
 
     public void requireReady() {

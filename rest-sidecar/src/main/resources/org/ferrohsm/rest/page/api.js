@@ -21,11 +21,11 @@ for (const event of ['pointerdown', 'keydown']) {
   addEventListener(event, () => isSignedIn() && signIn(sessionStorage.token));
 }
 
-export async function api(path, method = 'GET', body = undefined) {
+export async function api(path, method = 'GET', body = undefined, headers = {}) {
   const isFile = body instanceof Blob;
   const response = await fetch(`/api/v1/${path}`, {
     method,
-    headers: { Authorization: `Bearer ${sessionStorage.token}`, 'Content-Type': isFile ? 'text/plain' : 'application/json' },
+    headers: { ...headers, Authorization: `Bearer ${sessionStorage.token}`, 'Content-Type': isFile ? 'text/plain' : 'application/json' },
     body: isFile ? body : JSON.stringify(body),
     signal: AbortSignal.timeout(30000),
   }).catch(() => {
@@ -35,7 +35,8 @@ export async function api(path, method = 'GET', body = undefined) {
   if (response.ok) return content;
   if (response.status === 401) signOut();
   const detail = content.detail ?? `the service answered ${response.status}`;
-  throw new Error(`${detail[0].toUpperCase()}${detail.slice(1)}.`);
+  const effect = method !== 'GET' && content.effect === 'none' ? ' Nothing was changed.' : '';
+  throw Object.assign(new Error(`${detail[0].toUpperCase()}${detail.slice(1)}.${effect}`), { id: response.status >= 500 && content.instance?.slice('urn:uuid:'.length) });
 }
 
 /** Calls `changed` whenever the open requests change, until the service ends the stream or `signal` aborts it. */

@@ -3,7 +3,7 @@
 // Signs in, and shows the page that the address names.
 
 import { api, isSignedIn, signIn, signOut, watchRequests } from './api.js';
-import { action, command, fill, h, note, retime } from './dom.js';
+import { action, command, failure, fill, h, retime } from './dom.js';
 import { auditPage } from './audit.js';
 import { keysPage } from './keys.js';
 import { passkeyPage } from './passkey.js';
@@ -20,6 +20,8 @@ const PAGES = [
 const REFRESH_MILLIS = 15000;
 const RECONNECT_MILLIS = 3000;
 const [main, nav, who, stale] = ['main', 'nav', '#who', '#stale'].map(name => document.querySelector(name));
+/** Where each page was left, so that a list keeps its place. */
+const places = new Map();
 let latest = 0;
 let stream;
 
@@ -64,14 +66,15 @@ async function show() {
     content = await page.draw(me, decodeURIComponent(item), new URLSearchParams(query));
   } catch (error) {
     if (!isSignedIn()) return showSignIn();
-    content = [h('h1', 'This page cannot be shown'), note('failed', error.message)];
+    content = [h('h1', 'This page cannot be shown'), failure(error)];
   }
   if (turn !== latest) return;
   document.title = `${page.title} · FerroHSM`;
   main.ariaBusy = null;
   fill(main, content);
-  main.focus({ preventScroll: true });
-  scrollTo(0, 0);
+  const place = item ? undefined : places.get(location.href);
+  ([...main.querySelectorAll('a')].find(link => link.href === place?.link) ?? main).focus({ preventScroll: true });
+  scrollTo(0, place?.top ?? 0);
   listen();
 }
 
@@ -98,7 +101,10 @@ function listen() {
   }
 }
 
-addEventListener('hashchange', show);
+addEventListener('hashchange', ({ oldURL, newURL }) => {
+  places.set(oldURL, { top: scrollY, link: newURL });
+  show();
+});
 addEventListener('visibilitychange', listen);
 setInterval(refresh, REFRESH_MILLIS);
 show();

@@ -30,6 +30,14 @@ export const command = text => h('pre', text.split(/(\s)/).map(part => part.trim
 
 export const note = (tone, ...text) => h(`p.note.${tone}`, { role: tone === 'failed' ? 'alert' : 'status' }, text);
 
+export function copyButton(label, text) {
+  const said = h('span.fine', { role: 'status' });
+  const onclick = () => navigator.clipboard.writeText(text).then(() => fill(said, 'Copied.'), () => fill(said, 'Copy this: ', h('code', text)));
+  return [h('button.small', { onclick, type: 'button' }, label), said];
+}
+
+export const failure = ({ message, id }) => note('failed', message, id && [' ', copyButton('Copy the error id', id)]);
+
 export const facts = rows => h('dl', Object.entries(rows).map(([name, value]) => value && [h('dt', name), h('dd', value)]));
 
 export function time(iso) {
@@ -66,7 +74,7 @@ export function action(outcome, work) {
     try {
       await work();
     } catch (error) {
-      fill(outcome, note('failed', error.message));
+      fill(outcome, failure(error));
     }
     control.ariaDisabled = null;
   };

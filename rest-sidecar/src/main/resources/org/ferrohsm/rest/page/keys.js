@@ -2,12 +2,13 @@
 // SPDX-License-Identifier: Apache-2.0
 // Finds, creates, rotates and destroys keys.
 
-import { api, search } from './api.js';
+import { api, search, toBase64 } from './api.js';
 import { action, facts, fill, go, h, nextLink, note, plain, quoted, searchForm, table, time } from './dom.js';
 
 const TYPES = ['ec:P-256', 'ec:P-384', 'ed25519', 'rsa:3072', 'aes:256', 'hmac:256'];
 
-const pathOf = label => `keys/${encodeURIComponent(label)}`;
+const encoded = label => `~${toBase64(new TextEncoder().encode(label)).replaceAll('+', '-').replaceAll('/', '_')}`;
+const pathOf = label => `keys/${/^\w[\w.-]*$/.test(label) ? label : encoded(label)}`;
 
 function createForm() {
   const outcome = h('div');
@@ -36,6 +37,28 @@ async function list(me, query) {
   ];
 }
 
+const waiting = (request, button) =>
+  note('pending', 'This ', h('a', { href: `#/requests/${request}` }, 'needs approval'), `. Once it is approved, enter the same and press ${button} again.`);
+
+function editForm(key) {
+  const outcome = h('div');
+  const label = h('input', { required: true, value: key.label });
+  const tags = h('input', { value: key.tags.join(', ') });
+  const onsubmit = action(outcome, async () => {
+    const { request } = await api(pathOf(key.label), 'PATCH', { label: label.value, tags: tags.value.match(/[^\s,]+/g) ?? [] }, { 'If-Match': key.etag });
+    if (request) fill(outcome, waiting(request, 'Save'));
+    else go(`#/${pathOf(label.value)}`);
+  });
+  return h('details', h('summary', 'Change the label or tags'),
+    h('form', { onsubmit }, h('label', 'New label', label), h('label', 'Policy tags', tags), h('button', 'Save')),
+    outcome);
+}
+
+async function lastActivity(key) {
+  const { items: [record] } = await api(`audit/records?limit=1&key=${key.versions.at(-1).id}`);
+  return record ? [record.operation, ' ', time(record.time), h('div.quiet.fine', plain(record.actor))] : 'None in the newest audit records';
+}
+
 function destroyForm(key) {
   const outcome = h('div');
   const { version } = key.versions[0];
@@ -43,8 +66,8 @@ function destroyForm(key) {
   const typed = h('input', { required: true, autocomplete: 'off' });
   const onsubmit = action(outcome, async () => {
     if (typed.value !== key.label) throw new Error('That is not the label of this key. Nothing was changed.');
-    const { request } = await api(`${pathOf(key.label)}?version=${version}`, 'DELETE');
-    if (request) fill(outcome, note('pending', 'This ', h('a', { href: `#/requests/${request}` }, 'needs approval'), '. Press Destroy again once it is approved.'));
+    const { request } = await api(`${pathOf(key.label)}?version=${version}`, 'DELETE', undefined, { 'If-Match': key.etag });
+    if (request) fill(outcome, waiting(request, 'Destroy'));
     else go(isLast ? '#/keys' : location.hash);
   });
   return h('details', h('summary', isLast ? 'Destroy this key' : `Destroy the oldest version (${version})`),
@@ -63,22 +86,30 @@ async function policy(me, key) {
   }));
 }
 
-async function detail(me, label) {
-  const key = await api(pathOf(label));
+async function detail(me, item) {
+  const key = await api(`keys/${encodeURIComponent(item)}`);
+  const { label } = key;
   const pem = /^(ec|ed|rsa)/.test(key.type) && await api(`${pathOf(label)}/public`);
   const outcome = h('div');
   const copy = action(outcome, () => navigator.clipboard.writeText(pem).then(() => fill(outcome, note('done', 'Copied.'))));
-  const rotate = action(outcome, () => api(`${pathOf(label)}/rotate`, 'POST').then(() => go(location.hash)));
+  const rotate = action(outcome, () => api(`${pathOf(label)}/rotate`, 'POST', undefined, { 'If-Match': key.etag }).then(() => go(location.hash)));
   const id = text => [h('code', text), me.rights.includes('audit') && h('div', h('a', { href: `#/audit?search=${text}` }, 'Who has used it'))];
   return [
     h('h1', 'The key ', quoted(key.label)),
-    facts({ Type: key.type, Usage: key.usage.join(', '), 'Policy tags': key.tags.join(', '), Policy: await policy(me, key) }),
+    facts({
+      Type: key.type,
+      Usage: key.usage.join(', '),
+      'Policy tags': key.tags.join(', '),
+      Policy: await policy(me, key),
+      'Last activity': me.rights.includes('audit') && await lastActivity(key),
+    }),
     pem && h('pre', pem),
     h('div.actions',
       pem && h('button', { onclick: copy }, 'Copy the public key'),
-      me.rights.includes('rotate') && h('button', { onclick: rotate }, 'Rotate to a new version')),
+      me.rights.includes('rotate') && h('button', { onclick: rotate }, 'Rotate, and retire this version')),
     outcome,
-    table(['Version', 'Created', 'Id'], key.versions.map(each => [each.version, each.created ? time(each.created) : '–', id(each.id)])),
+    table(['Version', 'State', 'Created', 'Id'], key.versions.map(each => [each.version, each.state, each.created ? time(each.created) : '–', id(each.id)])),
+    me.rights.includes('edit') && editForm(key),
     me.rights.includes('destroy') && destroyForm(key),
   ];
 }

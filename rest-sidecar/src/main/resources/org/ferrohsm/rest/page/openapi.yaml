@@ -28,8 +28,11 @@ paths:
     get:
       operationId: listKeys
       summary: List the client's keys
-      description: Searches labels, types and tags. If keys are created or destroyed between two pages, one can be repeated or skipped.
+      description: Searches labels, types and tags. A key that is rotated between two pages can appear twice.
       parameters:
+        - $ref: '#/components/parameters/LabelFilter'
+        - $ref: '#/components/parameters/TypeFilter'
+        - $ref: '#/components/parameters/TagFilter'
         - $ref: '#/components/parameters/Search'
         - $ref: '#/components/parameters/Cursor'
         - $ref: '#/components/parameters/Limit'
@@ -44,6 +47,8 @@ paths:
       operationId: createKey
       summary: Generate a key
       description: Needs the right `create`. Answers 409 if the label is taken.
+      parameters:
+        - $ref: '#/components/parameters/IdempotencyKey'
       requestBody:
         required: true
         content:
@@ -52,6 +57,8 @@ paths:
       responses:
         '201':
           description: The new key.
+          headers:
+            ETag: {schema: {type: string}}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Key'}
@@ -65,15 +72,23 @@ paths:
       responses:
         '200':
           description: The key.
+          headers:
+            ETag: {schema: {type: string}}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Key'}
+            application/x-pem-file:
+              schema: {type: string}
+            application/jwk+json:
+              schema: {$ref: '#/components/schemas/Jwk'}
         default: {$ref: '#/components/responses/Problem'}
     delete:
       operationId: destroyKey
       summary: Destroy one version of a key
       description: Needs the right `destroy`. The newest version must be the last to go.
       parameters:
+        - $ref: '#/components/parameters/RequiredIfMatch'
+        - $ref: '#/components/parameters/IdempotencyKey'
         - $ref: '#/components/parameters/Label'
         - $ref: '#/components/parameters/DestroyedVersion'
         - $ref: '#/components/parameters/Purpose'
@@ -82,6 +97,88 @@ paths:
         '204':
           description: Destroyed.
         '202': {$ref: '#/components/responses/Waiting'}
+        default: {$ref: '#/components/responses/Problem'}
+    patch:
+      operationId: editKey
+      summary: Change the label or tags of all versions
+      description: Needs the right `edit` and, under a policy, the approval of its administration.
+      parameters:
+        - $ref: '#/components/parameters/Label'
+        - $ref: '#/components/parameters/IfMatch'
+        - $ref: '#/components/parameters/IdempotencyKey'
+        - $ref: '#/components/parameters/Purpose'
+        - $ref: '#/components/parameters/Prefer'
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/KeyEdit'}
+      responses:
+        '204':
+          description: Changed.
+        '202': {$ref: '#/components/responses/Waiting'}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/keys/{label}/csr:
+    post:
+      operationId: requestCertificate
+      summary: Sign a certificate request with the newest version
+      description: Needs the right `sign`. If that needs approval, the answer is 403 with a link; repeat the call once it is approved.
+      parameters:
+        - $ref: '#/components/parameters/Label'
+        - $ref: '#/components/parameters/Purpose'
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/CsrInput'}
+      responses:
+        '200':
+          description: The request (RFC 2986).
+          content:
+            application/x-pem-file:
+              schema: {type: string}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/keys/{label}/certificate:
+    get:
+      operationId: getCertificate
+      summary: Get a key's certificate
+      description: Its issuers follow, as far as the token has them.
+      parameters:
+        - $ref: '#/components/parameters/Label'
+        - $ref: '#/components/parameters/Version'
+      responses:
+        '200':
+          description: The chain.
+          content:
+            application/x-pem-file:
+              schema: {type: string}
+        default: {$ref: '#/components/responses/Problem'}
+    put:
+      operationId: setCertificate
+      summary: Store or replace a key's certificate
+      description: Needs the right `edit`. Up to nine issuers can follow it, in order.
+      parameters:
+        - $ref: '#/components/parameters/Label'
+        - $ref: '#/components/parameters/Version'
+      requestBody:
+        required: true
+        content:
+          application/x-pem-file:
+            schema: {type: string}
+      responses:
+        '204':
+          description: Stored.
+        default: {$ref: '#/components/responses/Problem'}
+    delete:
+      operationId: removeCertificate
+      summary: Remove a key's certificate
+      description: Needs the right `edit`. Its issuers stay, and so does a certificate that the SO has marked as trusted.
+      parameters:
+        - $ref: '#/components/parameters/Label'
+        - $ref: '#/components/parameters/Version'
+      responses:
+        '204':
+          description: Removed.
         default: {$ref: '#/components/responses/Problem'}
   /api/v1/keys/{label}/public:
     get:
@@ -103,13 +200,17 @@ paths:
   /api/v1/keys/{label}/rotate:
     post:
       operationId: rotateKey
-      summary: Add a new version
+      summary: Add a new version, and retire the older ones
       description: Needs the right `rotate`.
       parameters:
+        - $ref: '#/components/parameters/IfMatch'
+        - $ref: '#/components/parameters/IdempotencyKey'
         - $ref: '#/components/parameters/Label'
       responses:
         '200':
           description: The key.
+          headers:
+            ETag: {schema: {type: string}}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Key'}
@@ -120,6 +221,10 @@ paths:
       summary: Sign data or a digest, or compute an HMAC
       description: Needs the right `sign`.
       parameters:
+        - $ref: '#/components/parameters/IdempotencyKey'
+        - $ref: '#/components/parameters/Algorithm'
+        - $ref: '#/components/parameters/SignatureFormat'
+        - $ref: '#/components/parameters/UploadVersion'
         - $ref: '#/components/parameters/Label'
         - $ref: '#/components/parameters/Purpose'
         - $ref: '#/components/parameters/Prefer'
@@ -128,12 +233,16 @@ paths:
         content:
           application/json:
             schema: {$ref: '#/components/schemas/SignInput'}
+          application/octet-stream:
+            schema: {type: string, format: binary}
       responses:
         '200':
           description: The result, in `signature`.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Result'}
+            application/octet-stream:
+              schema: {type: string, format: binary}
         '202': {$ref: '#/components/responses/Waiting'}
         default: {$ref: '#/components/responses/Problem'}
   /api/v1/keys/{label}/verify:
@@ -142,6 +251,11 @@ paths:
       summary: Verify a signature or an HMAC
       description: Needs the right `verify`.
       parameters:
+        - $ref: '#/components/parameters/IdempotencyKey'
+        - $ref: '#/components/parameters/Algorithm'
+        - $ref: '#/components/parameters/SignatureFormat'
+        - $ref: '#/components/parameters/UploadVersion'
+        - $ref: '#/components/parameters/Signature'
         - $ref: '#/components/parameters/Label'
         - $ref: '#/components/parameters/Purpose'
         - $ref: '#/components/parameters/Prefer'
@@ -150,6 +264,8 @@ paths:
         content:
           application/json:
             schema: {$ref: '#/components/schemas/VerifyInput'}
+          application/octet-stream:
+            schema: {type: string, format: binary}
       responses:
         '200':
           description: The result, in `valid`.
@@ -164,6 +280,8 @@ paths:
       summary: Encrypt with the newest version
       description: Needs the right `encrypt`.
       parameters:
+        - $ref: '#/components/parameters/IdempotencyKey'
+        - $ref: '#/components/parameters/AssociatedData'
         - $ref: '#/components/parameters/Label'
         - $ref: '#/components/parameters/Purpose'
         - $ref: '#/components/parameters/Prefer'
@@ -172,12 +290,16 @@ paths:
         content:
           application/json:
             schema: {$ref: '#/components/schemas/EncryptInput'}
+          application/octet-stream:
+            schema: {type: string, format: binary}
       responses:
         '200':
           description: The result, in `ciphertext`.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Result'}
+            application/octet-stream:
+              schema: {type: string, format: binary}
         '202': {$ref: '#/components/responses/Waiting'}
         default: {$ref: '#/components/responses/Problem'}
   /api/v1/keys/{label}/decrypt:
@@ -186,6 +308,8 @@ paths:
       summary: Decrypt
       description: Needs the right `decrypt`.
       parameters:
+        - $ref: '#/components/parameters/IdempotencyKey'
+        - $ref: '#/components/parameters/AssociatedData'
         - $ref: '#/components/parameters/Label'
         - $ref: '#/components/parameters/Purpose'
         - $ref: '#/components/parameters/Prefer'
@@ -194,12 +318,16 @@ paths:
         content:
           application/json:
             schema: {$ref: '#/components/schemas/DecryptInput'}
+          application/octet-stream:
+            schema: {type: string, format: binary}
       responses:
         '200':
           description: The result, in `plaintext`.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Result'}
+            application/octet-stream:
+              schema: {type: string, format: binary}
         '202': {$ref: '#/components/responses/Waiting'}
         default: {$ref: '#/components/responses/Problem'}
   /api/v1/keys/{label}/rewrap:
@@ -220,6 +348,8 @@ paths:
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Result'}
+            application/octet-stream:
+              schema: {type: string, format: binary}
         default: {$ref: '#/components/responses/Problem'}
   /api/v1/keys/{label}/wrap:
     post:
@@ -227,6 +357,7 @@ paths:
       summary: Export another key under this one
       description: Needs the right `wrap`, and both keys among the client's. Uses AES-KWP, or RSA-OAEP with SHA-256.
       parameters:
+        - $ref: '#/components/parameters/IdempotencyKey'
         - $ref: '#/components/parameters/Label'
         - $ref: '#/components/parameters/Purpose'
         - $ref: '#/components/parameters/Prefer'
@@ -241,6 +372,8 @@ paths:
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Result'}
+            application/octet-stream:
+              schema: {type: string, format: binary}
         '202': {$ref: '#/components/responses/Waiting'}
         default: {$ref: '#/components/responses/Problem'}
   /api/v1/keys/{label}/unwrap:
@@ -249,6 +382,7 @@ paths:
       summary: Import a key that is wrapped under this one
       description: Needs the right `unwrap`. The new key cannot be exported.
       parameters:
+        - $ref: '#/components/parameters/IdempotencyKey'
         - $ref: '#/components/parameters/Label'
         - $ref: '#/components/parameters/Purpose'
         - $ref: '#/components/parameters/Prefer'
@@ -276,6 +410,8 @@ paths:
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Result'}
+            application/octet-stream:
+              schema: {type: string, format: binary}
         '204':
           description: The key was destroyed, or imported.
         '202': {$ref: '#/components/responses/Waiting'}
@@ -285,9 +421,14 @@ paths:
       operationId: listRequests
       summary: List open approval requests
       description: Shows the client's own, or all with the right `review`.
+      parameters:
+        - $ref: '#/components/parameters/State'
+        - $ref: '#/components/parameters/Search'
+        - $ref: '#/components/parameters/Cursor'
+        - $ref: '#/components/parameters/Limit'
       responses:
         '200':
-          description: The requests, oldest first.
+          description: First those that lack the vote of the client's owners, and otherwise oldest first.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/RequestList'}
@@ -301,6 +442,19 @@ paths:
       responses:
         '200':
           description: The request.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Request'}
+        default: {$ref: '#/components/responses/Problem'}
+    delete:
+      operationId: withdrawRequest
+      summary: Withdraw one of the client's own requests
+      description: Answers 409 if it is already closed.
+      parameters:
+        - $ref: '#/components/parameters/Id'
+      responses:
+        '200':
+          description: The request, which is now superseded.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Request'}
@@ -457,6 +611,10 @@ paths:
       summary: Search the token's audit records
       description: Needs the right `audit`.
       parameters:
+        - $ref: '#/components/parameters/Since'
+        - $ref: '#/components/parameters/Operation'
+        - $ref: '#/components/parameters/Person'
+        - $ref: '#/components/parameters/KeyId'
         - $ref: '#/components/parameters/Search'
         - $ref: '#/components/parameters/Cursor'
         - $ref: '#/components/parameters/Limit'
@@ -497,7 +655,7 @@ paths:
     get:
       operationId: exportLog
       summary: Export the log
-      description: Needs the right `audit`. Answers 403 if the store has other tokens.
+      description: Needs the right `audit`, or `audit-all` if the store has had other tokens.
       responses:
         '200':
           description: A file for `ferrohsm audit verify --file`.
@@ -580,7 +738,7 @@ components:
   securitySchemes:
     apiToken: {type: http, scheme: bearer, description: 'From `ferrohsm client token`, or a JWT that `ferrohsm client jwt` has admitted.'}
   parameters:
-    Label: {name: label, in: path, required: true, schema: {type: string}, example: demo}
+    Label: {name: label, in: path, required: true, schema: {type: string}, example: demo, description: 'The label, or ~ and its base64url.'}
     Name: {name: name, in: path, required: true, schema: {type: string}, example: login}
     Id: {name: id, in: path, required: true, schema: {type: string, format: uuid}}
     Version: {name: version, in: query, schema: {type: integer, minimum: 1, maximum: 2147483647}, description: The default is the newest.}
@@ -592,6 +750,22 @@ components:
     Seq: {name: seq, in: path, required: true, schema: {type: integer, format: int64, minimum: 0}, example: 5}
     Seconds: {name: seconds, in: query, schema: {type: integer, minimum: 0, maximum: 60, default: 60}, description: When the stream ends.}
     Prefer: {name: Prefer, in: header, schema: {type: string}, description: 'With wait=N, waits up to N seconds (at most 60) for the approval.'}
+    IdempotencyKey: {name: Idempotency-Key, in: header, schema: {type: string, minLength: 1, maxLength: 255}, description: 'A random value, with which a repeated change or approved call takes effect only once.'}
+    IfMatch: {name: If-Match, in: header, schema: {type: string}, description: The answer is 412 unless the key still has this ETag.}
+    RequiredIfMatch: {name: If-Match, in: header, required: true, schema: {type: string}, description: "The key's ETag, or *."}
+    LabelFilter: {name: label, in: query, schema: {type: string}, description: 'A label, in which * matches any characters.'}
+    TypeFilter: {name: type, in: query, schema: {type: string}, description: 'A type, such as aes:256 or rsa*.'}
+    TagFilter: {name: tag, in: query, schema: {type: string}}
+    State: {name: state, in: query, schema: {type: string, enum: [pending, approved]}}
+    Since: {name: since, in: query, schema: {type: string, format: date-time}, description: The search ends at the first record before this time.}
+    Operation: {name: operation, in: query, schema: {type: string}, description: Such as SIGN.}
+    Person: {name: person, in: query, schema: {type: string}, description: 'An approver, a user, or client:NAME.'}
+    KeyId: {name: key, in: query, schema: {type: string}, description: The id of a key's version.}
+    Algorithm: {name: algorithm, in: query, schema: {type: string, enum: [ES256, ES384, ES512, RS256, RS384, RS512, PS256, PS384, PS512, EdDSA, HS256, HS384, HS512]}, description: For a binary body only.}
+    SignatureFormat: {name: format, in: query, schema: {type: string, enum: [der, raw]}, description: For a binary body only.}
+    UploadVersion: {name: version, in: query, schema: {type: integer, minimum: 1, maximum: 2147483647}, description: For a binary body only.}
+    Signature: {name: FerroHSM-Signature, in: header, schema: {type: string, format: byte}, description: 'For a binary body only, which needs it.'}
+    AssociatedData: {name: FerroHSM-Associated-Data, in: header, schema: {type: string, format: byte}, description: For a binary body only.}
     Purpose: {name: FerroHSM-Purpose, in: header, schema: {type: string, maxLength: 200}, description: Tells approvers what the call is for.}
   responses:
     Waiting:
@@ -609,8 +783,11 @@ components:
   schemas:
     Problem:
       type: object
-      required: [title, status, code, detail, retry, instance]
+      required: [type, title, status, code, detail, retry, effect, instance]
       properties:
+        type: {type: string, description: "The path of a page that says what to do."}
+        effect: {type: string, enum: [none, unknown], description: "Whether the call has changed anything."}
+        fault: {type: string, description: "The token's name for the failure, as in the audit log."}
         title: {type: string}
         status: {type: integer, format: int64, minimum: 0}
         code: {type: string, description: "For programs: see docs/service.md."}
@@ -639,10 +816,25 @@ components:
         type: {type: string, enum: ['ec:P-256', 'ec:P-384', 'ec:P-521', ed25519, 'rsa:2048', 'rsa:3072', 'rsa:4096', 'aes:128', 'aes:192', 'aes:256', 'hmac:256', 'hmac:384', 'hmac:512']}
         usage: {type: string, enum: [sign, encrypt], description: "Only RSA has a choice, and signs by default."}
         tags: {type: array, items: {type: string, pattern: '^[a-z0-9][a-z0-9._-]{0,63}$'}, description: "Policy tags."}
+    KeyEdit:
+      type: object
+      additionalProperties: false
+      minProperties: 1
+      properties:
+        label: {type: string, pattern: '^[A-Za-z0-9][A-Za-z0-9._-]{0,127}$'}
+        tags: {type: array, items: {type: string, pattern: '^[a-z0-9][a-z0-9._-]{0,63}$'}, description: "Replaces all policy tags."}
+    CsrInput:
+      type: object
+      additionalProperties: false
+      required: [subject]
+      properties:
+        subject: {type: string, description: "As in RFC 4514, such as CN=example.org,O=Example."}
+        dnsNames: {type: array, items: {type: string}}
     Key:
       type: object
-      required: [label, type, usage, tags, versions]
+      required: [label, type, etag, usage, tags, versions]
       properties:
+        etag: {type: string, description: "For If-Match."}
         label: {type: string}
         type: {type: string}
         usage: {type: array, items: {type: string}}
@@ -650,8 +842,9 @@ components:
         versions: {type: array, items: {$ref: '#/components/schemas/KeyVersion'}, description: "Oldest first."}
     KeyVersion:
       type: object
-      required: [version, id]
+      required: [version, id, state]
       properties:
+        state: {type: string, description: "Such as active or retired: see docs/key-lifecycle.md."}
         version: {type: integer, format: int64, minimum: 0}
         id: {type: string, format: uuid, description: "The object that audit records name."}
         created: {type: string, format: date-time}
@@ -723,6 +916,7 @@ components:
         state: {type: string, enum: [pending, approved, consumed, denied, expired, revoked, superseded]}
         operation: {type: string}
         key: {type: string}
+        tags: {type: array, items: {type: string}, description: "The key's policy tags."}
         mechanism: {type: string}
         requester: {type: string}
         description: {type: string}
@@ -741,6 +935,9 @@ components:
       type: object
       required: [items]
       properties:
+        next: {type: string, description: "The cursor of the next page."}
+        matching: {type: integer, description: "The number of requests on all pages."}
+        pending: {type: integer, description: "The number of undecided requests, whatever the filter."}
         items: {type: array, items: {$ref: '#/components/schemas/Request'}}
     Vote:
       type: object

@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Creates passkeys, and signs votes with them (docs/spec/approval.md, "Passkeys").
 
-import { fromBase64, fromHex, sha256, toBase64, toHex } from './api.js';
-import { action, command, download, fill, grouped, h, note } from './dom.js';
+import { api, fromBase64, fromHex, sha256, toBase64, toHex } from './api.js';
+import { action, command, copyButton, download, fill, grouped, h, note } from './dom.js';
 
 const VERDICTS = { approve: 1, deny: 2, revoke: 3 };
 const ALGORITHMS = { ES256: -7, EdDSA: -8, RS256: -257 };
@@ -53,31 +53,46 @@ async function create(person) {
   }).catch(refused);
   const kind = new Uint8Array(response.getAuthenticatorData())[FLAGS_AT] & SYNCED ? 'synced' : 'device';
   const file = `ferrohsm-passkey 1 ${location.origin} ${kind}\n${toBase64(rawId)}\n${toBase64(response.getPublicKey())}\n`;
+  localStorage[`passkey ${person}`] = JSON.stringify({ file, fingerprint: toHex(await sha256(response.getPublicKey())).slice(0, 24) });
+}
+
+/** The public part of the passkey that was last created here. Enrolling it can take days, and a browser gives it out only once. */
+export const created = me => JSON.parse(localStorage[`passkey ${me.owners[0]}`] ?? 'null');
+
+function steps(me, request) {
+  const [person] = me.owners;
+  const { file, fingerprint } = created(me);
+  const group = request?.quorum.match(/^\d+ of ([\w.-]+)$/)?.[1];
+  const enroll = `ferrohsm approver enroll ${person}-passkey --person ${person} --public ${person}.passkey --group ${group ?? 'GROUP'}`;
   return [
-    note('pending', 'Your passkey has been created. It can vote after these three steps.'),
+    note('pending', 'Your passkey has been created. It can vote once your security officer has enrolled it.'),
     h('ol',
       h('li', h('button.small', { onclick: () => download(`${person}.passkey`, file) }, `Download ${person}.passkey`),
-        'and send it to your security officer. It contains no secret.'),
-      h('li', 'They run this command, with your group of approvers as GROUP:', command(`ferrohsm approver enroll ${person}-passkey --person ${person} --public ${person}.passkey --group GROUP`)),
-      h('li', 'Check with them, in person or by phone, that the command shows this fingerprint: ',
-        h('div', grouped(toHex(await sha256(response.getPublicKey())).slice(0, 24))))),
-    h('p', 'Then open the request again. It will have an Approve button.'),
+        'and send it to them. It contains no secret.'),
+      h('li', 'Send them this command too. ', !group && 'They replace GROUP with your group of approvers. ',
+        'If it asks for approval, they run it again once they have that.', command(enroll), copyButton('Copy the command', enroll)),
+      h('li', 'Check with them, in person or by phone, that the command shows this fingerprint: ', h('div', grouped(fingerprint)))),
+    h('p', 'You can leave this page and come back. ', h('a', { href: `#/requests/${request?.id ?? ''}` }, request ? 'Back to the request' : 'See the requests')),
   ];
 }
 
-export function passkeyPage(me) {
-  const outcome = h('div');
+export async function passkeyPage(me, id) {
+  const request = id ? await api(`requests/${encodeURIComponent(id)}`) : undefined;
+  const [next, outcome] = [h('div'), h('div')];
+  const draw = () => fill(next, created(me)
+    ? [steps(me, request), h('button.small', { onclick }, 'Create another passkey')]
+    : h('button.primary', { onclick }, 'Create a passkey'));
   const onclick = action(outcome, async () => {
-    fill(outcome, await create(me.owners[0]));
-    button.remove();
-    outcome.querySelector('button').focus();
+    await create(me.owners[0]);
+    draw();
+    next.querySelector('button').focus();
   });
-  const button = h('button.primary', { onclick }, 'Create a passkey');
+  draw();
   return [
     h('h1', 'Set up a passkey for voting'),
     h('p', 'A passkey lets you approve requests with your fingerprint, face or security key. Do not save it in a vault that you share with others.'),
     h('p', 'Every later use of it is a vote. If it is requested when you have not just pressed Approve, Deny or Revoke, cancel and tell your security officer.'),
-    button,
+    next,
     outcome,
   ];
 }

@@ -3,8 +3,8 @@
 // The open requests, and the page on which one is decided.
 
 import { api, fromHex, sha256, toHex } from './api.js';
-import { action, command, download, facts, fill, grouped, h, live, nextLink, note, plain, quoted, searchForm, time } from './dom.js';
-import { signVote } from './passkey.js';
+import { action, command, copyButton, download, facts, fill, go, grouped, h, live, nextLink, note, plain, quoted, searchForm, time } from './dom.js';
+import { created, signVote } from './passkey.js';
 
 const STATES = {
   pending: ['pending', 'Waiting for approval'],
@@ -24,6 +24,8 @@ const DIGEST_INFO = {
   'SHA-384': '3041300d060960864801650304020205000430',
   'SHA-512': '3051300d060960864801650304020305000440',
 };
+
+let lastList = '#/requests';
 
 const capital = text => text[0].toUpperCase() + text.slice(1);
 const isOpen = request => ['pending', 'approved'].includes(request.state);
@@ -53,7 +55,7 @@ function progress({ state, quorum, votes }) {
   return [STATES[state][1], state === 'pending' && (people < needed ? `: ${people} of ${needed} so far` : `: ${people} so far`)];
 }
 
-const card = (me, request) => h('li',
+const card = (me, request, isNew) => h(isNew ? 'li.new' : 'li',
   h('a', { href: `#/requests/${request.id}` }, headline(request)),
   request.purpose && h('div', h('span.quiet', 'Requester says '), quoted(request.purpose, 80)),
   summary(request),
@@ -61,34 +63,52 @@ const card = (me, request) => h('li',
 
 function list(me, query) {
   const form = searchForm('requests', 'Key, requester or purpose', query);
-  const wanted = (query.get('search') ?? '').toLowerCase();
-  const first = Number(query.get('cursor')) || 0;
-  const isSettled = request => request.state !== 'pending' || hasVoted(me, request) || isOwn(me, request);
-  return live(() => api('requests'), ({ items }) => {
-    const waiting = items.filter(request => request.state === 'pending').length;
-    const found = items.filter(each => [each.key, each.requester, each.purpose, each.description].join(' ').toLowerCase().includes(wanted))
-      .sort((one, other) => isSettled(one) - isSettled(other));
-    const shown = found.slice(first, first + PAGE);
+  const cursor = Number(query.get('cursor')) || 0;
+  const search = query.get('search') ?? '';
+  let known;
+  lastList = location.hash || '#/requests';
+  return live(() => api(`requests?${new URLSearchParams({ search, cursor, limit: PAGE })}`), ({ items, next, matching, pending }) => {
+    const cards = items.map(request => card(me, request, known?.includes(request.id) === false));
+    known = items.map(request => request.id);
     return [
-      h('h1', `${waiting || 'No'} ${waiting === 1 ? 'request is' : 'requests are'} waiting for approval`),
-      items.length === 0 ? h('p', 'New requests appear here automatically. The policy decides what needs approval: ', h('code', 'ferrohsm policy show')) : form,
-      shown.length < items.length && h('p.quiet', shown.length === 0 ? 'No requests match.' : `Showing ${first + 1} to ${first + shown.length} of ${found.length}.`),
-      h('ul.cards', shown.map(request => card(me, request))),
-      nextLink('requests', 'More requests', query, found.length > first + PAGE && first + PAGE),
+      h('h1', `${pending ? pending.toLocaleString('en') : 'No'} ${pending === 1 ? 'request is' : 'requests are'} waiting for approval`),
+      matching === 0 && !search ? h('p', 'New requests appear here automatically. The policy decides what needs approval: ', h('code', 'ferrohsm policy show')) : form,
+      (search || items.length < matching) && h('p.quiet', items.length === 0 ? 'No requests match.' : `Showing ${cursor + 1} to ${cursor + items.length} of ${matching.toLocaleString('en')}.`),
+      h('ul.cards', cards),
+      nextLink('requests', 'More requests', query, next),
     ];
   });
 }
 
+async function hasData(request, ...parts) {
+  const purpose = request.operation === 'policy' ? 'ferrohsm-policy-v1\0' : 'ferrohsm-approval-data-v1\0';
+  return toHex(await sha256(purpose, ...parts)) === request.dataDigest;
+}
+
+const hasDigest = async (request, digest) =>
+  await hasData(request, digest) || hasData(request, fromHex(DIGEST_INFO[`SHA-${8 * digest.byteLength}`]), digest);
+
 /** Programs sign a file, its digest, or the DigestInfo around that. */
 async function isAbout(request, file) {
-  const purpose = request.operation === 'policy' ? 'ferrohsm-policy-v1\0' : 'ferrohsm-approval-data-v1\0';
-  const matches = async (...parts) => toHex(await sha256(purpose, ...parts)) === request.dataDigest;
   const bytes = await file.arrayBuffer();
-  for (const [hash, prefix] of Object.entries(DIGEST_INFO)) {
-    const digest = await crypto.subtle.digest(hash, bytes);
-    if (await matches(digest) || await matches(fromHex(prefix), digest)) return true;
+  for (const hash of Object.keys(DIGEST_INFO)) {
+    if (await hasDigest(request, await crypto.subtle.digest(hash, bytes))) return true;
   }
-  return matches(bytes);
+  return hasData(request, bytes);
+}
+
+/** On a phone, the checksum from a build log is easier to get than the file. It can only be compared if a digest is signed. */
+function checksumForm(request, outcome) {
+  const input = h('input', { required: true, autocomplete: 'off' });
+  const onsubmit = action(outcome, async () => {
+    const hex = input.value.match(/\b([0-9a-f]{32}){2,4}\b/i)?.[0];
+    if (!hex) throw new Error('A checksum has 64, 96 or 128 hexadecimal digits.');
+    fill(outcome, await hasDigest(request, fromHex(hex))
+      ? note('done', '✓ It is the file with this checksum.')
+      : note('failed', '✗ This checksum is of another file, or uses another hash. Ask the requester before you approve.'));
+  });
+  return ['CKM_ECDSA', 'CKM_RSA_PKCS', 'CKM_RSA_PKCS_PSS'].includes(request.mechanism)
+    && h('details', h('summary', 'I only have its checksum'), h('form', { onsubmit }, h('label', 'Checksum, such as SHA-256', input), h('button', 'Compare')));
 }
 
 function fileCheck(request) {
@@ -101,7 +121,7 @@ function fileCheck(request) {
       ? note('done', '✓ It is exactly this file.')
       : note('failed', '✗ This file does not match the request. Ask the requester before you approve.'));
   });
-  return [h('label', h('span.fine', 'Optional: choose the file you expect, to compare it. It is not uploaded.'), input), outcome];
+  return [h('label', h('span.fine', 'To be sure what you approve, drop or choose the file you expect. It is not uploaded.'), input), checksumForm(request, outcome), outcome];
 }
 
 function keyFileSteps(request, outcome) {
@@ -119,8 +139,22 @@ function keyFileSteps(request, outcome) {
 
 async function recorded(outcome) {
   await document.querySelector('.live').refresh();
-  fill(outcome, note('done', 'Your vote has been recorded. ', h('a', { href: '#/requests' }, 'Back to all requests')));
+  fill(outcome, note('done', 'Your vote has been recorded. ', h('a', { href: lastList }, 'Back to all requests')));
   outcome.querySelector('a').focus();
+}
+
+function share(request) {
+  const others = new Set(request.passkeys.map(key => key.person).filter(person => !request.votes.some(vote => vote.approver === person)));
+  return ['FerroHSM notifies nobody, so send this page to the approvers', others.size > 0 && `, such as ${[...others].slice(0, 5).join(' or ')}`, '. ',
+    copyButton('Copy the link', location.href)];
+}
+
+function ownRequest(me, request, outcome) {
+  const onclick = action(outcome, () => api(`requests/${request.id}`, 'DELETE').then(() => go(location.hash)));
+  return [
+    h('p', 'You cannot vote on your own request. ', request.state === 'pending' && share(request)),
+    request.requester.startsWith(`client:${me.name} `) && request.operation !== 'review' && h('div.actions', h('button.danger', { onclick }, 'Withdraw the request')),
+  ];
 }
 
 function decision(me, request, outcome) {
@@ -131,17 +165,19 @@ function decision(me, request, outcome) {
       await recorded(outcome);
     }),
   }, text);
+  if (!request.allowsPasskeys) return h('p', 'The policy does not accept passkeys for this request. Vote with your key file, as shown below.');
   if (passkeys.length === 0) {
-    return h('p', request.allowsPasskeys
-      ? ['To vote here, ', h('a', { href: '#/passkey' }, 'set up a passkey'), '. If you have one, ask your security officer to enrol it in the group named above.']
-      : 'The policy does not accept passkeys for this request. Vote with your key file, as shown below.');
+    return created(me)
+      ? h('p', 'Your passkey is not enrolled for this group yet. The Approve button appears here as soon as it is. ', h('a', { href: `#/passkey/${request.id}` }, 'Show the steps again'))
+      : [h('p', 'To approve or deny, you need a passkey. You set it up once, with your security officer.'),
+        h('div.actions', h('button.primary', { onclick: () => go(`#/passkey/${request.id}`) }, 'Set up a passkey'))];
   }
   if (request.state === 'approved') {
     return [h('p', 'The requester can now go ahead. Until they do, you can still stop it.'),
       h('div.actions', button('danger', 'revoke', 'Revoke the approval'))];
   }
   return hasVoted(me, request)
-    ? [h('p', 'Your part is done. FerroHSM does not notify the other approvers, so you may want to send them this page.'),
+    ? [h('p', 'Your part is done. ', share(request)),
       h('div.actions', button('danger', 'deny', 'Deny instead'))]
     : [h('p.quiet.fine', 'You approve this request only. One denial closes it for everyone.'),
       h('div.actions', button('danger', 'deny', 'Deny'), button('primary', 'approve', 'Approve with passkey'))];
@@ -166,14 +202,15 @@ function detail(me, id) {
           : request.votes.map(vote => h('div', `${vote.approver} ${VERDICTS[vote.verdict]} `, time(vote.time))),
       }),
       outcome,
-      isOpen(request) && isOwn(me, request) && h('p', 'You cannot vote on your own request. Send this page to the approvers.'),
+      isOpen(request) && isOwn(me, request) && ownRequest(me, request, outcome),
       canVote && decision(me, request, outcome),
       canVote && keyFileSteps(request, outcome),
       h('details', h('summary', 'Technical details'), facts({
-        Request: h('code', request.id),
+        Request: [h('code', request.id), ' ', copyButton('Copy the id', request.id)],
         Key: request.key && quoted(request.key, Infinity),
+        'Policy tags': request.tags.join(', '),
         Mechanism: request.mechanism,
-        'Request digest': grouped(request.digest),
+        'Request digest': [grouped(request.digest), ' ', copyButton('Copy the digest', request.digest)],
         History: me.rights.includes('audit') && h('a', { href: `#/audit?search=${request.id}` }, 'Audit records'),
       })),
     ];

@@ -12,12 +12,15 @@ import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.ferrohsm.core.admin.ClientOperations.Right;
 import org.ferrohsm.core.admin.IssuerOperations.IssuerSettings;
+import org.ferrohsm.core.admin.KeyOperations.Transition;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.engine.WebSignature;
 import org.ferrohsm.core.fault.HsmException;
@@ -90,7 +93,7 @@ class ApprovalsTest extends SiteTest {
         ann.vote(request, Verdict.APPROVE).expect(200);
         ci.get(result).expect(202);
         assertEquals("approved", bob.touch(request).text("state"));
-        all.post("keys/release/rotate", "").expect(200);
+        all.post("/v1/transit/keys/release/rotate", "").expect(200);
 
         all.get(result).expect(404);
         eager.get("requests/" + request).expect(404);
@@ -125,7 +128,7 @@ class ApprovalsTest extends SiteTest {
                 .text("ciphertext");
         String result = approve(ci.post("keys/one-off/decrypt", "{'ciphertext':'%s'}", ciphertext));
         assertEquals("aGk=", ci.get(result).text("plaintext"));
-        all.get(approve(all.send("DELETE", "keys/one-off?version=1", ""))).expect(204);
+        all.get(approve(all.destroy("keys/one-off?version=1"))).expect(204);
         all.create("one-off", "aes:256");
         ci.get(result).refused(404, "destroyed");
     }
@@ -162,6 +165,9 @@ class ApprovalsTest extends SiteTest {
         }
         eager.post("keys/release/sign", "{'data':''}").expect(429);
         ask("room");
+        assertEquals("64", eager.get("requests?limit=60").text("matching"));
+        assertEquals(4, eager.get("requests?cursor=60").json().get("items").size());
+        assertEquals("0", eager.get("requests?state=approved").text("matching"));
     }
 
     @Test
@@ -188,6 +194,9 @@ class ApprovalsTest extends SiteTest {
         site.pass(Duration.ofHours(2));
         assertEquals("pending", ann.touch(request).text("state"));
         assertEquals("approved", ann.vote(request, Verdict.APPROVE).text("state"));
+        ci.post("keys/release/sign", "{'data':'fire'}").expect(200);
+        ci.destroy("requests/" + ci.get("requests?search=emergency").text("items/0/id"))
+                .refused(403, "a review cannot");
     }
 
     @ParameterizedTest
@@ -262,5 +271,49 @@ class ApprovalsTest extends SiteTest {
                 "aGk=",
                 ci.get(approve(ci.post("keys/one-back/decrypt", "{'ciphertext':'%s'}", ciphertext)))
                         .text("plaintext"));
+    }
+
+    @Test
+    void only_the_requester_withdraws_a_request_and_can_then_ask_again() {
+        Web.Answer waiting = ask("undo");
+        String request = "requests/" + waiting.text("request");
+        all.destroy(request).refused(403, "its own");
+        assertEquals("withdrawn by the requester", ci.destroy(request).text("reason"));
+        ci.destroy(request).expect(409);
+        ci.get(waiting.text("result")).expect(403);
+        assertNotEquals(waiting.text("request"), ask("undo").text("request"));
+    }
+
+    @Test
+    void an_idempotency_key_repeats_an_approved_result_until_the_key_is_suspended() {
+        all.create("one-kept", "aes:256");
+        Supplier<Web.Answer> call =
+                () -> ci.json("POST", "keys/one-kept/encrypt", "{'plaintext':'aGk='}", "Idempotency-Key", "k");
+        assertEquals(call.get().body(), call.get().body());
+        approve(call.get());
+        assertEquals(call.get().text("ciphertext"), call.get().text("ciphertext"));
+        ci.json("POST", "keys/one-kept/encrypt", "{'plaintext':''}", "Idempotency-Key", "k")
+                .expect(422);
+        site.change(site.user("susan"), "one-kept", Transition.SUSPEND);
+        call.get().refused(422, "suspended");
+    }
+
+    @Test
+    void one_approval_changes_the_tags_of_all_versions() {
+        all.create("later", "ed25519");
+        all.post("/v1/transit/keys/later/rotate", "").expect(200);
+        all.get(approve(all.json("PATCH", "keys/later", "{'tags':['two']}"))).expect(204);
+        ci.post("keys/later/sign", "{'data':'','version':1}").expect(202);
+        assertEquals("two", all.post("keys/later/rotate", "").text("tags/0"));
+        assertEquals(
+                Set.of("later", "release"),
+                Set.copyOf(all.get("keys?tag=two").json().findValuesAsText("label")));
+
+        Web.Answer waiting = all.json("PATCH", "keys/later", "{'label':'free','tags':[]}");
+        assertEquals(
+                "give all versions of the key \"later\" the label \"free\" and no policy tags, which exempts it from a policy rule",
+                all.get("requests/" + waiting.text("request")).text("description"));
+        all.get(approve(waiting)).expect(204);
+        ci.post("keys/free/sign", "{'data':''}").expect(200);
     }
 }

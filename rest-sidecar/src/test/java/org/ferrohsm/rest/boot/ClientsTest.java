@@ -38,7 +38,7 @@ class ClientsTest extends SiteTest {
         signer.get("keys/theirs/public").expect(404);
         signer.post("keys", "{'label':'theirs','type':'ed25519'}").expect(403);
         signer.post("keys/mine/rotate", "").expect(403);
-        signer.send("DELETE", "keys/mine?version=1", "").expect(403);
+        signer.destroy("keys/mine?version=1").expect(403);
         Stream.of("policy", "status", "audit/records", "/metrics")
                 .forEach(path -> signer.get(path).expect(403));
 

@@ -62,6 +62,20 @@ class EvidenceTest {
             auditor.get("audit/records/" + site.admin.audit().summary().last().orElseThrow() + "/proof")
                     .expect(404);
             auditor.get("audit/export").refused(403, "other tokens");
+            Path whole = Files.writeString(
+                    folder.resolve("all"),
+                    site.client("archive", "none", Right.AUDIT_ALL)
+                            .get("audit/export")
+                            .expect(200)
+                            .body());
+            assertTrue(AuditService.verifyExport(List.of(whole), AuditEvidence.NONE, seq -> {})
+                    .isOk());
+            assertEquals(
+                    0,
+                    auditor.get("audit/records?since=" + site.clock.instant().plusSeconds(1))
+                            .json()
+                            .get("items")
+                            .size());
         }
     }
 

@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.zip.GZIPInputStream;
 import org.ferrohsm.core.admin.Administration;
-import org.ferrohsm.core.admin.IssuerOperations.JwtOrder;
+import org.ferrohsm.core.admin.IssuerOperations.JwtRequest;
 import org.ferrohsm.core.admin.local.LocalAdministration;
 import org.ferrohsm.core.boot.HsmConfig;
 import org.ferrohsm.core.boot.HsmRuntime;
@@ -63,7 +63,7 @@ class FirstServiceTest {
                             .issue(
                                     token,
                                     "login",
-                                    new JwtOrder(Optional.empty(), Optional.empty(), Optional.empty(), "{}", false))
+                                    new JwtRequest(Optional.empty(), Optional.empty(), Optional.empty(), "{}", false))
                             .kid());
         }
     }

@@ -61,7 +61,7 @@ class KeyApiTest extends SiteTest {
     void a_rotation_by_a_user_continues_the_versions_and_retires_the_older_ones() {
         all.create("mixed", "ed25519");
         byte[] signature = all.post("keys/mixed/sign", "{'data':'AQ=='}").bytes("signature");
-        all.post("keys/mixed/rotate", "{}");
+        all.post("/v1/transit/keys/mixed/rotate", "{}");
         site.runtime.lifecycle().rotate(site.user("rita"), "mixed", "");
         assertEquals("3", all.post("keys/mixed/sign", "{'data':'AQ=='}").text("version"));
         assertTrue(all.post("keys/mixed/sign", "{'data':'AQ==','version':2}")
@@ -116,8 +116,8 @@ class KeyApiTest extends SiteTest {
         String second = site.client(label, label, Right.REWRAP)
                 .post(key + "/rewrap", input, first)
                 .text("ciphertext");
-        all.send("DELETE", key + "?version=2", "").expect(409);
-        all.send("DELETE", key + "?version=1", "").expect(204);
+        all.destroy(key + "?version=2").expect(409);
+        all.destroy(key + "?version=1").expect(204);
         all.post(key + "/decrypt", input, first).refused(404, "no version 1");
         assertEquals("aGk=", all.post(key + "/decrypt", input, second).text("plaintext"));
     }
@@ -136,6 +136,9 @@ class KeyApiTest extends SiteTest {
         }
         assertEquals(List.of("page-b", "page-c", "page-a"), labels);
         assertEquals(List.of("page-c"), reader.get("keys?search=E-C").json().findValuesAsText("label"));
+        assertEquals(
+                List.of("page-b"), reader.get("keys?label=*b&type=hmac*").json().findValuesAsText("label"));
+        assertEquals(List.of(), reader.get("keys?type=aes*").json().findValuesAsText("label"));
     }
 
     @Test
@@ -150,6 +153,8 @@ class KeyApiTest extends SiteTest {
         String path = "keys/mein%20Schl%C3%BCssel/encrypt";
         site.runtime.keys().generate(program, MechanismCall.of(Ckm.CKM_AES_KEY_GEN), template);
         assertEquals("1", all.post(path, "{'plaintext':''}").text("version"));
+        site.aesKey(program, "a/b;%");
+        assertEquals("a/b;%", all.get("keys/~YS9iOyU").text("label"));
         site.runtime.keys().generate(program, MechanismCall.of(Ckm.CKM_AES_KEY_GEN), template);
         all.post(path, "{'plaintext':''}").refused(409, "several");
     }
@@ -172,7 +177,43 @@ class KeyApiTest extends SiteTest {
     void a_duplicate_does_not_take_the_place_of_a_destroyed_version() {
         all.create("raced", "aes:256");
         site.aesKey(site.user("loser"), "raced");
-        all.send("DELETE", "keys/raced?version=1", "").expect(204);
+        all.destroy("keys/raced?version=1").expect(204);
         all.get("keys/raced").expect(404);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"up-ec,ec:P-384", "up-ed,ed25519", "up-mac,hmac:256"})
+    void an_upload_has_the_same_signature_as_json(String label, String type) {
+        all.create(label, type);
+        String key = "keys/" + label;
+        byte[] signature = all.upload(key + "/sign", "hi").expect(200).body().getBytes(StandardCharsets.ISO_8859_1);
+        assertEquals("true", verify(key, "aGk=", signature));
+        assertEquals(
+                "true",
+                all.upload(key + "/verify", "hi", "FerroHSM-Signature", Web.base64(signature))
+                        .text("valid"));
+        assertEquals(
+                "false",
+                all.upload(key + "/verify", "ho", "FerroHSM-Signature", Web.base64(signature))
+                        .text("valid"));
+    }
+
+    @Test
+    void an_uploaded_ciphertext_needs_its_associated_data() {
+        String header = "FerroHSM-Associated-Data";
+        all.create("up-aes", "aes:256");
+        String sealed = all.upload("keys/up-aes/encrypt", "hi", header, "YQ==")
+                .expect(200)
+                .body();
+        assertEquals(
+                "hi", all.upload("keys/up-aes/decrypt", sealed, header, "YQ==").body());
+        assertEquals(
+                "aGk=",
+                all.upload("keys/up-aes/decrypt", sealed, header, "YQ==", "Accept", "*/*;q=0.1, application/json")
+                        .text("plaintext"));
+        all.upload("keys/up-aes/decrypt", sealed).expect(422);
+        all.upload("keys/up-aes/encrypt", "hi", "Accept", "text/html").expect(406);
+        all.json("POST", "keys/up-aes/encrypt", "{'plaintext':''}", header, "YQ==")
+                .refused(422, "belong in that body");
     }
 }

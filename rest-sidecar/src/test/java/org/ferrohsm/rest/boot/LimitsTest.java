@@ -40,12 +40,12 @@ class LimitsTest {
                             new Quota("uid:991", 1 << 30, 20_000, false),
                             ""))
                     .service();
-            BiConsumer<Web, String> create =
-                    (client, label) -> limited.createKey(client.token(), label, "aes:256", false, true, List.of());
+            BiConsumer<Web, String> create = (client, label) -> limited.createKey(
+                    client.token(), label, "aes:256", false, true, List.of(), ServiceOperations.Conditions.NONE);
             Site.assertFault(
                     Fault.DEVICE_MEMORY, () -> IntStream.range(0, 10).forEach(i -> create.accept(greedy, "k" + i)));
             create.accept(modest, "m0");
-            modest.send("DELETE", "keys/k0?version=1", "").expect(204);
+            modest.destroy("keys/k0?version=1").expect(204);
             create.accept(greedy, "k0");
         }
     }

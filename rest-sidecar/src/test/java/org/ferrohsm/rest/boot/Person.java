@@ -62,7 +62,7 @@ final class Person {
         return web.send(
                 "POST",
                 "requests/" + request + "/votes",
-                "ferrohsm-approval-vote 1 " + request + "\n" + Web.base64(vote.encode()) + "\n");
+                "\ufeffferrohsm-approval-vote 1 " + request + "\r\n" + Web.base64(vote.encode()) + "\n");
     }
 
     Web.Answer touch(String request) {

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -16,6 +17,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.ferrohsm.core.boot.ConfigValues;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.rest.http.Router;
@@ -40,14 +42,14 @@ class ProtocolTest extends SiteTest {
         for (String line : site.with("").get("/openapi.yaml").body().lines().toList()) {
             if (line.startsWith("  /")) {
                 path = line.substring(2, line.length() - 1);
-            } else if (line.matches(" {4}(get|post|put|delete):")) {
+            } else if (line.matches(" {4}(get|post|put|patch|delete):")) {
                 documented.add(line.strip().toUpperCase(Locale.ROOT) + path);
             }
         }
         assertEquals(
                 documented,
                 site.service.routes().stream()
-                        .filter(route -> !route.path().matches("/|/openapi.yaml|/(ui|v1)/.*"))
+                        .filter(route -> !route.path().matches("/|/openapi.*|/(problems|ui|v1)/.*"))
                         .map(route -> route.method() + ":" + route.path())
                         .collect(Collectors.toCollection(TreeSet::new)));
     }
@@ -55,7 +57,7 @@ class ProtocolTest extends SiteTest {
     @Test
     void only_public_documents_are_served_without_a_credential() {
         for (Router.Route route : site.service.routes()) {
-            if (!route.path().matches("/|/openapi.yaml|/(ui|health|issuers|v1/sys)/.*|/v1/auth/.*/login")) {
+            if (!route.path().matches("/|/openapi.*|/(problems|ui|health|issuers|v1/sys)/.*|/v1/auth/.*/login")) {
                 site.with("")
                         .send(route.method(), route.path().replaceAll("\\{\\w+}", "x"), "")
                         .refused(route.path().startsWith("/v1/") ? 403 : 401, "send an API token");
@@ -102,12 +104,14 @@ class ProtocolTest extends SiteTest {
         StringBuilder seen = new StringBuilder();
         for (Router.Route route : site.service.routes()) {
             for (String body : route.method().equals("POST")
+                            || (route.method().startsWith("P") && route.path().startsWith("/api/"))
                     ? List.of(
                             mark,
                             "{'@':1}",
                             "{'data':'@'}",
                             "{'plaintext':'@'}",
                             "{'key':'@'}",
+                            "{'subject':'@'}",
                             "{'token':'@'}",
                             "{'jwt':'@.@.@'}",
                             "{'input':'@!','ciphertext':'@'}")
@@ -126,8 +130,18 @@ class ProtocolTest extends SiteTest {
                         "Content-Type",
                         "application/json",
                         "User-Agent",
-                        mark);
+                        mark,
+                        "Idempotency-Key",
+                        mark + path + body);
                 assertTrue(answer.response().statusCode() < 500, path + site.log);
+                // As in Vault, a renewal gives the caller its own token back.
+                seen.append(path.endsWith("renew-self") ? "" : answer.body())
+                        .append(answer.response().headers());
+            }
+        }
+        for (String path : List.of("ec/sign", "ec/sign?algorithm=" + mark, "ec/verify", "aes/encrypt", "aes/decrypt")) {
+            for (String header : List.of("FerroHSM-Associated-Data", "FerroHSM-Signature", "If-Match", "Accept")) {
+                Web.Answer answer = all.upload("keys/" + path, mark, header, mark);
                 seen.append(answer.body()).append(answer.response().headers());
             }
         }
@@ -164,5 +178,24 @@ class ProtocolTest extends SiteTest {
         assertTrue(assertThrows(HsmException.class, () -> Settings.of(config))
                 .toString()
                 .contains("unencrypted"));
+    }
+
+    @Test
+    void every_documented_problem_has_a_page() throws IOException {
+        List<String> codes = Files.readAllLines(Path.of("../docs/service.md")).stream()
+                .filter(line -> line.matches("\\| [45]\\d\\d.*"))
+                .flatMap(line ->
+                        Stream.of(line.split("\\|", 4)[2].replaceAll("[` ]", "").split(",", -1)))
+                .map(code -> "/problems/" + code)
+                .sorted()
+                .toList();
+        assertEquals(
+                codes,
+                site.service.routes().stream()
+                        .map(Router.Route::path)
+                        .filter(path -> path.startsWith("/problems/"))
+                        .sorted()
+                        .toList());
+        all.get("keys/none").refused(404, "\"type\":\"/problems/not-found\"");
     }
 }

@@ -29,6 +29,7 @@ import org.ferrohsm.core.admin.Administration;
 import org.ferrohsm.core.admin.ClientOperations.Client;
 import org.ferrohsm.core.admin.ClientOperations.Right;
 import org.ferrohsm.core.admin.IssuerOperations;
+import org.ferrohsm.core.admin.KeyOperations.Transition;
 import org.ferrohsm.core.admin.ServiceOperations;
 import org.ferrohsm.core.admin.local.LocalAdministration;
 import org.ferrohsm.core.attribute.Template;
@@ -42,6 +43,7 @@ import org.ferrohsm.core.ck.Cku;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.mechanism.MechanismCall;
+import org.ferrohsm.core.object.KeyStatus;
 import org.ferrohsm.core.secret.SecretBytes;
 import org.ferrohsm.core.session.Application;
 import org.ferrohsm.core.session.Caller;
@@ -163,6 +165,15 @@ final class Site implements AutoCloseable {
         LongStream.concat(LongStream.of(Cka.CKA_TOKEN, Cka.CKA_PRIVATE, Cka.CKA_SENSITIVE), LongStream.of(flags))
                 .forEach(flag -> key.put(flag, true));
         runtime.keys().generate(session, MechanismCall.of(Ckm.CKM_AES_KEY_GEN), key.build());
+    }
+
+    /** Changes the state of a secret key as the command would. */
+    void change(Session user, String label, Transition transition) {
+        Template.Builder key = Template.builder().put(Cka.CKA_LABEL, label);
+        if (transition == Transition.RECALL) {
+            key.put(KeyStatus.HIDDEN, "archived");
+        }
+        runtime.lifecycle().change(user, user.access().find(key.build())[0], transition, "");
     }
 
     static SecretBytes pin(String text) {

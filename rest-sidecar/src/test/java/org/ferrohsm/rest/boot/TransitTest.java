@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -84,11 +85,14 @@ class TransitTest extends SiteTest {
         all.post(key + "/trim", "{'min_available_version':4}").expect(400);
         all.post(key + "/trim", "{'min_available_version':2}").expect(204);
         assertEquals("2", all.get(key).text("data/min_decryption_version"));
-        all.post(key + "/config", "{'deletion_allowed':false}").expect(400);
-        user.post(key + "/config", "{'deletion_allowed':true}").expect(400);
+        all.send("DELETE", key, "").refused(400, "deletion_allowed");
+        user.post(key + "/config", "{'deletion_allowed':true}").expect(403);
+        all.post(key + "/config", "{'deletion_allowed':true}").expect(204);
+        assertEquals("true", all.post(key + "/rotate", "").text("data/deletion_allowed"));
         user.send("DELETE", key, "").expect(403);
         all.send("DELETE", key, "").expect(204);
         all.get(key).expect(404);
+        assertEquals("false", all.post(key, "").text("data/deletion_allowed"));
     }
 
     @Test
@@ -98,5 +102,29 @@ class TransitTest extends SiteTest {
                 .text("data/random_bytes")
                 .matches("[0-9a-f]{10}"));
         all.post("/v1/transit/random/999999", "").expect(400);
+    }
+
+    @Test
+    void an_old_version_encrypts_until_the_minimum_is_raised() {
+        String key = "/v1/transit/keys/pinned";
+        String first = "{'plaintext':'aGk=','key_version':1}";
+        all.post(key, "").expect(200);
+        all.post(key + "/rotate", "").expect(200);
+        String ciphertext = all.post("/v1/transit/encrypt/pinned", first).text("data/ciphertext");
+        all.post(key + "/config", "{'min_encryption_version':3}").expect(400);
+        all.post(key + "/config", "{'min_encryption_version':2}").expect(204);
+        assertEquals("2", all.get(key).text("data/min_encryption_version"));
+        all.post("/v1/transit/encrypt/pinned", first).refused(400, "retired");
+        all.post("/v1/transit/decrypt/pinned", "{'ciphertext':'%s'}", ciphertext)
+                .expect(200);
+        all.post("/v1/transit/hmac/pinned", "{'input':''}").refused(400, "type hmac");
+    }
+
+    @Test
+    void renewing_a_token_never_extends_its_life() {
+        site.pass(Duration.ofDays(1));
+        Web.Answer lease = all.post("/v1/auth/token/renew-self", "{'increment':'9999h'}");
+        assertEquals(all.token(), lease.text("auth/client_token"));
+        assertEquals(Duration.ofDays(365).toSeconds(), Long.parseLong(lease.text("auth/lease_duration")));
     }
 }

@@ -10,6 +10,7 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Base64;
@@ -65,6 +66,31 @@ record Web(String url, String token) {
         return send("POST", path, json.replace('\'', '"').formatted(values), "Content-Type", "application/json");
     }
 
+    /** Sends JSON with further headers. */
+    Answer json(String method, String path, String json, String... headers) {
+        return send(
+                method,
+                path,
+                json.replace('\'', '"'),
+                Stream.concat(Stream.of("Content-Type", "application/json"), Stream.of(headers))
+                        .toArray(String[]::new));
+    }
+
+    Answer destroy(String path) {
+        return send("DELETE", path, "", "If-Match", "*");
+    }
+
+    /** Each character stands for a byte, here and in the answer. */
+    Answer upload(String path, String bytes, String... headers) {
+        return send(
+                StandardCharsets.ISO_8859_1,
+                "POST",
+                path,
+                bytes,
+                Stream.concat(Stream.of("Content-Type", "application/octet-stream"), Stream.of(headers))
+                        .toArray(String[]::new));
+    }
+
     void create(String label, String type) {
         post("keys", "{'label':'%s','type':'%s'}", label, type).expect(201);
     }
@@ -82,17 +108,21 @@ record Web(String url, String token) {
 
     /** A path without a leading slash is below /api/v1. */
     Answer send(String method, String path, String body, String... headers) {
+        return send(StandardCharsets.UTF_8, method, path, body, headers);
+    }
+
+    private Answer send(Charset charset, String method, String path, String body, String... headers) {
         HttpRequest.Builder request = HttpRequest.newBuilder(
                         URI.create(url + (path.startsWith("/") ? "" : "/api/v1/") + path))
                 .timeout(Duration.ofMinutes(5))
-                .method(method, HttpRequest.BodyPublishers.ofString(body));
+                .method(method, HttpRequest.BodyPublishers.ofString(body, charset));
         if (!token.isEmpty()) {
             request.header("Authorization", "Bearer " + token);
         }
         if (headers.length > 0) {
             request.headers(headers);
         }
-        return new Answer(HTTP.sendAsync(request.build(), HttpResponse.BodyHandlers.ofString())
+        return new Answer(HTTP.sendAsync(request.build(), HttpResponse.BodyHandlers.ofString(charset))
                 .join());
     }
 }

@@ -18,6 +18,9 @@ record LocalClients(LocalAdministration hsm) implements ClientOperations {
 
     @Override
     public void put(long session, Client client, boolean replace) {
+        if (client.rights().contains(Right.AUDIT_ALL)) {
+            hsm.asOfficer("let a client read the records of all tokens");
+        }
         hsm.services().clients().put(hsm.session(session), client, replace);
         if (!replace) {
             // A client of this name may have existed before the token was initialised again.

@@ -51,7 +51,7 @@ record LocalIssuers(LocalAdministration hsm) implements IssuerOperations {
     }
 
     @Override
-    public IssuedJwt issue(String credential, String name, JwtOrder order) {
+    public IssuedJwt issue(String credential, String name, JwtRequest order) {
         return hsm.asClient(credential, caller -> hsm.services().signer().issue(caller, name, order));
     }
 

@@ -16,6 +16,7 @@ import org.ferrohsm.core.audit.AuditLog;
 import org.ferrohsm.core.engine.EngineChecks;
 import org.ferrohsm.core.engine.WebSignature;
 import org.ferrohsm.core.governance.InForce;
+import org.ferrohsm.core.keyring.KeyRings;
 import org.ferrohsm.core.text.Trace;
 import org.ferrohsm.core.token.Transactions;
 
@@ -44,8 +45,8 @@ record LocalService(LocalAdministration hsm) implements ServiceOperations {
     }
 
     @Override
-    public KeyPage keys(String credential, String search, long from, long limit) {
-        return hsm.asClient(credential, caller -> hsm.services().rings().list(caller, search, from, limit));
+    public KeyPage keys(String credential, KeyFilter filter, long from, long limit) {
+        return hsm.asClient(credential, caller -> hsm.services().search().list(caller, filter, from, limit));
     }
 
     @Override
@@ -55,19 +56,74 @@ record LocalService(LocalAdministration hsm) implements ServiceOperations {
 
     @Override
     public KeyInfo createKey(
-            String credential, String label, String type, boolean signs, boolean decrypts, List<String> tags) {
+            String credential,
+            String label,
+            String type,
+            boolean signs,
+            boolean decrypts,
+            List<String> tags,
+            Conditions conditions) {
         return hsm.asClient(
-                credential, caller -> hsm.services().rings().create(caller, label, type, signs, decrypts, tags));
+                credential,
+                caller -> hsm.services()
+                        .rings()
+                        .create(caller, new KeyRings.KeyRequest(label, type, signs, decrypts, tags), conditions));
     }
 
     @Override
-    public KeyInfo rotateKey(String credential, String label) {
-        return hsm.asClient(credential, caller -> hsm.services().rings().rotate(caller, label));
+    public KeyInfo rotateKey(String credential, String label, Conditions conditions) {
+        return hsm.asClient(credential, caller -> hsm.services().rings().rotate(caller, label, conditions));
+    }
+
+    @Override
+    public KeyInfo addVersion(String credential, String label) {
+        return hsm.asClient(credential, caller -> hsm.services().rings().addVersion(caller, label));
+    }
+
+    @Override
+    public void retireBelow(String credential, String label, long version) {
+        hsm.asClient(credential, caller -> {
+            hsm.services().rings().retireBelow(caller, label, version);
+            return true;
+        });
+    }
+
+    @Override
+    public boolean deletionAllowed(String credential, String label) {
+        return hsm.asClient(credential, caller -> hsm.services().deletion().isAllowed(caller, label));
+    }
+
+    @Override
+    public void allowDeletion(String credential, String label, boolean allowed) {
+        hsm.asClient(credential, caller -> {
+            hsm.services().deletion().allow(caller, label, allowed);
+            return true;
+        });
+    }
+
+    @Override
+    public List<byte[]> certificates(String credential, String label, long version) {
+        return hsm.asClient(credential, caller -> hsm.services().certificates().chain(caller, label, version));
+    }
+
+    @Override
+    public void setCertificates(String credential, String label, long version, List<byte[]> chain) {
+        hsm.asClient(credential, caller -> {
+            hsm.services().certificates().replace(caller, label, version, chain);
+            return true;
+        });
+    }
+
+    @Override
+    public CallResult performIf(String credential, KeyCall call, String purpose, Conditions conditions) {
+        return hsm.asClient(
+                credential, caller -> hsm.services().calls().perform(caller, call, true, purpose, conditions));
     }
 
     @Override
     public CallResult perform(String credential, KeyCall call, boolean mayAsk, String purpose) {
-        return hsm.asClient(credential, caller -> hsm.services().calls().perform(caller, call, mayAsk, purpose));
+        return hsm.asClient(
+                credential, caller -> hsm.services().calls().perform(caller, call, mayAsk, purpose, Conditions.NONE));
     }
 
     @Override
@@ -76,8 +132,13 @@ record LocalService(LocalAdministration hsm) implements ServiceOperations {
     }
 
     @Override
-    public List<RequestInfo> requests(String credential) {
-        return hsm.asClient(credential, hsm.services().requests()::list);
+    public RequestPage requests(String credential, String state, String search, long from, long limit) {
+        return hsm.asClient(credential, caller -> hsm.services().requests().list(caller, state, search, from, limit));
+    }
+
+    @Override
+    public RequestInfo withdraw(String credential, UUID id) {
+        return hsm.asClient(credential, caller -> hsm.services().requests().withdraw(caller, id));
     }
 
     @Override
@@ -105,8 +166,8 @@ record LocalService(LocalAdministration hsm) implements ServiceOperations {
     }
 
     @Override
-    public RecordPage records(String credential, String search, long before, long limit) {
-        return hsm.asClient(credential, caller -> RecordViews.search(caller, search, before, limit));
+    public RecordPage records(String credential, RecordFilter filter, long before, long limit) {
+        return hsm.asClient(credential, caller -> RecordViews.search(caller, filter, before, limit));
     }
 
     @Override

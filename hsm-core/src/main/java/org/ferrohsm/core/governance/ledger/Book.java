@@ -4,7 +4,6 @@ package org.ferrohsm.core.governance.ledger;
 
 import java.nio.ByteBuffer;
 import java.util.Arrays;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -21,6 +20,7 @@ import org.ferrohsm.core.seal.HostJce;
 import org.ferrohsm.core.token.HashTree;
 import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.StoreWriter;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A token's governance as it stands in one transaction: which rows there are, with the digest of each, so that none can be
@@ -36,7 +36,10 @@ public final class Book {
 
     private final UUID token;
     private final RowSealer sealer;
-    private final SortedMap<String, byte[]> rows;
+
+    /** Kept as they are encoded, so that saving does not sort them. */
+    private final SortedMap<CborValue.Key, CborValue> rows;
+
     private final long changes;
     private final long recorded;
     private final GovernanceTime.Mark time;
@@ -45,7 +48,7 @@ public final class Book {
     private Book(
             UUID token,
             RowSealer sealer,
-            SortedMap<String, byte[]> rows,
+            SortedMap<CborValue.Key, CborValue> rows,
             long changes,
             long recorded,
             GovernanceTime.Mark time,
@@ -63,18 +66,17 @@ public final class Book {
         return new Book(token, sealer, new TreeMap<>(), 0, 0, time.now(GovernanceTime.Mark.NEVER), new byte[0]);
     }
 
-    static Book decode(UUID token, RowSealer sealer, byte[] plain, GovernanceTime time) {
+    static Book decode(UUID token, RowSealer sealer, byte[] plain) {
         RecordFields fields = RecordFields.parseSealed(plain);
         long format = fields.number(1);
         if (format != FORMAT && format != FIRST_FORMAT) {
             throw new CborException("unsupported format version");
         }
-        SortedMap<String, byte[]> rows = new TreeMap<>();
-        fields.optionalDictionary(3).entries().forEach((key, value) -> {
-            if (!(key instanceof CborValue.Text name) || !(value instanceof CborValue.Bytes mark)) {
+        SortedMap<CborValue.Key, CborValue> rows = fields.optionalDictionary(3).entries();
+        rows.forEach((key, value) -> {
+            if (!(key instanceof CborValue.Text) || !(value instanceof CborValue.Bytes)) {
                 throw new CborException("a row is malformed");
             }
-            rows.put(name.value(), mark.value());
         });
         Book book = new Book(
                 token,
@@ -82,27 +84,36 @@ public final class Book {
                 rows,
                 fields.number(2),
                 fields.number(4),
-                time.now(new GovernanceTime.Mark(fields.number(5), fields.number(6), fields.text(7))),
+                new GovernanceTime.Mark(fields.number(5), fields.number(6), fields.text(7)),
                 Objects.requireNonNullElseGet(fields.optionalBytes(8, HashTree.DIGEST), () -> new byte[0]));
         fields.requireNoMore();
         return book;
     }
 
-    byte[] encode(long nextChange, long recordedAt) {
-        SortedMap<CborValue.Key, CborValue> marks = new TreeMap<>();
-        rows.forEach((name, mark) -> marks.put(new CborValue.Text(name), new CborValue.Bytes(mark)));
+    byte[] encode() {
+
         RecordFields fields = new RecordFields();
         fields.put(1, FORMAT);
-        fields.put(2, nextChange);
-        if (!marks.isEmpty()) {
-            fields.put(3, new CborValue.Dictionary(marks));
+        fields.put(2, changes);
+        if (!rows.isEmpty()) {
+            fields.put(3, new CborValue.Dictionary(rows));
         }
-        fields.put(4, recordedAt);
+        fields.put(4, recorded);
         fields.put(5, time.millis());
         fields.put(6, time.nanos());
         fields.put(7, time.boot());
         fields.put(8, counts.length == 0 ? null : counts);
         return CborWriter.encode(fields.dictionary());
+    }
+
+    /** A copy for a new transaction, at the present time. */
+    Book reopened(GovernanceTime clock) {
+        return new Book(token, sealer, new TreeMap<>(rows), changes, recorded, clock.now(time), counts);
+    }
+
+    /** A copy with one more change, whose last audit record has this number. */
+    Book changed(long recordedAt) {
+        return new Book(token, sealer, new TreeMap<>(rows), changes + 1, recordedAt, time, counts);
     }
 
     /** The same rows as the beginning of another log's history. */
@@ -140,7 +151,7 @@ public final class Book {
      * @throws org.ferrohsm.core.fault.HsmException DEVICE_ERROR if it is gone or is not as it was written
      */
     public Optional<byte[]> row(StoreReader tx, String name) {
-        byte[] mark = rows.get(name);
+        byte[] mark = mark(name);
         if (mark == null) {
             return Optional.empty();
         }
@@ -156,12 +167,17 @@ public final class Book {
 
     /** The hint of a row, empty if there is no such row. */
     public Optional<byte[]> hint(String name) {
-        return Optional.ofNullable(rows.get(name)).map(mark -> Arrays.copyOfRange(mark, DIGEST, mark.length));
+        return Optional.ofNullable(mark(name)).map(mark -> Arrays.copyOfRange(mark, DIGEST, mark.length));
     }
 
-    /** What tells a row from each other one, of whatever name and token. */
-    public ByteBuffer digest(String name) {
-        return ByteBuffer.wrap(Objects.requireNonNull(rows.get(name)), 0, DIGEST);
+    private byte @Nullable [] mark(String name) {
+        return rows.get(new CborValue.Text(name)) instanceof CborValue.Bytes mark ? mark.value() : null;
+    }
+
+    /** Visits the name and the digest of each row, without changing any. No other row has that digest, in any token. */
+    public void forEachDigest(BiConsumer<String, ByteBuffer> visitor) {
+        rows.forEach((name, mark) -> visitor.accept(
+                ((CborValue.Text) name).value(), ByteBuffer.wrap(((CborValue.Bytes) mark).value(), 0, DIGEST)));
     }
 
     /**
@@ -170,10 +186,10 @@ public final class Book {
      * @param visitor gets name and hint
      */
     public void forEach(BiConsumer<String, byte[]> visitor) {
-        for (Map.Entry<String, byte[]> entry : Map.copyOf(rows).entrySet()) {
-            byte[] mark = entry.getValue();
-            visitor.accept(entry.getKey(), Arrays.copyOfRange(mark, DIGEST, mark.length));
-        }
+        new TreeMap<>(rows).forEach((name, value) -> {
+            byte[] mark = ((CborValue.Bytes) value).value();
+            visitor.accept(((CborValue.Text) name).value(), Arrays.copyOfRange(mark, DIGEST, mark.length));
+        });
     }
 
     /**
@@ -185,12 +201,12 @@ public final class Book {
         byte[] sealed = sealer.seal(tx, token, name, plain);
         byte[] mark = Arrays.copyOf(HostJce.sha256().digest(sealed), DIGEST + hint.length);
         System.arraycopy(hint, 0, mark, DIGEST, hint.length);
-        rows.put(name, mark);
+        rows.put(new CborValue.Text(name), new CborValue.Bytes(mark));
     }
 
     /** Takes a row away; nothing happens if there is none. */
     public void remove(StoreWriter tx, String name) {
-        if (rows.remove(name) != null) {
+        if (rows.remove(new CborValue.Text(name)) != null) {
             sealer.remove(tx, token, name);
         }
     }
@@ -213,7 +229,7 @@ public final class Book {
     /** Puts a row's last version, which nothing depends on any more. */
     public void retire(StoreWriter tx, String name, byte[] plain) {
         sealer.seal(tx, token, name, plain);
-        rows.remove(name);
+        rows.remove(new CborValue.Text(name));
     }
 
     /** Puts a row on which nothing is decided: that it can be taken away does no more harm than the loss of a process. */
@@ -233,6 +249,6 @@ public final class Book {
 
     /** A row that has been retired, empty if there is none. */
     public Optional<byte[]> retired(StoreReader tx, String name) {
-        return rows.containsKey(name) ? Optional.empty() : beside(tx, name);
+        return mark(name) != null ? Optional.empty() : beside(tx, name);
     }
 }

@@ -4,9 +4,12 @@ package org.ferrohsm.core.governance.ledger;
 
 import java.security.SecureRandom;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import org.ferrohsm.core.audit.AuditEvent;
 import org.ferrohsm.core.audit.AuditLog;
 import org.ferrohsm.core.audit.AuditTail;
@@ -34,6 +37,11 @@ public final class Ledger {
     private final RowSealer sealer;
     private final StateRoot stateRoot;
     private final AuditTail tail;
+
+    /** Each token's last book. Decoding one with a thousand open requests takes milliseconds. */
+    private final Map<UUID, Decoded> decoded = new ConcurrentHashMap<>();
+
+    private record Decoded(byte[] row, Book book) {}
 
     public Ledger(RootKey root, AuditLog audit, GovernanceTime time, SecureRandom random) {
         this.audit = audit;
@@ -70,7 +78,12 @@ public final class Ledger {
     private Optional<Book> stored(StoreReader tx, UUID token) {
         return sealer.stored(tx, token, BOOK).map(row -> {
             try {
-                return Book.decode(token, sealer, sealer.open(token, BOOK, row), time);
+                Decoded known = decoded.get(token);
+                if (known == null || !Arrays.equals(known.row, row)) {
+                    known = new Decoded(row, Book.decode(token, sealer, sealer.open(token, BOOK, row)));
+                    decoded.put(token, known);
+                }
+                return known.book.reopened(time);
             } catch (CborException e) {
                 throw Fault.DEVICE_ERROR.because("the governance of token " + token + " is damaged", e);
             }
@@ -104,6 +117,7 @@ public final class Ledger {
             records.add(event.build());
         }
         long first = audit.append(tx, records);
-        sealer.seal(tx, book.token(), BOOK, book.encode(book.changes() + 1, first + records.size() - 1));
+        Book saved = book.changed(first + records.size() - 1);
+        decoded.put(book.token(), new Decoded(sealer.seal(tx, book.token(), BOOK, saved.encode()), saved));
     }
 }

@@ -9,7 +9,12 @@ public final class Glob {
     private Glob() {}
 
     public static boolean matchesAny(List<String> patterns, String text) {
-        return patterns.stream().anyMatch(pattern -> like(pattern, text));
+        for (String pattern : patterns) {
+            if (pattern.equals("*") || like(pattern, text)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Without going back, as a regular expression would: programs choose labels, and a pattern may have many stars. */

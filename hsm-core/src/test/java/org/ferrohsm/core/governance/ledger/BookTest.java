@@ -30,10 +30,10 @@ class BookTest {
                 for (int i = 0; i < 350; i++) {
                     book.put(tx, "request/" + new UUID(0, i), new byte[1], new byte[16]);
                 }
-                return book.encode(1, 1);
+                return book.encode();
             });
             assertTrue(encoded.length > CborReader.MAX_LENGTH);
-            assertTrue(Book.decode(Scopes.STORE, sealer, encoded, time)
+            assertTrue(Book.decode(Scopes.STORE, sealer, encoded)
                     .hint("request/" + new UUID(0, 349))
                     .isPresent());
         }

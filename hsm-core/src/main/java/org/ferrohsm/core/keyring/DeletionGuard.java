@@ -1,0 +1,70 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.core.keyring;
+
+import java.nio.charset.StandardCharsets;
+import java.security.SecureRandom;
+import java.util.Arrays;
+import java.util.Optional;
+import org.ferrohsm.core.access.ClientCall;
+import org.ferrohsm.core.access.PrivateRows;
+import org.ferrohsm.core.admin.ClientOperations.Right;
+import org.ferrohsm.core.audit.AuditAction;
+import org.ferrohsm.core.audit.AuditEvent;
+import org.ferrohsm.core.audit.AuditLog;
+import org.ferrohsm.core.audit.RecordFields;
+import org.ferrohsm.core.service.Gate;
+
+/** Vault's {@code deletion_allowed}. Its entry names a version, so it never applies to a later key with the same label. */
+public record DeletionGuard(Gate gate, AuditLog audit, SecureRandom random) {
+    public boolean isAllowed(ClientCall caller, String label) {
+        KeyRing ring = KeyRing.require(caller, label);
+        return stored(caller, label)
+                .filter(id -> ring.versions().values().stream()
+                        .anyMatch(key -> Arrays.equals(id, RecordFields.bytes(key.id()))))
+                .isPresent();
+    }
+
+    public void allow(ClientCall caller, String label, boolean allowed) {
+        if (allowed == isAllowed(caller, label)) {
+            return;
+        }
+        caller.require(Right.DESTROY);
+        RingKey key = KeyRing.require(caller, label).newest();
+        String entry = entry(caller, label);
+        AuditEvent event = gate.event(caller.session(), AuditAction.OBJECT_CHANGE)
+                .object(key.id(), key.revision())
+                .detail("label", label)
+                .detail("deletion-allowed", Boolean.toString(allowed))
+                .build();
+        caller.session().access().store().write(tx -> {
+            if (allowed) {
+                tx.putEntry(caller.token(), entry, RecordFields.bytes(key.id()));
+            } else {
+                tx.removeEntry(caller.token(), entry);
+            }
+            return audit.append(tx, event);
+        });
+    }
+
+    void forgetIfGone(ClientCall caller, String label) {
+        if (stored(caller, label).isPresent() && KeyRing.find(caller, label).isEmpty()) {
+            String entry = entry(caller, label);
+            caller.session().access().store().write(tx -> {
+                tx.removeEntry(caller.token(), entry);
+                return true;
+            });
+        }
+    }
+
+    private Optional<byte[]> stored(ClientCall caller, String label) {
+        String entry = entry(caller, label);
+        return caller.session().access().store().read(tx -> tx.entry(caller.token(), entry));
+    }
+
+    private String entry(ClientCall caller, String label) {
+        return "deletable/"
+                + new PrivateRows(caller.session().access().keys(), random)
+                        .fingerprint(("deletable/" + label).getBytes(StandardCharsets.UTF_8));
+    }
+}

@@ -1,0 +1,160 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.core.keyring;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import org.ferrohsm.core.access.ClientCall;
+import org.ferrohsm.core.access.RowFields;
+import org.ferrohsm.core.admin.ServiceOperations.KeyFilter;
+import org.ferrohsm.core.admin.ServiceOperations.KeyInfo;
+import org.ferrohsm.core.admin.ServiceOperations.KeyPage;
+import org.ferrohsm.core.attribute.AttributeSet;
+import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.core.governance.policy.Glob;
+import org.ferrohsm.core.object.HsmObject;
+import org.ferrohsm.core.object.PolicyTags;
+import org.ferrohsm.core.object.VersionId;
+import org.ferrohsm.core.quota.RunningCall;
+import org.ferrohsm.core.service.ObjectService;
+import org.ferrohsm.core.token.ObjectSealer;
+import org.ferrohsm.core.token.TokenAccess;
+import org.ferrohsm.core.token.TokenKeys;
+import org.ferrohsm.core.token.Transactions;
+import org.ferrohsm.store.api.ObjectPosition;
+import org.ferrohsm.store.api.ObjectRow;
+import org.ferrohsm.store.api.StoreReader;
+
+/**
+ * Lists a client's keys. The store cannot search sealed labels, so this remembers the label, type and tags of each object. They only
+ * select candidates, which are then opened and checked as usual.
+ */
+public final class KeySearch {
+    private static final int MAX_PAGE = 1000;
+    private static final int BATCH = 500;
+    /** Bounds the work for one page, however few keys match. */
+    private static final int MAX_BATCHES = 50;
+
+    private static final int MAX_REMEMBERED = 100_000;
+    private static final int LONGEST_REMEMBERED = 256;
+
+    /** {@code type} is empty for an object that is not listed. */
+    private record Summary(long version, String label, String type, String tags) {
+        boolean matches(KeyFilter filter) {
+            return !type.isEmpty()
+                    && fits(filter.label(), label)
+                    && fits(filter.type(), type)
+                    && (filter.tag().isEmpty() || RowFields.words(tags).contains(filter.tag()))
+                    && (label + " " + type + " " + tags)
+                            .toLowerCase(Locale.ROOT)
+                            .contains(filter.search().toLowerCase(Locale.ROOT));
+        }
+
+        private static boolean fits(String pattern, String text) {
+            return pattern.isEmpty() || Glob.matchesAny(List.of(pattern), text);
+        }
+    }
+
+    private final ObjectSealer sealer;
+    private final ObjectService objects;
+    private final Map<UUID, Summary> summaries = new ConcurrentHashMap<>();
+
+    public KeySearch(ObjectSealer sealer, ObjectService objects) {
+        this.sealer = sealer;
+        this.objects = objects;
+    }
+
+    public KeyPage list(ClientCall caller, KeyFilter filter, long from, long limit) {
+        if (from < 0 || limit < 1 || limit > MAX_PAGE) {
+            throw Fault.ARGUMENTS_BAD.because("a page can have 1 to " + MAX_PAGE + " keys");
+        }
+        List<KeyInfo> found = new ArrayList<>();
+        long at = from;
+        for (int round = 0; round < MAX_BATCHES; round++) {
+            RunningCall.checkpoint();
+            Map<ObjectPosition, Summary> batch = caller.client().keys().isEmpty()
+                    ? Map.of()
+                    : read(caller.session().access(), at);
+            for (Map.Entry<ObjectPosition, Summary> each : batch.entrySet()) {
+                if (each.getValue().matches(filter) && caller.sees(each.getValue().label)) {
+                    if (found.size() == limit) {
+                        return new KeyPage(found, Optional.of(at));
+                    }
+                    listed(caller, each.getKey().id(), each.getValue().label).ifPresent(found::add);
+                }
+                at = each.getKey().position();
+            }
+            if (batch.size() < BATCH) {
+                return new KeyPage(found, Optional.empty());
+            }
+        }
+        return new KeyPage(found, Optional.of(at));
+    }
+
+    private Map<ObjectPosition, Summary> read(TokenAccess access, long after) {
+        TokenKeys keys = access.keys();
+        return access.store().read(tx -> {
+            Map<ObjectPosition, Summary> batch = new LinkedHashMap<>();
+            tx.findObjects(keys.token(), Map.of(), after, BATCH)
+                    .forEach(each -> batch.put(each, summary(tx, keys, each)));
+            return batch;
+        });
+    }
+
+    private Summary summary(StoreReader tx, TokenKeys keys, ObjectPosition position) {
+        Summary known = summaries.get(position.id());
+        if (known != null && known.version == position.version()) {
+            return known;
+        }
+        Optional<Summary> opened = position.isPrivate()
+                ? tx.object(keys.token(), position.id()).flatMap(row -> open(row, keys))
+                : Optional.empty();
+        opened.filter(each -> each.label.length() + each.tags.length() <= LONGEST_REMEMBERED)
+                .ifPresent(each -> {
+                    if (summaries.size() >= MAX_REMEMBERED) {
+                        summaries.clear();
+                    }
+                    summaries.put(position.id(), each);
+                });
+        return opened.orElse(new Summary(0, "", "", ""));
+    }
+
+    private Optional<Summary> open(ObjectRow row, TokenKeys keys) {
+        try (HsmObject object = sealer.open(row, keys)) {
+            AttributeSet attributes = object.attributes();
+            return Optional.of(new Summary(
+                    object.version(),
+                    VersionId.family(attributes),
+                    object.holdsSecret() ? RingType.of(object).nameOf(attributes) : "",
+                    String.join(" ", PolicyTags.of(attributes))));
+        } catch (HsmException e) {
+            return skipped(e);
+        }
+    }
+
+    /** A key is listed where its newest version is. */
+    private Optional<KeyInfo> listed(ClientCall caller, UUID id, String label) {
+        try {
+            return KeyRing.find(caller, label)
+                    .filter(ring -> ring.newest().id().equals(id))
+                    .map(ring -> ring.info(caller, objects));
+        } catch (HsmException e) {
+            return skipped(e);
+        }
+    }
+
+    /** A key that is damaged or has just been destroyed must not hide the others. */
+    private static <T> Optional<T> skipped(HsmException failure) {
+        if (!Transactions.isDamagedRow(failure) && failure.fault() != Fault.OBJECT_HANDLE_INVALID) {
+            throw failure;
+        }
+        return Optional.empty();
+    }
+}

@@ -1,0 +1,52 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.core.lifecycle;
+
+import java.util.List;
+import java.util.UUID;
+import java.util.function.Consumer;
+import org.ferrohsm.core.admin.KeyOperations.Transition;
+import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.core.object.HsmObject;
+import org.ferrohsm.core.object.KeyState;
+import org.ferrohsm.core.session.Session;
+
+/** Rotation for clients of the HTTP service. It needs no approval, because the policy's administration has approved the client's right to it. */
+public record ClientChanges(Lifecycle lifecycle) {
+    /** Replaces the key with this label, provided that its newest version is still {@code newest}. */
+    public void rotate(Session session, String label, UUID newest) {
+        Rotation rotation = new Rotation(lifecycle, session, label);
+        if (!rotation.newest().id().equals(newest)) {
+            throw conflict();
+        }
+        commit(session, change -> rotation.plan(change));
+    }
+
+    /** Retires those of these keys that are active. */
+    public void retire(Session session, List<HsmObject> keys) {
+        Transitions transitions = new Transitions(lifecycle, session);
+        commit(
+                session,
+                change -> keys.stream()
+                        .filter(key -> change.state(key, key.attributes()) == KeyState.ACTIVE)
+                        .forEach(key -> transitions.plan(change, key, Transition.RETIRE)));
+    }
+
+    private void commit(Session session, Consumer<KeyChange> plan) {
+        try (KeyChange change = new KeyChange(lifecycle, session, "")) {
+            plan.accept(change);
+            session.access().store().write(tx -> {
+                if (!change.isCurrent(tx)) {
+                    throw conflict();
+                }
+                change.write(tx).forEach(event -> lifecycle.audit().append(tx, event.build()));
+                return true;
+            });
+        }
+    }
+
+    public static HsmException conflict() {
+        return Fault.OPERATION_ACTIVE.because("somebody else has just changed the key: check it and try again");
+    }
+}

@@ -1,0 +1,86 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.rest.api;
+
+import java.security.cert.CertificateException;
+import java.security.cert.X509Certificate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.ferrohsm.core.admin.ClientOperations.Right;
+import org.ferrohsm.core.admin.ServiceOperations;
+import org.ferrohsm.core.admin.ServiceOperations.KeyCall;
+import org.ferrohsm.core.admin.ServiceOperations.KeyInfo;
+import org.ferrohsm.core.admin.ServiceOperations.KeyVersion;
+import org.ferrohsm.rest.http.Exchange;
+import org.ferrohsm.rest.http.Fields;
+import org.ferrohsm.rest.http.Problem;
+import org.ferrohsm.rest.http.Reply;
+import org.ferrohsm.rest.http.Router;
+import org.ferrohsm.rest.tls.Pem;
+import org.ferrohsm.rest.tls.SigningRequest;
+
+/** Requests, stores and shows the certificate of a key. */
+public record CertificateRoutes(ServiceOperations service, String url) {
+    private static final String PATH = "/api/v1/keys/{label}/certificate";
+
+    public void addTo(Router router) {
+        router.add("GET", PATH, this::show);
+        router.add("PUT", PATH, call -> replace(call, chain(call)));
+        router.add("DELETE", PATH, call -> replace(call, List.of()));
+        router.add("POST", "/api/v1/keys/{label}/csr", this::request);
+    }
+
+    private Reply show(Exchange call) {
+        List<byte[]> chain = service.certificates(call.credential(), call.label(), version(call));
+        if (chain.isEmpty()) {
+            throw Problem.notFound("this version of the key has no certificate");
+        }
+        return Reply.text(
+                KeyRoutes.PEM,
+                chain.stream().map(der -> Pem.write("CERTIFICATE", der)).collect(Collectors.joining()));
+    }
+
+    private Reply replace(Exchange call, List<byte[]> chain) {
+        service.setCertificates(call.credential(), call.label(), version(call), chain);
+        return Reply.empty(204);
+    }
+
+    private static List<byte[]> chain(Exchange call) {
+        try {
+            List<byte[]> chain = new ArrayList<>();
+            for (X509Certificate certificate : Pem.certificates(call.textBody())) {
+                chain.add(certificate.getEncoded());
+            }
+            return chain;
+        } catch (CertificateException e) {
+            throw new Problem(
+                    422, "unsuitable", "the body must be certificates in PEM, the key's own first (curl -T FILE)");
+        }
+    }
+
+    private Reply request(Exchange call) {
+        Fields body = call.fields("subject", "dnsNames");
+        KeyInfo key = service.key(call.credential(), call.label());
+        KeyVersion newest = key.versions().get(key.versions().size() - 1);
+        String algorithm = key.type().equals("ed25519")
+                ? "EdDSA"
+                : UploadedCalls.hashingAlgorithm(key.type())
+                        .orElseThrow(() -> new Problem(
+                                422, "unsuitable", "only an RSA, EC or Ed25519 key can request a certificate"));
+        SigningRequest request = new SigningRequest(body.text("subject"), body.texts("dnsNames"), newest.publicKey());
+        KeyCall signing = new KeyCall(
+                Right.SIGN, key.label(), newest.number(), algorithm, request.toBeSigned(), new byte[0], false, true);
+        return Reply.text(
+                KeyRoutes.PEM,
+                request.signed(
+                        algorithm,
+                        OperationRoutes.requireDone(
+                                        service.perform(call.credential(), signing, true, call.purpose()), url)
+                                .data()));
+    }
+
+    private static long version(Exchange call) {
+        return call.number("version", 1, Integer.MAX_VALUE).orElse(0L);
+    }
+}

@@ -1,0 +1,84 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.rest.api;
+
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.ferrohsm.core.admin.ClientOperations.Right;
+import org.ferrohsm.core.admin.ServiceOperations;
+import org.ferrohsm.core.admin.ServiceOperations.KeyCall;
+import org.ferrohsm.rest.http.Exchange;
+import org.ferrohsm.rest.http.Fields;
+import org.ferrohsm.rest.http.Problem;
+
+/** Calls whose body is the data itself. Their options are in the query, and what should stay out of a proxy's log is in headers. */
+public record UploadedCalls(ServiceOperations service, Uploads uploads) {
+    private static final Map<String, String> DEFAULTS =
+            Map.of("ec:P-256", "ES256", "ec:P-384", "ES384", "ec:P-521", "ES512");
+
+    /** The algorithm that a type of key uses by default, if it can sign a digest. */
+    static Optional<String> hashingAlgorithm(String type) {
+        return Optional.ofNullable(type.startsWith("rsa") ? "RS256" : DEFAULTS.get(type));
+    }
+
+    KeyCall read(Exchange call, Right operation) {
+        // Both fail before a large body is read.
+        String label = call.label();
+        String type = service.key(call.credential(), label).type();
+        service.explain(call.credential(), label, operation, "");
+        if (operation == Right.ENCRYPT) {
+            return KeyCall.of(operation, label, 0, uploads.data(call), header(call, "FerroHSM-Associated-Data"));
+        }
+        if (operation == Right.DECRYPT) {
+            Versioned ciphertext = Versioned.read(uploads.ciphertext(call));
+            return KeyCall.of(
+                    operation,
+                    label,
+                    ciphertext.version(),
+                    ciphertext.bytes(),
+                    header(call, "FerroHSM-Associated-Data"));
+        }
+        return signature(call, operation, type);
+    }
+
+    private KeyCall signature(Exchange call, Right operation, String type) {
+        if (operation == Right.VERIFY && call.header("FerroHSM-Signature").isEmpty()) {
+            throw new Problem(422, "unsuitable", "send the signature in the header FerroHSM-Signature, in base64");
+        }
+        String algorithm =
+                call.query("algorithm").or(() -> hashingAlgorithm(type)).orElse("");
+        if (call.query("algorithm").isPresent() && !algorithm.matches("[ERPH]S(256|384|512)|EdDSA")) {
+            throw Problem.invalid("\"algorithm\" must be a name from JWS, such as ES256");
+        }
+        String format = call.query("format").orElse("der");
+        if (!format.matches("der|raw")) {
+            throw Problem.invalid("\"format\" must be der or raw");
+        }
+        boolean hashed = algorithm.matches("[ERP]S.*");
+        return new KeyCall(
+                operation,
+                call.label(),
+                call.number("version", 1, Integer.MAX_VALUE).orElse(0L),
+                algorithm,
+                hashed ? Uploads.digest(call, "SHA-" + algorithm.substring(2)) : uploads.data(call),
+                operation == Right.VERIFY ? header(call, "FerroHSM-Signature") : new byte[0],
+                hashed,
+                format.equals("der"));
+    }
+
+    /** Ignoring one of these beside a JSON body could leave data less protected than the caller thinks. */
+    static void refuseOptions(Exchange call) {
+        if (call.header("FerroHSM-Associated-Data").isPresent()
+                || call.header("FerroHSM-Signature").isPresent()
+                || (call.hasQuery()
+                        && Stream.of("algorithm", "format", "version")
+                                .anyMatch(name -> call.query(name).isPresent()))) {
+            throw new Problem(422, "unsuitable", "with a JSON body, all options belong in that body");
+        }
+    }
+
+    private static byte[] header(Exchange call, String name) {
+        return Fields.base64(name, call.header(name).orElse(""));
+    }
+}

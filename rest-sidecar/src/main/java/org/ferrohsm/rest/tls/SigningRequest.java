@@ -1,0 +1,93 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.rest.tls;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.List;
+import java.util.regex.Pattern;
+import javax.security.auth.x500.X500Principal;
+import org.bouncycastle.asn1.ASN1Encoding;
+import org.bouncycastle.asn1.ASN1Object;
+import org.bouncycastle.asn1.DERBitString;
+import org.bouncycastle.asn1.DERSet;
+import org.bouncycastle.asn1.pkcs.Attribute;
+import org.bouncycastle.asn1.pkcs.CertificationRequest;
+import org.bouncycastle.asn1.pkcs.CertificationRequestInfo;
+import org.bouncycastle.asn1.pkcs.PKCSObjectIdentifiers;
+import org.bouncycastle.asn1.x500.X500Name;
+import org.bouncycastle.asn1.x509.Extension;
+import org.bouncycastle.asn1.x509.Extensions;
+import org.bouncycastle.asn1.x509.GeneralName;
+import org.bouncycastle.asn1.x509.GeneralNames;
+import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
+import org.bouncycastle.operator.DefaultSignatureAlgorithmIdentifierFinder;
+import org.ferrohsm.rest.http.Problem;
+
+/** A certificate signing request (RFC 2986). The same input gives the same bytes, so an approval still fits when the call is repeated. */
+public final class SigningRequest {
+    private static final Pattern DNS_NAME = Pattern.compile("(\\*\\.)?[A-Za-z0-9][A-Za-z0-9._-]{0,252}");
+    private static final int LONGEST_SUBJECT = 1024;
+
+    private final CertificationRequestInfo info;
+
+    public SigningRequest(String subject, List<String> dnsNames, byte[] publicKey) {
+        info = new CertificationRequestInfo(
+                name(subject),
+                SubjectPublicKeyInfo.getInstance(publicKey),
+                dnsNames.isEmpty() ? new DERSet() : new DERSet(alternativeNames(dnsNames)));
+    }
+
+    public byte[] toBeSigned() {
+        return der(info);
+    }
+
+    /** The request in PEM. {@code algorithm} is the signature's name in JWS. */
+    public String signed(String algorithm, byte[] signature) {
+        String name = algorithm.equals("EdDSA")
+                ? "Ed25519"
+                : "SHA" + algorithm.substring(2) + (algorithm.startsWith("ES") ? "withECDSA" : "withRSA");
+        return Pem.write(
+                "CERTIFICATE REQUEST",
+                der(new CertificationRequest(
+                        info,
+                        new DefaultSignatureAlgorithmIdentifierFinder().find(name),
+                        new DERBitString(signature))));
+    }
+
+    private static X500Name name(String subject) {
+        Problem malformed = new Problem(
+                422,
+                "unsuitable",
+                "\"subject\" must be a name such as CN=example.org,O=Example, of up to " + LONGEST_SUBJECT
+                        + " characters");
+        if (subject.length() > LONGEST_SUBJECT) {
+            throw malformed;
+        }
+        try {
+            return X500Name.getInstance(new X500Principal(subject).getEncoded());
+        } catch (IllegalArgumentException e) {
+            throw malformed;
+        }
+    }
+
+    private static Attribute alternativeNames(List<String> dnsNames) {
+        if (!dnsNames.stream().allMatch(DNS_NAME.asMatchPredicate())) {
+            throw new Problem(422, "unsuitable", "\"dnsNames\" must be host names in ASCII");
+        }
+        GeneralNames names = new GeneralNames(dnsNames.stream()
+                .map(name -> new GeneralName(GeneralName.dNSName, name))
+                .toArray(GeneralName[]::new));
+        return new Attribute(
+                PKCSObjectIdentifiers.pkcs_9_at_extensionRequest,
+                new DERSet(new Extensions(new Extension(Extension.subjectAlternativeName, false, der(names)))));
+    }
+
+    private static byte[] der(ASN1Object value) {
+        try {
+            return value.getEncoded(ASN1Encoding.DER);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}
