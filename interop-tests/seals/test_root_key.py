@@ -39,15 +39,20 @@ class RootKey(unittest.TestCase):
     def test_processes_on_sqlite_keep_working_while_rotations_are_killed(self):
         machine = Machine(self, "mode = embedded\n")
         machine.make_key("ec:P-256", "signer")
-        machine.run("ferrohsm key generate --type aes:256 --label old --pin env:PIN && ferrohsm key retire old --pin env:PIN && ferrohsm key archive old --pin env:PIN")
+        for command in ("key generate --type aes:256 --label old", "key rotate old --yes", "job start archive --older-than 0s", "key suspend old", "key trash old"):
+            machine.run(f"ferrohsm {command} --pin env:PIN")
+        for command in ("issuer create login --url https://example.org/login --audience shop", "client add portal --owner ann --issuers login"):
+            machine.run(f"ferrohsm {command} --so-pin env:SO_PIN")
         machine.environment["FILL"] = OBJECTS
         signer = machine.signer()
         store = sqlite3.connect(machine.home / "store.db", timeout=60)
         self.interrupt(machine, lambda: store.execute("SELECT value FROM entry WHERE name LIKE 'root%'").fetchall(), lambda command: command.kill())
         machine.stop_signer(signer)
         key = base64.b64decode(machine.read(".config/ferrohsm/seal.key").split(":")[1])[:32]
-        self.assertEqual(int(OBJECTS) + 3, specification.open_outer_envelopes(machine.home / "store.db", "default", key))
-        machine.run("ferrohsm key recall old --pin env:PIN && ferrohsm backup create backup && ferrohsm audit verify")
+        self.assertEqual(int(OBJECTS) + 4, specification.open_outer_envelopes(machine.home / "store.db", "default", key))
+        machine.run("ferrohsm key recall old@1 --pin env:PIN && ferrohsm key restore old --pin env:PIN")
+        machine.run("ferrohsm job list --pin env:PIN", says="archive")
+        machine.run("ferrohsm client token portal --so-pin env:SO_PIN && ferrohsm backup create backup && ferrohsm audit verify")
 
     def test_nodes_on_postgres_are_unsealed_separately_and_follow_rotations(self):
         database = self.enterContext(Database()).create()
@@ -86,7 +91,7 @@ class RootKey(unittest.TestCase):
         one.run(f"ferrohsm seal rotate paper --threshold 2 --share {c} --share {d}")
         one.run(ROTATE + shares)
         two.run("ferrohsm seal status", 13, "is sealed")
-        two.run("ferrohsm token list", 13, "has been rotated")
+        two.run("ferrohsm token list", 13, "the daemon is sealed")
         two.run(f"ferrohsm seal unseal --secret file:{a}", 10, "rotated or removed")
         two.run("ferrohsm seal unseal" + shares, says="is unsealed")
         two.run("ferrohsm backup create backup")

@@ -51,9 +51,11 @@ public final class SealRotateRoot extends Verb {
             }
             lines.add("The store now has root key " + version
                     + ". Earlier root keys still open earlier backups and copies, so make a new backup.");
-            String unchanged = names(seals, type -> type == SealType.FILE || type.isManual());
+            String unchanged =
+                    names(seals, type -> type == SealType.FILE || type == SealType.CREDENTIAL || type.isManual());
             if (!unchanged.isEmpty()) {
-                lines.add("These seals still open with the same key file, passphrase or shares: " + unchanged + ".");
+                lines.add("These seals still open with the same key file, credential, passphrase or shares: "
+                        + unchanged + ".");
             }
             invocation.output().statement(lines, new TreeMap<>(Map.of("version", version, "resumed", resumed)));
         }

@@ -76,8 +76,10 @@ public final class HsmHost implements AutoCloseable {
         return config;
     }
 
+    /** Also true for an open store whose root key was rotated elsewhere, while no seal opens here. */
     public boolean isSealed() {
-        return runtime == null;
+        HsmRuntime open = runtime;
+        return open == null || open.seals().isKeyMissing();
     }
 
     /** The runtime, or the failure {@link #sealed}. */
@@ -91,7 +93,7 @@ public final class HsmHost implements AutoCloseable {
 
     /** Calls {@code listener} now if the store is open, and otherwise just before clients get to use it. */
     public synchronized void whenOpen(Consumer<HsmRuntime> listener) {
-        if (isSealed()) {
+        if (runtime == null) {
             listeners.add(listener);
         } else {
             listener.accept(runtime());
@@ -99,14 +101,14 @@ public final class HsmHost implements AutoCloseable {
     }
 
     public SealOperations.Status status() {
-        return isSealed()
+        return runtime == null
                 ? new SealOperations.Status(true, ceremony.progress(Objects.requireNonNull(seals)))
                 : runtime().seals().status();
     }
 
     /** See {@link SealOperations#check}. */
     public List<SealOperations.Check> check() {
-        return isSealed()
+        return runtime == null
                 ? Objects.requireNonNull(seals).slots().stream()
                         .map(config.seals()::check)
                         .toList()
@@ -120,11 +122,13 @@ public final class HsmHost implements AutoCloseable {
         }
         synchronized (ceremony) {
             try {
-                if (isSealed()) {
+                if (runtime == null) {
                     attempt(
                                     ceremony.with(secret, caller.account()),
                                     reason -> log.accept("accepted a share from " + caller.account()))
                             .ifPresent(opened -> recordAndPublish(opened, caller));
+                } else {
+                    return runtime().seals().unseal(caller, secret);
                 }
             } catch (HsmException e) {
                 logRefusal(caller.account() + " could not unseal: " + e.getMessage());
@@ -160,6 +164,10 @@ public final class HsmHost implements AutoCloseable {
 
     /** Tries the automatic seals again. Holds no lock meanwhile, so a server that hangs does not keep people waiting. */
     void retry() {
+        if (runtime != null) {
+            runtime().seals().status();
+            return;
+        }
         ceremony.forgetExpired();
         attempt(config.unsealer(), reason -> {}).ifPresent(opened -> {
             publish(opened);
@@ -182,7 +190,7 @@ public final class HsmHost implements AutoCloseable {
     }
 
     private synchronized void publish(HsmRuntime opened) {
-        if (closed || !isSealed()) {
+        if (closed || runtime != null) {
             opened.close();
             return;
         }
@@ -197,7 +205,7 @@ public final class HsmHost implements AutoCloseable {
         ceremony.close();
         synchronized (this) {
             closed = true;
-            if (!isSealed()) {
+            if (runtime != null) {
                 runtime().close();
             }
         }

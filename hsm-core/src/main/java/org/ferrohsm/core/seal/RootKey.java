@@ -20,7 +20,7 @@ public final class RootKey implements AutoCloseable {
     /** The name of the {@link RootEntry} among the store's own entries. */
     public static final String ENTRY = "root";
 
-    static final int LENGTH = 32;
+    private static final int LENGTH = 32;
     static final int FIRST_VERSION = 1;
 
     private final UUID storeId;

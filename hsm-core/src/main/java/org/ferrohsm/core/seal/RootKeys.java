@@ -6,7 +6,6 @@ import java.nio.ByteBuffer;
 import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.List;
-import java.util.UUID;
 import org.ferrohsm.core.secret.SecretBytes;
 import org.ferrohsm.store.api.TokenStore;
 import org.jspecify.annotations.Nullable;
@@ -17,12 +16,17 @@ import org.jspecify.annotations.Nullable;
  * @param current the key that the seals wrap
  * @param first the store's first key, which remains the key of the inner envelopes
  * @param previous the key before {@code current}, only while rows are being re-encrypted
+ * @param lineage a secret proof of each of the last keys before {@code current}, newest first
  */
 public record RootKeys(
         RootEntry entry,
         RootKey current,
         RootKey first,
-        @Nullable RootKey previous) implements AutoCloseable {
+        @Nullable RootKey previous,
+        SecretBytes lineage) implements AutoCloseable {
+    private static final int PROOF_LENGTH = 16;
+    private static final int MAX_PROOFS = 32;
+
     /** Like {@link RootKey#open}, with the earlier keys. */
     public static RootKeys open(TokenStore store, SealKeySource source, SecureRandom random) {
         RootEntry entry = RootEntry.parse(RootKey.findOrCreate(store, source, random), store.location());
@@ -35,25 +39,23 @@ public record RootKeys(
     public static RootKeys of(RootEntry entry, RootKey root) {
         if (root.version() == RootKey.FIRST_VERSION) {
             RootKey only = root.copy();
-            return new RootKeys(entry, only, only, null);
+            return new RootKeys(entry, only, only, null, SecretBytes.adopt(new byte[0]));
         }
         try (SecretBytes key = wrappingKey(root);
                 SecretBytes earlier = SecretBytes.adopt(
                         Envelope.open(key, new byte[0], entry.earlierKeys(), "the list of earlier root keys"))) {
-            return new RootKeys(
-                    entry,
-                    root.copy(),
-                    keyAt(earlier, 0, root.storeId(), RootKey.FIRST_VERSION),
-                    earlier.length() > RootKey.LENGTH
-                            ? keyAt(earlier, RootKey.LENGTH, root.storeId(), root.version() - 1)
-                            : null);
-        }
-    }
-
-    private static RootKey keyAt(SecretBytes keys, int offset, UUID store, int version) {
-        try (SecretBytes key =
-                SecretBytes.adopt(keys.use(bytes -> Arrays.copyOfRange(bytes, offset, offset + RootKey.LENGTH)))) {
-            return new RootKey(store, version, key);
+            return earlier.use(bytes -> {
+                ByteBuffer in = ByteBuffer.wrap(bytes);
+                try (SecretBytes first = SecretBytes.adopt(SealFields.take(in));
+                        SecretBytes previous = SecretBytes.adopt(SealFields.take(in))) {
+                    return new RootKeys(
+                            entry,
+                            root.copy(),
+                            new RootKey(root.storeId(), RootKey.FIRST_VERSION, first),
+                            previous.length() == 0 ? null : new RootKey(root.storeId(), root.version() - 1, previous),
+                            SecretBytes.adopt(SealFields.take(in)));
+                }
+            });
         }
     }
 
@@ -66,8 +68,30 @@ public record RootKeys(
         return 2L * (current.version() - RootKey.FIRST_VERSION) - (isRotating() ? 1 : 0);
     }
 
-    public boolean hasSameFirstKey(RootKeys other) {
-        return first.storeId().equals(other.first.storeId()) && first.secret().matches(other.first.secret());
+    /**
+     * Whether these are the same keys as {@code earlier}, or were made by somebody who had them. That a seal opens does not show this: a
+     * stolen key file may still be in its place.
+     */
+    public boolean follows(RootKeys earlier) {
+        long rotations = (long) current.version() - earlier.current.version();
+        if (stage() < earlier.stage() || rotations * PROOF_LENGTH > lineage.length()) {
+            return false;
+        }
+        if (rotations == 0) {
+            return current.secret().matches(earlier.current.secret());
+        }
+        int end = (int) rotations * PROOF_LENGTH;
+        try (SecretBytes claimed =
+                        SecretBytes.adopt(lineage.use(bytes -> Arrays.copyOfRange(bytes, end - PROOF_LENGTH, end)));
+                SecretBytes expected = earlier.proof()) {
+            return claimed.matches(expected);
+        }
+    }
+
+    private SecretBytes proof() {
+        try (SecretBytes key = Hkdf.key(current.key(RootLabel.STATE), Binding.of("ferrohsm lineage"))) {
+            return SecretBytes.adopt(key.use(bytes -> Arrays.copyOf(bytes, PROOF_LENGTH)));
+        }
     }
 
     /** The entry that starts a rotation; {@code slots} wrap {@code next}. */
@@ -75,19 +99,32 @@ public record RootKeys(
         if (isRotating()) {
             throw new IllegalStateException("some rows may still need the previous key");
         }
-        return RootEntry.of(slots, wrap(List.of(first, current), next, random), next);
+        byte[] proofs = new byte[Math.min(lineage.length() + PROOF_LENGTH, MAX_PROOFS * PROOF_LENGTH)];
+        try (SecretBytes newest = proof()) {
+            ByteBuffer out = newest.use(ByteBuffer.wrap(proofs)::put);
+            lineage.use(older -> out.put(older, 0, out.remaining()));
+        }
+        try (SecretBytes longer = SecretBytes.adopt(proofs)) {
+            return RootEntry.of(slots, wrap(List.of(first.secret(), current.secret(), longer), next, random), next);
+        }
     }
 
     /** The entry that ends a rotation. */
     public RootEntry endRotation(SecureRandom random) {
-        return RootEntry.of(entry.slots(), wrap(List.of(first), current, random), current);
+        return RootEntry.of(
+                entry.slots(),
+                wrap(List.of(first.secret(), SecretBytes.adopt(new byte[0]), lineage), current, random),
+                current);
     }
 
-    private static byte[] wrap(List<RootKey> earlier, RootKey root, SecureRandom random) {
-        byte[] plain = new byte[earlier.size() * RootKey.LENGTH];
+    private static byte[] wrap(List<SecretBytes> fields, RootKey root, SecureRandom random) {
+        byte[] plain = new byte
+                [fields.stream()
+                        .mapToInt(field -> Integer.BYTES + field.length())
+                        .sum()];
         ByteBuffer out = ByteBuffer.wrap(plain);
         try (SecretBytes key = wrappingKey(root)) {
-            earlier.forEach(each -> each.secret().use(out::put));
+            fields.forEach(field -> field.use(bytes -> out.putInt(bytes.length).put(bytes)));
             return Envelope.seal(key, new byte[0], plain, random);
         } finally {
             Arrays.fill(plain, (byte) 0);
@@ -102,6 +139,7 @@ public record RootKeys(
     public void close() {
         current.close();
         first.close();
+        lineage.close();
         if (previous != null) {
             previous.close();
         }

@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -69,7 +70,7 @@ class RootRotationTest {
     }
 
     @Test
-    void a_node_without_the_new_key_is_sealed_and_writes_nothing_until_it_gets_it() {
+    void a_node_without_the_new_key_is_sealed_and_writes_nothing_until_it_gets_it() throws IOException {
         SecretBytes words = HsmFixture.pin("a long passphrase");
         try (HsmFixture behind = new HsmFixture(
                         folder, Map.of("seal.folder", folder.resolve("empty").toString()));
@@ -78,8 +79,16 @@ class RootRotationTest {
             other.hsm.seals().add(other.application, "new", Optional.of("file"), NO_SECRET);
             other.hsm.seals().add(other.application, "words", Optional.of("passphrase"), words);
             other.hsm.seals().remove(other.application, "default", NO_SECRET);
+            String pins = new String(
+                    other.hsm
+                            .store()
+                            .read(tx -> tx.entry(user.access().token(), "pins"))
+                            .orElseThrow(),
+                    StandardCharsets.ISO_8859_1);
+            assertTrue(files().contains(pins));
             start(other, words);
             finish(other);
+            assertFalse(files().contains(pins));
 
             assertFault(Fault.DEVICE_ERROR, () -> GovernedToken.key(behind, user, "key", ""), "has been rotated");
             assertFault(
@@ -114,6 +123,16 @@ class RootRotationTest {
         try (HsmFixture fixture = new HsmFixture(folder, Map.of("seal.key.file", key.toString()))) {
             assertEquals(2, fixture.hsm.seals().rotation().status().version());
             signs(fixture, "golden");
+        }
+    }
+
+    /** Read by another process, because closing a file here would drop SQLite's locks on it. */
+    private String files() throws IOException {
+        try (InputStream bytes = new ProcessBuilder("cat", "store.db", "store.db-wal")
+                .directory(folder.toFile())
+                .start()
+                .getInputStream()) {
+            return new String(bytes.readAllBytes(), StandardCharsets.ISO_8859_1);
         }
     }
 

@@ -16,6 +16,7 @@ import org.ferrohsm.core.admin.local.SealedAdministration;
 import org.ferrohsm.core.boot.HsmHost;
 import org.ferrohsm.core.boot.HsmRuntime;
 import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.quota.Quota;
 import org.ferrohsm.core.session.Application;
 import org.ferrohsm.core.session.Caller;
@@ -54,15 +55,26 @@ final class SharedApplications {
                     new Caller(Caller.accountOf(peer.uid()), peer.pid(), who.program(), privilege),
                     quota,
                     who.purpose());
-            if (!host.isSealed()) {
-                begin(shared);
-            }
+            beginUnlessSealed(shared);
             if (!who.instance().isEmpty()) {
                 known.put(key, shared);
             }
         }
         shared.holders++;
         return new Hold(shared, gone);
+    }
+
+    private void beginUnlessSealed(Shared shared) {
+        try {
+            if (!host.isSealed()) {
+                begin(shared);
+            }
+        } catch (HsmException e) {
+            // This may have been the first read since the root key was rotated, and the client may bring a share.
+            if (!host.isSealed()) {
+                throw e;
+            }
+        }
     }
 
     private synchronized Begun begin(Shared shared) {

@@ -13,9 +13,12 @@ import org.ferrohsm.bridge.client.Bytes;
 import org.ferrohsm.bridge.client.Reply;
 import org.ferrohsm.core.boot.HsmConfig;
 import org.ferrohsm.core.boot.HsmHost;
+import org.ferrohsm.core.boot.HsmRuntime;
 import org.ferrohsm.core.boot.HsmSeals;
 import org.ferrohsm.core.seal.SecretLines;
 import org.ferrohsm.core.seal.slip39.Slip39;
+import org.ferrohsm.core.secret.SecretBytes;
+import org.ferrohsm.core.session.Application;
 import org.ferrohsm.wire.Call;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -53,6 +56,32 @@ class SealedServerTest {
                 }
             }
             assertEquals("CKR_OK", slots(program).returnValue());
+        }
+    }
+
+    @Test
+    void a_daemon_that_cannot_get_a_new_root_key_accepts_clients_who_unseal_it(@TempDir Path folder)
+            throws IOException {
+        HsmConfig config = HsmConfig.load(
+                Map.of("FERROHSM_CONF", "/dev/null", "HOME", folder.toString()),
+                Map.of("pin.argon2.memory-kib", "19456", "pin.argon2.passes", "2"));
+        SecretBytes shares = Slip39.generate(2, 2, new SecureRandom()).text();
+        try (HsmRuntime other = HsmRuntime.open(config);
+                RunningServer server = new RunningServer(
+                        folder, System::nanoTime, unused -> HsmHost.open(config), "daemon.allow = 61001")) {
+            Application owner = other.newApplication("owner");
+
+            other.seals().add(owner, "paper", Optional.of("shares"), shares);
+            other.seals().remove(owner, "default", shares);
+            other.seals().rotation().start(owner, shares);
+            other.seals().rotation().step(owner);
+            try (Client person = server.connectAs(61001L).introduced("")) {
+                assertEquals("CKR_DEVICE_ERROR", slots(person).returnValue());
+                byte[] secret = shares.use(byte[]::clone);
+                person.call(Call.C_Administer, Bytes.of().text("seals.unseal").bytes(secret))
+                        .ok();
+                assertEquals("CKR_OK", slots(person).returnValue());
+            }
         }
     }
 

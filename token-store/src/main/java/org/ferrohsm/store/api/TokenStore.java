@@ -83,6 +83,9 @@ public interface TokenStore extends AutoCloseable {
         return ByteBuffer.allocateDirect(size).order(ByteOrder.nativeOrder());
     }
 
+    /** Tries to remove overwritten rows from the store's files, without waiting long for readers. Not to be called inside a transaction. */
+    default void discardOldRows() {}
+
     /** Facts for an operator, as texts, numbers and lists of texts. */
     default Map<String, Object> status() {
         return Map.of();

@@ -185,6 +185,13 @@ public final class SqliteStore implements TokenStore {
     }
 
     @Override
+    public void discardOldRows() {
+        transaction.refuseInside("A checkpoint");
+        refuseIfClosed();
+        database.truncateLog();
+    }
+
+    @Override
     public String location() {
         return "sqlite:" + database.file();
     }

@@ -123,7 +123,11 @@ public final class RootRotation {
                     running = new Reencryption(changes.store(), keys);
                 }
                 running.step((tx, last) -> end(tx, last, application.caller().actor()));
-                pass = running;
+                if (running.belongsTo(changes.keys())) {
+                    pass = running;
+                } else {
+                    changes.store().discardOldRows();
+                }
             } catch (StoreException e) {
                 throw Transactions.fault(e);
             }

@@ -50,6 +50,11 @@ public final class SealService implements AutoCloseable {
         unsealing = new Ceremony(providers, nanos);
     }
 
+    /** See {@link LayeredStore#isKeyMissing}. */
+    public boolean isKeyMissing() {
+        return store.isKeyMissing();
+    }
+
     public RootRotation rotation() {
         return rotation;
     }

@@ -7,6 +7,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
 import org.ferrohsm.core.fault.HsmException;
@@ -23,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class KnownKeys implements AutoCloseable {
     private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(2);
+    private static final long LONGEST_TRY_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     private final String location;
     private final SealKeySource seals;
@@ -31,8 +33,10 @@ final class KnownKeys implements AutoCloseable {
     private final List<RootKeys> verified = new CopyOnWriteArrayList<>();
     private final AtomicReference<RootKeys> latest;
 
-    private @Nullable MissingRootKeyException lastFailure;
-    private long failedAt;
+    private final AtomicLong nextTry = new AtomicLong();
+
+    /** Why the newest root key is missing; null if it is not. */
+    private volatile @Nullable MissingRootKeyException failure;
 
     /** Takes {@code keys} over. */
     KnownKeys(RootKeys keys, String location, SealKeySource seals, LongSupplier nanos) {
@@ -69,7 +73,7 @@ final class KnownKeys implements AutoCloseable {
     @Nullable
     RootKeys find(byte[] stored, RootKeys floor) {
         RootKeys keys = verify(stored, floor);
-        if (keys != null && keys.stage() < floor.stage()) {
+        if (keys != null && !keys.follows(floor)) {
             throw replaced(null);
         }
         return keys;
@@ -85,10 +89,7 @@ final class KnownKeys implements AutoCloseable {
         for (RootKey key : offered) {
             if (entry.isOf(key)) {
                 RootKeys keys = RootKeys.of(entry, key);
-                if (!keys.hasSameFirstKey(floor)) {
-                    keys.close();
-                    throw replaced(null);
-                }
+
                 verified.add(0, keys);
                 return keys;
             }
@@ -102,26 +103,47 @@ final class KnownKeys implements AutoCloseable {
     /** Like {@link #find}, but opens a seal if necessary. That can take seconds, so the caller must not hold the write lock. */
     RootKeys obtain(byte[] stored, RootKeys floor) {
         RootKeys keys = find(stored, floor);
-        return keys != null ? keys : unseal(stored, floor);
+        if (keys == null) {
+            MissingRootKeyException before = failure;
+            if (before != null && before.entry.isEncodedAs(stored) && !takeRetry()) {
+                throw before;
+            }
+            keys = unseal(stored, floor, before);
+        }
+        if (failure != null) {
+            failure = null;
+        }
+        return keys;
     }
 
-    private synchronized RootKeys unseal(byte[] stored, RootKeys floor) {
+    boolean isKeyMissing() {
+        return failure != null;
+    }
+
+    /** Lets one caller try again. The others fail at once, instead of queueing for a key service that hangs. */
+    private boolean takeRetry() {
+        long due = nextTry.get();
+        long now = nanos.getAsLong();
+        return now - due >= 0 && nextTry.compareAndSet(due, now + LONGEST_TRY_NANOS);
+    }
+
+    private synchronized RootKeys unseal(byte[] stored, RootKeys floor, @Nullable MissingRootKeyException before) {
         RootKeys keys = find(stored, floor);
         if (keys != null) {
             return keys;
         }
-        if (lastFailure != null
-                && lastFailure.entry.isEncodedAs(stored)
-                && nanos.getAsLong() - failedAt < RETRY_NANOS) {
-            throw lastFailure;
+        MissingRootKeyException meanwhile = failure;
+        if (meanwhile != null && !meanwhile.equals(before)) {
+            throw meanwhile;
         }
         RootEntry entry = parse(stored);
         try {
             offered.add(open(entry));
         } catch (HsmException e) {
-            failedAt = nanos.getAsLong();
-            lastFailure = new MissingRootKeyException(entry, e);
-            throw lastFailure;
+            MissingRootKeyException missing = new MissingRootKeyException(entry, e);
+            nextTry.set(nanos.getAsLong() + RETRY_NANOS);
+            failure = missing;
+            throw missing;
         }
         return Objects.requireNonNull(find(stored, floor));
     }
@@ -147,7 +169,7 @@ final class KnownKeys implements AutoCloseable {
         return new StoreException(
                 StoreException.Kind.DAMAGED,
                 "the root key of " + location
-                        + " is damaged, or an earlier one has been put back: restore the store from a backup",
+                        + " is damaged, or another one has been put in its place: restore the store from a backup",
                 cause);
     }
 

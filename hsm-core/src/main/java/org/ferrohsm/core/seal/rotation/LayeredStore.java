@@ -73,6 +73,11 @@ public final class LayeredStore implements TokenStore {
         }
     }
 
+    /** Whether the last attempt to get a new root key failed. Reads nothing. */
+    public boolean isKeyMissing() {
+        return known.isKeyMissing();
+    }
+
     /** Makes a root key available that was just generated or unsealed. It stays the caller's. */
     public void offer(RootKey key) {
         known.offer(key);
@@ -188,6 +193,11 @@ public final class LayeredStore implements TokenStore {
     @Override
     public Map<String, Object> status() {
         return raw.status();
+    }
+
+    @Override
+    public void discardOldRows() {
+        raw.discardOldRows();
     }
 
     @Override

@@ -5,24 +5,32 @@ package org.ferrohsm.core.seal.rotation;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.ferrohsm.core.boot.HsmConfig;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.seal.RootKey;
+import org.ferrohsm.core.seal.RootKeys;
 import org.ferrohsm.store.Stores;
 import org.ferrohsm.store.api.IndexColumn;
 import org.ferrohsm.store.api.ObjectPosition;
@@ -145,6 +153,48 @@ class LayeredStoreTest {
         change(raw, tx -> tx.putEntry(Scopes.STORE, RootKey.ENTRY, rotating));
         assertThrows(StoreException.class, () -> change(store, tx -> {}));
         assertThrows(StoreException.class, open()::requireGenuineRotation);
+    }
+
+    @Test
+    void a_running_process_does_not_follow_a_rotation_that_started_from_an_old_copy() {
+        TokenStore copy = Stores.open("memory:");
+        byte[] first = raw.read(RootKey::wrapped);
+        change(copy, tx -> tx.putEntry(Scopes.STORE, RootKey.ENTRY, first));
+        Rotations.rotate(store, config.seals());
+        for (int version = 2; version <= 3; version++) {
+            Rotations.rotate(Rotations.open(copy, config.unsealer()), config.seals());
+            change(raw, tx -> tx.putEntry(Scopes.STORE, RootKey.ENTRY, copy.read(RootKey::wrapped)));
+            assertEquals(
+                    StoreException.Kind.DAMAGED,
+                    assertThrows(StoreException.class, store::keys).kind());
+        }
+    }
+
+    @Test
+    void a_process_tries_its_seals_again_after_a_pause() throws IOException {
+        AtomicLong nanos = new AtomicLong();
+        SecureRandom random = new SecureRandom();
+        LayeredStore behind = new LayeredStore(
+                raw, RootKeys.open(raw, config.unsealer(), random), config.unsealer(), nanos::get, random);
+        Rotations.rotate(store, config.seals());
+        Path away = Files.move(config.sealKeyFile(), config.sealKeyFile().resolveSibling("away"));
+        assertThrows(StoreException.class, () -> change(behind, tx -> tx.removeEntry(TOKEN, "pins")));
+        Files.move(away, config.sealKeyFile());
+        assertTrue(behind.unopenedSeals().isPresent());
+        nanos.set(2_000_000_000);
+        assertEquals("inner pins", entry(behind, TOKEN, "pins"));
+        assertFalse(behind.isKeyMissing());
+    }
+
+    @Test
+    void the_root_entry_stops_growing() {
+        Set<Integer> lengths = new HashSet<>();
+        for (int i = 0; i < 34; i++) {
+            Rotations.rotate(store, config.seals());
+            lengths.add(raw.read(RootKey::wrapped).length);
+        }
+        assertEquals(32, lengths.size());
+        assertEquals("inner pins", entry(open(), TOKEN, "pins"));
     }
 
     @Test
