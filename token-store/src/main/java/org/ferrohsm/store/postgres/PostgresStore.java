@@ -64,7 +64,7 @@ public final class PostgresStore implements TokenStore {
             return true;
         }));
         refresh.run();
-        commits = new GroupCommit(rows -> new WriteTransaction(url, primary, history, writer, rows, node.nanos()));
+        commits = new GroupCommit(rows -> new WriteTransaction(url, primary, history, writer, rows, node));
     }
 
     /**

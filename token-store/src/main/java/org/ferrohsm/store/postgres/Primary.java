@@ -134,6 +134,13 @@ final class Primary {
         return state(session, Timeouts.STATEMENT, LOCK_STATE).head;
     }
 
+    /** Checks the clock again if it has moved far since {@code millis}: a time that is once on record holds for all nodes. */
+    void requireClock(Session session, long millis) {
+        if (Math.abs(node.clock().millis() - millis) > MAX_SKEW_MILLIS) {
+            state(session, Timeouts.PROBE, STATE);
+        }
+    }
+
     void requireLease(Session session) {
         if (!isValid(lease, session)) {
             confirm(session);
@@ -161,8 +168,13 @@ final class Primary {
         String sql = url.needsStandby()
                 ? "UPDATE heartbeat SET server = server WHERE one RETURNING " + NOW
                 : "SELECT " + NOW;
+        return new Lease(session.server(), began, commit(session, sql));
+    }
+
+    /** Runs a statement that returns a number. If it hangs, it is probably waiting for the standby. */
+    private long commit(Session session, String sql, Object... parameters) {
         try {
-            return new Lease(session.server(), began, session.one(Timeouts.PROBE, sql, row -> row.getLong(1)));
+            return session.one(Timeouts.PROBE, sql, row -> row.getLong(1), parameters);
         } catch (StoreException e) {
             throw url.needsStandby() && session.isClosed()
                     ? new StoreException(e.kind(), e.getMessage() + ", and its synchronous standby", e)
@@ -175,7 +187,7 @@ final class Primary {
                 && session.one(Timeouts.PROBE, "SELECT server FROM heartbeat WHERE one", row -> row.getLong(1))
                         != session.server()) {
             Timeouts.pause(Timeouts.TAKEOVER);
-            session.query(Timeouts.PROBE, "UPDATE heartbeat SET server = ? WHERE one", row -> true, session.server());
+            commit(session, "UPDATE heartbeat SET server = ? WHERE one RETURNING server", session.server());
         }
     }
 

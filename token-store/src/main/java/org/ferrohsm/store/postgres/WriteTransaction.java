@@ -8,6 +8,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import org.ferrohsm.store.api.Node;
 import org.ferrohsm.store.api.StoreException;
 import org.ferrohsm.store.api.StoreException.Kind;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +29,7 @@ final class WriteTransaction {
     private final LongSupplier nanos;
     private final Session session;
     private final Commit parent;
+    private final long beganMillis;
     private WriteBuffer buffer;
     private int writers;
     private boolean changed;
@@ -37,10 +39,10 @@ final class WriteTransaction {
     private @Nullable StoreException failure;
 
     /** Waits for the lock. */
-    WriteTransaction(
-            PostgresUrl url, Primary primary, History history, SessionPool pool, RowCache rows, LongSupplier nanos) {
+    WriteTransaction(PostgresUrl url, Primary primary, History history, SessionPool pool, RowCache rows, Node node) {
         this.buffer = new WriteBuffer(rows);
-        this.nanos = nanos;
+        this.nanos = node.nanos();
+        this.beganMillis = node.clock().millis();
         this.url = url;
         this.primary = primary;
         this.history = history;
@@ -71,6 +73,7 @@ final class WriteTransaction {
         try {
             T result = work.apply(writer);
             writer.requireSuccess();
+            primary.requireClock(session, beganMillis);
             changed |= writer.hasChanged();
             changedData |= writer.hasChangedData();
             return result;

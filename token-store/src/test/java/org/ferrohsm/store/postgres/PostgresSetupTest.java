@@ -68,8 +68,15 @@ class PostgresSetupTest extends OnPostgres {
         InstantSource time = () -> Instant.now().plus(Duration.ofHours(offset.get()));
         Clock clock = time.withZone(ZoneOffset.UTC);
         TokenStore node = open(url, clock, System::nanoTime);
-        offset.set(hours);
+
         String words = hours > 0 ? " s ahead of" : " s behind";
+        assertRefused(
+                words,
+                () -> node.write(writer -> {
+                    offset.set(hours);
+                    writer.putEntry(Scopes.STORE, "during", new byte[1]);
+                    return true;
+                }));
         assertRefused(words, node::revision);
         assertRefused(words, () -> put(node, "wrong"));
         assertRefused(words, () -> open(url, clock, System::nanoTime));
