@@ -6,10 +6,12 @@ import java.util.List;
 import java.util.UUID;
 import java.util.function.Consumer;
 import org.ferrohsm.core.admin.KeyOperations.Transition;
+import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.object.HsmObject;
 import org.ferrohsm.core.object.KeyState;
+import org.ferrohsm.core.object.KeyStatus;
 import org.ferrohsm.core.session.Session;
 
 /** Rotation for clients of the HTTP service. It needs no approval, because the policy's administration has approved the client's right to it. */
@@ -20,17 +22,32 @@ public record ClientChanges(Lifecycle lifecycle) {
         if (!rotation.newest().id().equals(newest)) {
             throw conflict();
         }
+        requireSafeToRetire(session, rotation.versions());
         commit(session, change -> rotation.plan(change));
     }
 
     /** Retires those of these keys that are active. */
     public void retire(Session session, List<HsmObject> keys) {
+        requireSafeToRetire(session, keys);
         Transitions transitions = new Transitions(lifecycle, session);
         commit(
                 session,
                 change -> keys.stream()
                         .filter(key -> change.state(key, key.attributes()) == KeyState.ACTIVE)
                         .forEach(key -> transitions.plan(change, key, Transition.RETIRE)));
+    }
+
+    /** A state applies to every copy of a value, so retiring an imported key could retire somebody else's. A key that derives would lose its data. */
+    private void requireSafeToRetire(Session session, List<HsmObject> keys) {
+        boolean governed = lifecycle.policy(session).isPresent();
+        for (HsmObject key : keys) {
+            if (KeyStatus.ofValue(key.attributes()).state() == KeyState.ACTIVE
+                    && (key.attributes().flag(Cka.CKA_DERIVE)
+                            || (governed && !key.attributes().flag(Cka.CKA_LOCAL)))) {
+                throw Fault.ACTION_PROHIBITED.because(
+                        "a client cannot retire a key that can derive or, under a policy, one that was imported: use `ferrohsm key rotate`");
+            }
+        }
     }
 
     private void commit(Session session, Consumer<KeyChange> plan) {

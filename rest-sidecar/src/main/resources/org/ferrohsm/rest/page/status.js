@@ -41,7 +41,7 @@ const draw = checks => status => status.problem
     h('h1', 'The service is running'),
     facts({
       'Self-check': checks,
-      'Waiting requests': `${status.pendingRequests}`,
+      'Waiting requests': status.pendingRequests.toLocaleString('en'),
       'Audit records': `${status.auditRecords.toLocaleString('en')}, of which a checkpoint covers ${status.checkpointRecords.toLocaleString('en')}`,
       Anchors: status.anchors.length === 0 ? ['None. To keep checkpoints outside the store, set ', h('code', 'audit.anchors')] : status.anchors.map(anchor),
     }),

@@ -271,6 +271,10 @@ class ApprovalsTest extends SiteTest {
                 "aGk=",
                 ci.get(approve(ci.post("keys/one-back/decrypt", "{'ciphertext':'%s'}", ciphertext)))
                         .text("plaintext"));
+        all.post("keys/one-back/rotate", "").refused(403, "imported");
+        all.post("/v1/transit/keys/one-back/rotate", "").expect(200);
+        all.post("/v1/transit/keys/one-back/config", "{'min_encryption_version':2}")
+                .refused(403, "imported");
     }
 
     @Test
