@@ -214,16 +214,20 @@ $(SERVICE_CHECKS): dist
 
 # Debian's Python has the libraries that provision.sh installs.
 CLUSTER_PYTHON = PYTHONPATH=interop-tests/service:interop-tests/cluster /usr/bin/python3 -B
-.PHONY: cluster cluster-bench
+.PHONY: cluster cluster-bench many-keys
 cluster: dist  ## checks nodes on PostgreSQL from outside, with random faults for SECONDS (600); see docs/cluster.md
 	@.ci/provision.sh cluster
 	@cd interop-tests/cluster/linearizable && go build -buildvcs=false -o "$(CURDIR)/target/cluster/" .
 	@$(CLUSTER_PYTHON) interop-tests/cluster/run.py $(SECONDS:%=--seconds %) $(OUTAGE:%=--outage %) $(ROUNDS:%=--rounds %) $(CHECKS)
 
-cluster-bench: dist  ## compares PostgreSQL with SQLite, and four nodes with one; with MANY=1000000, large tokens instead
+cluster-bench: dist  ## compares PostgreSQL with SQLite, and four nodes with one
 	@.ci/provision.sh cluster bench
-	@$(if $(MANY),$(MVN) -Dmaven.test.skip -Dspotless.check.skip -pl benchmarks -am package)
-	@$(CLUSTER_PYTHON) benchmarks/cluster.py $(SECONDS:%=--seconds %) $(ROUNDS:%=--rounds %) $(MANY:%=--many %)
+	@$(CLUSTER_PYTHON) benchmarks/cluster.py $(SECONDS:%=--seconds %) $(ROUNDS:%=--rounds %)
+
+many-keys: dist  ## measures tokens of 1,000 to MANY (1000000) keys on both stores, and draws target/many-keys.svg
+	@.ci/provision.sh cluster plot
+	@$(MVN) -Dmaven.test.skip -Dspotless.check.skip -pl benchmarks -am package
+	@$(CLUSTER_PYTHON) benchmarks/many_keys.py $(MANY:%=--many %)
 
 format: | deps  ## formats the Java sources
 	@$(MVN) -pl '!ferrohsm-bom' spotless:apply

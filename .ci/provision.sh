@@ -4,7 +4,7 @@
 #
 # Installs what the build, the tests and the demo need and this machine lacks. Looks for commands and files first, so that
 # it costs nothing where all is there; runs apt-get only when something is missing and only when it may, and else names
-# the packages. With arguments, looks for those sets only: build demo test fuzz engine image release large packages bench pages seals service cluster.
+# the packages. With arguments, looks for those sets only: build demo test fuzz engine image release large packages bench pages seals service cluster plot.
 set -u
 
 # set, a command or the pattern of a file, the Debian package that has it
@@ -51,6 +51,7 @@ cluster /usr/sbin/pgbouncer pgbouncer
 cluster /usr/lib/python3/dist-packages/PyKCS11 python3-pykcs11
 cluster /usr/lib/python3/dist-packages/requests python3-requests
 cluster /usr/lib/python3/dist-packages/cryptography python3-cryptography
+cluster /usr/lib/*/faketime/libfaketimeMT.so.1 libfaketime
 cluster openssl        openssl
 cluster go             golang-go
 fuzz  clang            clang
@@ -80,6 +81,7 @@ service chromium       chromium
 service wrk            wrk
 service softhsm2-util  softhsm2
 service /usr/lib/python3*/ensurepip python3-venv
+plot  /usr/lib/python3/dist-packages/matplotlib python3-matplotlib
 bench softhsm2-util    softhsm2
 bench p11-kit          p11-kit
 bench /usr/include/p11-kit-1/p11-kit/pkcs11.h libp11-kit-dev

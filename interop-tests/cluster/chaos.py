@@ -78,13 +78,15 @@ class Load:
         return f"{what}; linearizable: {dict(collections.Counter(each['Result'] for each in self.history))}"
 
     def work(self, client):
-        while not self.over.wait(random.uniform(0, 0.1)):
+        while not self.over.wait(random.uniform(0, 0.5)):
             [operation] = random.choices(("create", "use", "destroy"), (3, 15, 2)) if self.labels else ["create"]
             if operation == "create":
                 self.labels.append(label := f"key{next(self.numbers)}")
             else:
                 label = random.choice(self.labels[-5:])
-            self.call(client, operation, label)
+            # A node defers an Init that is repeated at once.
+            for _ in range(random.randint(1, 3) if operation == "use" else 1):
+                self.call(client, operation, label)
 
     def call(self, client, operation, label):
         began = time.monotonic_ns()

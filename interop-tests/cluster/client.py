@@ -32,10 +32,17 @@ def key(label):
     return handles[label]
 
 
-def create(label):
+def create(label, usage=p11.CKA_SIGN, mechanism=p11.CKM_GENERIC_SECRET_KEY_GEN):
     handles[label] = session.generateKey(
-        [(p11.CKA_LABEL, label), (p11.CKA_VALUE_LEN, 32), (p11.CKA_TOKEN, True), (p11.CKA_PRIVATE, True), (p11.CKA_SIGN, True)],
-        p11.Mechanism(p11.CKM_GENERIC_SECRET_KEY_GEN))
+        [(p11.CKA_LABEL, label), (p11.CKA_VALUE_LEN, 32), (p11.CKA_TOKEN, True), (p11.CKA_PRIVATE, True), (usage, True)], p11.Mechanism(mechanism))
+
+
+def create_aes(label):
+    create(label, p11.CKA_ENCRYPT, p11.CKM_AES_KEY_GEN)
+
+
+def encrypt(label):
+    session.encrypt(key(label), bytes(32), p11.AES_GCM_Mechanism(b"the same IV.", b"", 128))
 
 
 def use(label, mechanism="CKM_SHA256_HMAC"):
@@ -49,7 +56,7 @@ def destroy(label):
 for line in sys.stdin:
     command, *arguments = line.split()
     try:
-        {"login": login, "create": create, "use": use, "destroy": destroy}[command](*arguments)
+        {"login": login, "create": create, "create-aes": create_aes, "encrypt": encrypt, "use": use, "destroy": destroy}[command](*arguments)
         print("OK", flush=True)
     except p11.PyKCS11Error as error:
         print(p11.CKR.get(error.value, error.value), flush=True)

@@ -36,6 +36,7 @@ class Database(contextlib.ExitStack):
             initdb -N -U owner -A scram-sha-256 --pwfile password --no-locale -E UTF8 {self.primary}
             openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=database -addext subjectAltName=IP:127.0.0.1 \
                 -keyout {self.primary}/server.key -out server.crt
+            echo "synchronous_standby_names = '*'" >>{self.primary}/postgresql.conf
             cp server.crt {self.primary}""")
         self.start(self.primary)
         self.rebuild_standby()
@@ -52,7 +53,7 @@ class Database(contextlib.ExitStack):
         return self.sh(f"psql -XAt -v ON_ERROR_STOP=1 -p {self.primary} postgres", statement)
 
     def start(self, port):
-        self.sh(f"""pg_ctl start -D {port} -l {port}.log -o "-h 127.0.0.1 -p {port} -k '' -c ssl=on -c 'synchronous_standby_names=*'" """)
+        self.sh(f"""pg_ctl start -D {port} -l {port}.log -o "-h 127.0.0.1 -p {port} -k '' -c ssl=on" """)
 
     def stop(self, port):
         self.sh(f"[ ! -e {port}/postmaster.pid ] || pg_ctl stop -D {port} -m immediate")
@@ -62,11 +63,23 @@ class Database(contextlib.ExitStack):
         self.start(self.standby)
         until(lambda: self.sql("SELECT sync_state FROM pg_stat_replication") == "sync")
 
-    def fail_over(self):
+    def promote_standby(self):
         self.stop(self.primary)
         self.primary, self.standby = self.standby, self.primary
         self.sh(f"pg_ctl promote -D {self.primary}")
+
+    def change_password(self):
+        """Of both roles, in the servers and in the nodes' file."""
+        password = secrets.token_hex(16)
+        self.sql(f"ALTER ROLE node PASSWORD '{password}'; ALTER ROLE owner PASSWORD '{password}'")
+        self.password = password
+        self.sh('echo "$PGPASSWORD" >password')
+        self.stop(self.standby)
         self.rebuild_standby()
+
+    def processes(self):
+        servers = [(self.folder / f"{port}/postmaster.pid").read_text().split()[0] for port in self.ports]
+        return [child for server in servers for child in Path(f"/proc/{server}/task/{server}/children").read_text().split()]
 
     def url(self, user="node", ports=None, schema="ferrohsm"):
         hosts = ",".join(f"127.0.0.1:{port}" for port in ports or self.ports)

@@ -21,14 +21,14 @@ def at_once(work, things):
 
 
 class Node:
-    def __init__(self, machine, name, url, proxy=None):
+    def __init__(self, machine, name, url, proxy=None, **environment):
         self.machine, self.proxy = machine, proxy
         folder = machine.home / name
         folder.mkdir(mode=0o700)
         self.socket, self.log = folder / "daemon.sock", folder / "log"
         (folder / "conf").write_text((machine.home / "ferrohsm.conf").read_text()
                                      + f"\nstore = {url}\nnode = {name}\nnode.folder = {folder}/data\nmode = daemon\ndaemon.socket = {self.socket}\n")
-        self.env = machine.env | {"FERROHSM_CONF": str(folder / "conf"), "FERROHSM_STORE": ""}
+        self.env = machine.env | {"FERROHSM_CONF": str(folder / "conf"), "FERROHSM_STORE": ""} | environment
         self.process = None
         machine.callback(self.kill)
         self.start()

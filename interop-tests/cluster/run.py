@@ -4,8 +4,10 @@
 import argparse
 import collections
 import json
+import os
 import random
 import time
+from pathlib import Path
 
 from cryptography.hazmat.primitives import serialization
 
@@ -34,12 +36,16 @@ def stop_nodes():
 def service(number):
     while len(services) <= number:
         with cluster(2)[len(services)].shell():
-            services.append(machine.serve("http"))
+            services.append(machine.serve("http", stderr=machine.enter_context(open(machine.home / "services.log", "a"))))
     return services[number]
 
 
 def api(number, path, body=None, **more):
     return machine.http(token).request("GET" if body is None and not more else "POST", service(number).url + path, json=body, timeout=60, **more)
+
+
+def pending():
+    return [each["id"] for each in api(0, "/api/v1/requests").json()["items"] if each["state"].lower() == "pending"]
 
 
 def approve(number, request):
@@ -94,7 +100,7 @@ def approvals():
     clients = [Client(node) for node in cluster(2) * 2]
     for number in range(options.rounds):
         clients[0].expect("use release CKM_ECDSA", "CKR_FUNCTION_REJECTED")
-        [request] = [each["id"] for each in api(0, "/api/v1/requests").json()["items"] if each["state"].lower() == "pending"]
+        [request] = pending()
         approve(0, request)
         answers = at_once(lambda client: client("use release CKM_ECDSA"), clients)
         assert sorted(answers) == ["CKR_FUNCTION_REJECTED"] * 3 + ["OK"], (number, answers)
@@ -114,7 +120,34 @@ def revocation():
             nodes[1].proxy.flowing.set()
             until(lambda: b("use missing") in ABSENT)
         b.expect(f"use doomed{number}", *ABSENT)
-    return f"{options.rounds} keys refused at once by the other node, one while its connection hung"
+    for number in range(options.rounds):
+        a.expect(f"create busy{number}")
+        b.expect(f"use busy{number}")
+        last_use, destroyed = at_once(lambda work: work(), (lambda: use_until_absent(b, f"busy{number}"),
+                                                            lambda: a.expect(f"destroy busy{number}") or time.monotonic()))
+        assert last_use < destroyed, number
+    return f"{options.rounds} idle and {options.rounds} busy keys refused at once by the other node, one while its connection hung"
+
+
+def use_until_absent(client, label):
+    """When the last successful use began."""
+    last, began = 0, time.monotonic()
+    while (answer := client(f"use {label}")) == "OK":
+        last, began = began, time.monotonic()
+    assert answer in ABSENT, answer
+    return last
+
+
+def nonces():
+    """The limit that docs/cluster.md states."""
+    a, b = (Client(node) for node in cluster(2))
+    a.expect("create-aes counted")
+    for client in a, b:
+        client.expect("encrypt counted")
+        client.expect("encrypt counted", "CKR_MECHANISM_PARAM_INVALID")
+    nodes[1].kill()
+    Client(cluster(2)[1]).expect("encrypt counted", "CKR_MECHANISM_PARAM_INVALID")
+    return "a supplied IV is accepted once on each node, and not again after a restart"
 
 
 def http():
@@ -160,8 +193,84 @@ def outage():
     return f"refused for {options.outage} s; the same session signed {pause:.1f} s after the server was back"
 
 
+def clock():
+    offset = machine.home / "offset"
+    offset.write_text("+0")
+    node = Node(machine, "drifting", database.url(), LD_PRELOAD=str(next(Path("/usr/lib").glob("*/faketime/libfaketimeMT.so.1"))),
+                FAKETIME_TIMESTAMP_FILE=str(offset), FAKETIME_CACHE_DURATION="1", FAKETIME_DONT_FAKE_MONOTONIC="1", FAKETIME_FORCE_MONOTONIC_FIX="0")
+    wrong, right = Client(node), Client(cluster(1)[0])
+    wrong.expect("create timed")
+    for shift, words in ("+1h", "3600 s ahead of"), ("-1h", "3600 s behind"):
+        right.expect("use release CKM_ECDSA", "CKR_FUNCTION_REJECTED")
+        for request in pending():
+            approve(0, request)
+        offset.write_text(shift)
+        until(lambda: wrong("use timed") == "CKR_DEVICE_ERROR", 60)
+        wrong.expect("create untimely", "CKR_DEVICE_ERROR")
+        wrong.expect("use release CKM_ECDSA", "CKR_DEVICE_ERROR")
+        with node.shell():
+            refused("ferrohsm doctor", words)
+        right.expect("use release CKM_ECDSA")
+        offset.write_text("+0")
+        until(lambda: wrong("use timed") == "OK", 60)
+    node.kill()
+    return "a node an hour ahead or behind refused, doctor said why, approvals held on the other node, and the session resumed"
+
+
+def connected():
+    return {each.split()[0] for each in json.loads(machine.sh("ferrohsm store status --json"))["nodes"]}
+
+
+def replacement():
+    """Follows docs/runbooks/lost-node.md for a node that somebody else has, and that is still running."""
+    survivor = Client(cluster(1)[0])
+    machine.sh(f"cp {database.folder}/password old.password")
+    lost = Node(machine, "lost", database.url().replace(f"{database.folder}/password", f"{machine.home}/old.password"))
+    client = Client(lost)
+    client.expect("create inherited")
+    client.expect("use inherited")
+    assert "lost" in connected()
+    database.change_password()
+    database.sql("SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE application_name LIKE 'ferrohsm lost %'")
+    client.expect("use inherited", "CKR_DEVICE_ERROR")
+    assert "lost" not in connected()
+    lost.kill()
+    nodes[0].proxy.cut()
+    survivor.expect("use inherited")
+
+    machine.sh("install -D -m 600 .config/ferrohsm/seal.key elsewhere/.config/ferrohsm/seal.key")
+    new = Node(machine, "new", database.url(), HOME=f"{machine.home}/elsewhere")
+    with new.shell():
+        machine.sh("ferrohsm doctor")
+    Client(new).expect("use inherited")
+    new.kill()
+    return "the lost node is locked out, another took the new password without a restart, and a new one needed only the seal key"
+
+
 def failover():
-    return Load(cluster(2)).during(lambda: database.fail_over() or "the primary crashed under load")
+    """Follows the first part of docs/runbooks/lost-database.md."""
+    def lose_primary():
+        database.promote_standby()
+        refused("ferrohsm store status", "synchronous standby")
+        database.rebuild_standby()
+        return "the primary crashed under load"
+    return Load(cluster(2)).during(lose_primary)
+
+
+def alone():
+    """The same runbook for an operator who cannot wait for a standby."""
+    client = Client(cluster(1)[0])
+    client.expect("create urgent")
+    database.promote_standby()
+    database.sql("ALTER SYSTEM SET synchronous_standby_names = ''; SELECT pg_reload_conf()")
+    client.expect("use urgent", "CKR_DEVICE_ERROR")
+    single = Node(machine, "single", database.url(ports=[database.primary]) + "&standby=none")
+    Client(single).expect("destroy urgent")
+    single.kill()
+    database.sql("ALTER SYSTEM RESET synchronous_standby_names; SELECT pg_reload_conf()")
+    database.rebuild_standby()
+    until(lambda: client("use urgent") in ABSENT, 60)
+    return "a server without a standby served only the node with standby=none"
 
 
 def chaos():
@@ -182,14 +291,23 @@ def loss():
     nodes[0].proxy.flowing.set()
     until(lambda: client.expect("use kept", "CKR_DEVICE_ERROR") or database.sql("SELECT lost FROM ferrohsm.state") == "t")
     stop_nodes()
-    refused("ferrohsm token list", "has lost commits")
-    machine.sh('ferrohsm backup create salvage.backup --store "$FERROHSM_STORE&accept-loss=true"')
-    machine.env["FERROHSM_STORE"] = database.url("owner", schema="restored")
-    machine.sh("ferrohsm backup restore salvage.backup; ferrohsm key show kept --pin env:PIN")
+    refused("ferrohsm store status", "has lost commits")
+    salvage = "FERROHSM_STORE= ferrohsm {} --config salvage.conf"
+    machine.sh('{ cat ferrohsm.conf; echo "store = $FERROHSM_STORE&accept-loss=true"; } >salvage.conf')
+    refused(salvage.format("key show kept --pin env:PIN"), "can only be backed up")
+    machine.sh(salvage.format("backup create salvage.backup") + "; rm salvage.conf")
+    machine.sh(f"ferrohsm store migrate --grant node --store '{database.url('owner', schema='restored')}'")
+    machine.env["FERROHSM_STORE"] = database.url(schema="restored")
+    machine.sh("ferrohsm backup restore salvage.backup; ferrohsm doctor")
+    node = Node(machine, "restored", machine.env["FERROHSM_STORE"])
+    client = Client(node)
+    client.expect("use kept")
+    client.expect("use lost", *ABSENT)
+    node.kill()
     return "noticed, refused, and restored with a new log"
 
 
-CHECKS = {check.__name__: check for check in (refusals, pins, approvals, revocation, http, outage, failover, chaos, loss)}
+CHECKS = {check.__name__: check for check in (refusals, pins, approvals, revocation, nonces, http, outage, clock, replacement, failover, alone, chaos, loss)}
 parser = argparse.ArgumentParser(description=__doc__)
 parser.add_argument("--seconds", type=int, default=600, help="of random faults")
 parser.add_argument("--outage", type=int, default=60, help="seconds for which the database is away")
@@ -199,6 +317,8 @@ options = parser.parse_args()
 if not set(options.checks) <= set(CHECKS):
     parser.error("the checks are " + ", ".join(CHECKS))
 
+# These JVMs are mostly idle or soon killed, so optimising their code would only waste time.
+os.environ.setdefault("FERROHSM_JAVA_OPTIONS", "-XX:TieredStopAtLevel=1")
 with Database() as database, Machine() as machine:
     database.create()
     token = machine.client("load", EVERYTHING + " --issuers login")

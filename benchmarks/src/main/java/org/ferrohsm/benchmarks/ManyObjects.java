@@ -52,7 +52,7 @@ public final class ManyObjects {
     }
 
     private static byte[] id(int number) {
-        return "object-%08d".formatted(number).getBytes(StandardCharsets.US_ASCII);
+        return ("object-" + Integer.toString(100_000_000 + number).substring(1)).getBytes(StandardCharsets.US_ASCII);
     }
 
     private static Template byId(int number) {
@@ -106,21 +106,24 @@ public final class ManyObjects {
             find(token, count / 2);
             print("the first search after the login", System.nanoTime() - start, MILLIS, "ms");
             Random random = new Random(1);
-            for (int pass = 0; pass < 2; pass++) {
+            for (int pass = 0; pass < 4; pass++) {
                 each(token.hsm, "a search by CKA_ID", () -> find(token, random.nextInt(count)));
-                each(token.hsm, "a search and an attribute of what it finds", () -> {
-                    long found = find(token, random.nextInt(count));
-                    token.hsm.objects().read(token.session, found, Cka.CKA_LABEL);
-                });
             }
+            each(
+                    token.hsm,
+                    "a search and an attribute of what it finds",
+                    () -> token.hsm.objects().read(token.session, find(token, random.nextInt(count)), Cka.CKA_LABEL));
             memory("memory of the process at most");
             start = System.nanoTime();
             int listed = token.hsm.objects().search(token.session, Template.EMPTY).length;
-            print("a search for all " + listed, System.nanoTime() - start, MILLIS, "ms");
-            memory("memory of the process at most, then");
+            print("a search for all", System.nanoTime() - start, MILLIS, "ms");
+
             start = System.nanoTime();
             long verified = token.hsm.health().tokens().get(0).objects();
-            print("verifying all " + verified, System.nanoTime() - start, MILLIS, "ms");
+            if (verified != count + 1) {
+                throw new IllegalStateException("Verified " + verified + " objects, and found " + listed);
+            }
+            print("verifying all", System.nanoTime() - start, MILLIS, "ms");
             start = System.nanoTime();
             UUID id = token.session.access().token();
             token.hsm.store().read(tx -> {
@@ -128,6 +131,7 @@ public final class ManyObjects {
                 return true;
             });
             print("    with a query for each, estimated", (System.nanoTime() - start) / BATCH * verified, MILLIS, "ms");
+            memory("memory of the process at most, then");
         }
     }
 
@@ -136,13 +140,18 @@ public final class ManyObjects {
         ThreadMXBean threads = ManagementFactory.getThreadMXBean();
         long start = System.nanoTime();
         long processor = threads.getCurrentThreadCpuTime();
+        long[] times = new long[QUESTIONS];
         for (int i = 0; i < QUESTIONS; i++) {
+            long began = System.nanoTime();
             hsm.beginCall();
             question.run();
             hsm.endCall();
+            times[i] = System.nanoTime() - began;
         }
         long busy = threads.getCurrentThreadCpuTime() - processor;
         print(what, (System.nanoTime() - start) / QUESTIONS, MICROS, "us");
+        Arrays.sort(times);
+        print(what + ", median", times[QUESTIONS / 2], MICROS, "us");
         print("    its processor time", busy / QUESTIONS, MICROS, "us");
     }
 
@@ -150,8 +159,8 @@ public final class ManyObjects {
         return token.hsm.objects().search(token.session, byId(number))[0];
     }
 
-    private static void print(String what, long nanos, double unit, String name) {
-        System.out.printf(Locale.ROOT, "%-48s %,12.2f %s%n", what, nanos / unit, name);
+    private static void print(String what, long value, double unit, String name) {
+        System.out.printf(Locale.ROOT, "%-48s %,12.2f %s%n", what, value / unit, name);
     }
 
     private static void memory(String what) throws IOException {
@@ -159,6 +168,6 @@ public final class ManyObjects {
                 .filter(text -> text.startsWith("VmHWM:"))
                 .findFirst()
                 .orElseThrow();
-        System.out.printf(Locale.ROOT, "%-48s %s%n", what, line.replaceAll("\\s+", " "));
+        print(what, Long.parseLong(line.replaceAll("\\D", "")), 1024, "MiB");
     }
 }
