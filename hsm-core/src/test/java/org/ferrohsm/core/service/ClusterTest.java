@@ -110,11 +110,16 @@ class ClusterTest {
     }
 
     @Test
-    void a_repeated_init_can_be_cancelled() {
+    void a_repeated_init_counts_as_an_active_operation_until_it_is_cancelled() {
         long key = key("cancelled", "")[1];
         Session session = far.open(token.slot);
         signInTwoCalls(session, key);
         assertEquals("OK", signInit(session, key));
+        assertEquals("STATE_UNSAVEABLE", call(() -> far.hsm.states().save(session, 64)));
+        assertEquals(
+                "OPERATION_NOT_INITIALIZED",
+                call(() ->
+                        far.hsm.sessions().login(session, Cku.CKU_CONTEXT_SPECIFIC, HsmFixture.pin(HsmFixture.PIN))));
         far.hsm.crypto().cancel(session, OperationKind.SIGN);
         assertEquals("OPERATION_NOT_INITIALIZED", finish(session));
     }
