@@ -158,7 +158,7 @@ nonces: | deps  ## has 8 processes protect TEXTS messages each (10,000) with one
 		-Dferrohsm.nonces=$(or $(TEXTS),10000)
 
 .PHONY: seals
-seals: dist  ## tests seals against emulators of the clouds, swtpm and SoftHSM2; ONLY=tpm selects by name
+seals: dist  ## tests seals against emulators of the clouds, swtpm and SoftHSM2, and rotates root keys; ONLY=tpm selects by name
 	@.ci/provision.sh seals
 	@interop-tests/seals/run.sh $(ONLY)
 

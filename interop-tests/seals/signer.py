@@ -45,7 +45,8 @@ while not stopped.wait(0.01):
     started = time.monotonic()
     digest = os.urandom(32)
     assert session.verify(public, digest, session.sign(private, digest, ecdsa), ecdsa)
-    slowest = max(slowest, time.monotonic() - started)
+    # The first one also loads the engine.
+    slowest = max(slowest, time.monotonic() - started) if count else 0
     count += 1
     if count % 20 == 0:
         session.destroyObject(store("passing"))
