@@ -44,7 +44,7 @@ def draw(counts, results, file):
         axes.grid(alpha=0.25)
         for axis in axes.xaxis, axes.yaxis:
             axis.set_major_formatter("{x:,.0f}")
-    figure.axes[2].legend(loc="center left")
+    figure.axes[2].legend(loc="lower right")
     figure.savefig(file, metadata={"Date": None})
 
 
