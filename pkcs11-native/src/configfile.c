@@ -16,7 +16,7 @@ static const char *const others[] = {
     "daemon.officers", "daemon.require-login", "daemon.user.connections", "daemon.user.memory-mib", "daemon.user.storage-mib",
     "daemon.user.records-per-day", "seal.allow",
     "daemon.connections", "daemon.idle-seconds", "daemon.linger-seconds",
-    "serve.listen", "serve.listen-mtls", "serve.url", "serve.rate", "serve.connections", "serve.concurrency",
+    "serve.listen", "serve.listen-mtls", "serve.listen-socket", "serve.url", "serve.rate", "serve.connections", "serve.concurrency",
     "serve.timeout", "serve.otlp", "serve.kms.key"};
 
 static const char *const paths[] = {

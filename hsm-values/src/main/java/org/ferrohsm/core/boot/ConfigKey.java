@@ -144,6 +144,10 @@ public enum ConfigKey {
             "https://127.0.0.1:8443",
             "Where the HTTP service accepts API tokens and serves its pages. http:// works on loopback addresses only."),
     SERVE_LISTEN_MTLS("serve.listen-mtls", "", "A second https:// address, for programs with client certificates."),
+    SERVE_LISTEN_SOCKET(
+            "serve.listen-socket",
+            "",
+            "A Unix socket on which the service also answers, in plain HTTP. Callers need a credential as usual."),
     SERVE_URL(
             "serve.url",
             "",

@@ -155,7 +155,11 @@ final class Service implements AutoCloseable {
 
     void start() throws IOException {
         refresh();
-        server.start(dispatcher::answer);
+        if (settings.listenSocket().isPresent()) {
+            server.startWithSocket(settings.listenSocket().get(), dispatcher::answer);
+        } else {
+            server.start(dispatcher::answer);
+        }
         kms = settings.kmsSocket().isPresent() ? startKms(settings, service, log) : null;
     }
 

@@ -17,6 +17,7 @@ import org.ferrohsm.rest.tls.AcmeServer;
 record Settings(
         URI listen,
         Optional<URI> listenMtls,
+        Optional<Path> listenSocket,
         Optional<URI> url,
         Path folder,
         int rate,
@@ -35,6 +36,7 @@ record Settings(
         return new Settings(
                 listener(config, ConfigKey.SERVE_LISTEN).orElseThrow(() -> malformed(config, ConfigKey.SERVE_LISTEN)),
                 mtls,
+                path(config, ConfigKey.SERVE_LISTEN_SOCKET),
                 address(config, ConfigKey.SERVE_URL),
                 config.path(ConfigKey.SERVE_FOLDER),
                 number(config, ConfigKey.SERVE_RATE),
@@ -42,8 +44,7 @@ record Settings(
                 number(config, ConfigKey.SERVE_CONCURRENCY),
                 Duration.ofSeconds(number(config, ConfigKey.SERVE_TIMEOUT)),
                 address(config, ConfigKey.SERVE_OTLP),
-                Optional.of(config.path(ConfigKey.SERVE_KMS_SOCKET))
-                        .filter(path -> !path.toString().isEmpty()),
+                path(config, ConfigKey.SERVE_KMS_SOCKET),
                 config.value(ConfigKey.SERVE_KMS_KEY),
                 config.value(ConfigKey.SERVE_ACME).isEmpty() ? Optional.empty() : Optional.of(acme(config)));
     }
@@ -65,8 +66,7 @@ record Settings(
                         .filter(listen -> !isSecure(listen) && listen.getPort() > 0)
                         .orElseThrow(
                                 () -> config.wrong(ConfigKey.SERVE_ACME_LISTEN, "must look like http://HOST:PORT")),
-                Optional.of(config.path(ConfigKey.SERVE_ACME_CA))
-                        .filter(path -> !path.toString().isEmpty()));
+                path(config, ConfigKey.SERVE_ACME_CA));
     }
 
     static boolean isSecure(URI address) {
@@ -117,6 +117,10 @@ record Settings(
         } catch (URISyntaxException e) {
             throw malformed(config, key);
         }
+    }
+
+    private static Optional<Path> path(ConfigValues config, ConfigKey key) {
+        return Optional.of(config.path(key)).filter(path -> !path.toString().isEmpty());
     }
 
     private static HsmException malformed(ConfigValues config, ConfigKey key) {

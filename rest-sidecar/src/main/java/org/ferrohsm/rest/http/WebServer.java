@@ -20,6 +20,7 @@ import java.util.function.IntPredicate;
 import javax.net.ssl.SSLContext;
 import org.eclipse.jetty.http2.server.HTTP2CServerConnectionFactory;
 import org.eclipse.jetty.io.Connection;
+import org.eclipse.jetty.server.ConnectionFactory;
 import org.eclipse.jetty.server.Handler;
 import org.eclipse.jetty.server.HttpConfiguration;
 import org.eclipse.jetty.server.HttpConnectionFactory;
@@ -38,7 +39,7 @@ import org.eclipse.jetty.util.ssl.SslContextFactory;
 import org.eclipse.jetty.util.thread.QueuedThreadPool;
 import org.jspecify.annotations.Nullable;
 
-/** Listens for HTTP/1.1, with or without TLS, or for gRPC on a Unix socket. */
+/** Listens for HTTP/1.1, with or without TLS, or for gRPC. */
 public final class WebServer implements AutoCloseable {
     private static final int SPARE_THREADS = 32;
     private static final int MAX_HEADERS = 16 * 1024;
@@ -74,16 +75,7 @@ public final class WebServer implements AutoCloseable {
 
     /** Binds an address, with plain HTTP if {@code tls} is null, and returns the port. */
     public int listen(URI address, @Nullable SSLContext tls, boolean clientCertificates) throws IOException {
-        HttpConfiguration config = new HttpConfiguration();
-        config.setSendServerVersion(false);
-        config.setRequestHeaderSize(MAX_HEADERS);
-        // The cache would keep credentials, and match them regardless of case.
-        config.setHeaderCacheSize(0);
-        if (tls != null) {
-            config.addCustomizer(new SecureRequestCustomizer(false));
-        }
-        HttpConnectionFactory http = new HttpConnectionFactory(config);
-        http.addBean(waiting);
+        HttpConnectionFactory http = http(tls != null);
         ServerConnector connector = tls == null
                 ? new ServerConnector(server, 1, -1, http)
                 : new ServerConnector(
@@ -106,6 +98,20 @@ public final class WebServer implements AutoCloseable {
         }
         server.addConnector(connector);
         return connector.getLocalPort();
+    }
+
+    private HttpConnectionFactory http(boolean secure) {
+        HttpConfiguration config = new HttpConfiguration();
+        config.setSendServerVersion(false);
+        config.setRequestHeaderSize(MAX_HEADERS);
+        // The cache would keep credentials, and match them regardless of case.
+        config.setHeaderCacheSize(0);
+        if (secure) {
+            config.addCustomizer(new SecureRequestCustomizer(false));
+        }
+        HttpConnectionFactory http = new HttpConnectionFactory(config);
+        http.addBean(waiting);
+        return http;
     }
 
     private SslContextFactory.Server secure(SSLContext tls, boolean clientCertificates) {
@@ -171,21 +177,30 @@ public final class WebServer implements AutoCloseable {
 
     /** Serves HTTP/2 on a socket that only this user and root can use. */
     public void startGrpc(Path socket, Function<Exchange, Reply> application) throws IOException {
+        startOn(socket, new HTTP2CServerConnectionFactory(new HttpConfiguration()), "rw-------", application);
+    }
+
+    /** Also serves plain HTTP on a socket. Like a loopback port, it is open to all local users. */
+    public void startWithSocket(Path socket, Function<Exchange, Reply> application) throws IOException {
+        startOn(socket, http(false), "rw-rw-rw-", application);
+    }
+
+    private void startOn(Path socket, ConnectionFactory protocol, String mode, Function<Exchange, Reply> application)
+            throws IOException {
         if (isAbandoned(socket)) {
             Files.delete(socket);
         }
         if (Files.exists(socket)) {
-            throw new IOException(socket + " is in use: choose another serve.kms.socket");
+            throw new IOException(socket + " is in use: choose another path for the socket");
         }
-        UnixDomainServerConnector connector =
-                new UnixDomainServerConnector(server, new HTTP2CServerConnectionFactory(new HttpConfiguration()));
+        UnixDomainServerConnector connector = new UnixDomainServerConnector(server, protocol);
         // Bound in a private folder first, because its mode depends on the umask.
         Path hidden = privateFolderBeside(socket).resolve("s");
         connector.setUnixDomainPath(hidden);
         connector.setShutdownIdleTimeout(IDLE_AT_SHUTDOWN_MILLIS);
         server.addConnector(connector);
         start(application);
-        Files.move(Files.setPosixFilePermissions(hidden, PosixFilePermissions.fromString("rw-------")), socket);
+        Files.move(Files.setPosixFilePermissions(hidden, PosixFilePermissions.fromString(mode)), socket);
         Files.delete(hidden.resolveSibling(""));
         connector.setUnixDomainPath(socket);
     }
