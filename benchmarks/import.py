@@ -4,6 +4,7 @@
 """import.py DIST KEYS: times `ferrohsm import softhsm` against one C_CreateObject for each key, as generic migration tools do it."""
 import json
 import os
+import shutil
 import subprocess
 import sys
 import tempfile
@@ -21,19 +22,19 @@ def run(line):
     return subprocess.run(line.split(), stdout=subprocess.PIPE, timeout=3600, check=True).stdout
 
 
-def create_keys(module):
+def create_keys(module, numbers):
     library = p11.PyKCS11Lib()
     library.load(module)
     session = library.openSession(library.getSlotList(tokenPresent=True)[0], p11.CKF_RW_SESSION)
     session.login(PIN)
-    for i in range(KEYS):
+    for i in numbers:
         session.createObject([
             (p11.CKA_CLASS, p11.CKO_SECRET_KEY), (p11.CKA_KEY_TYPE, p11.CKK_AES), (p11.CKA_TOKEN, True), (p11.CKA_PRIVATE, True),
             (p11.CKA_LABEL, f"key-{i}"), (p11.CKA_ID, i.to_bytes(4, "big")), (p11.CKA_VALUE, os.urandom(32))])
 
 
-def one_by_one(module):
-    process = Process(target=create_keys, args=(module,), daemon=True)
+def one_by_one(module, numbers):
+    process = Process(target=create_keys, args=(module, numbers), daemon=True)
     process.start()
     process.join(3600)
     assert process.exitcode == 0
@@ -56,13 +57,25 @@ def timed(work, *arguments):
     return time.monotonic() - start, sum(os.times()[2:4]) - used
 
 
+def fill_softhsm():
+    """SoftHSM2 rewrites a file for each attribute and slows down as it fills, so it works in memory, on a few keys at a time."""
+    with tempfile.TemporaryDirectory(dir="/dev/shm") as memory:
+        Path("softhsm.conf").write_text(f"directories.tokendir = {memory}\n")
+        run(f"softhsm2-util --init-token --free --label work --so-pin {PIN} --pin {PIN}")
+        token = next(Path(memory).iterdir())
+        shutil.copytree(token, "tokens")
+        for first in range(0, KEYS, 100):
+            one_by_one("/usr/lib/softhsm/libsofthsm2.so", range(KEYS)[first:first + 100])
+            for file in token.glob("*-*.object"):
+                shutil.move(file, "tokens")
+                file.with_suffix(".lock").unlink(missing_ok=True)
+
+
 def main():
-    os.mkdir("tokens")
-    Path("softhsm.conf").write_text(f"directories.tokendir = {os.getcwd()}/tokens\n")
-    run(f"softhsm2-util --init-token --free --label work --so-pin {PIN} --pin {PIN}")
-    times = {"C_CreateObject, into SoftHSM2": timed(one_by_one, "/usr/lib/softhsm/libsofthsm2.so")}
+    fill_softhsm()
+    times = {}
     new_store("single")
-    times["C_CreateObject, into FerroHSM"] = timed(one_by_one, str(DIST / "lib/libferrohsm-pkcs11.so"))
+    times["C_CreateObject, into FerroHSM"] = timed(one_by_one, str(DIST / "lib/libferrohsm-pkcs11.so"), range(KEYS))
     new_store("import")
     ours = times["`ferrohsm import softhsm`"] = timed(import_all)
     print(f"| {KEYS:,} AES keys | elapsed | the import takes | processor time | the import takes |\n|---|---|---|---|---|")
