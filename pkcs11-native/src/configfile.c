@@ -16,12 +16,12 @@ static const char *const others[] = {
     "daemon.officers", "daemon.require-login", "daemon.user.connections", "daemon.user.memory-mib", "daemon.user.storage-mib",
     "daemon.user.records-per-day", "seal.allow",
     "daemon.connections", "daemon.idle-seconds", "daemon.linger-seconds",
-    "serve.listen", "serve.listen-mtls", "serve.listen-socket", "serve.url", "serve.rate", "serve.connections", "serve.concurrency",
-    "serve.timeout", "serve.otlp", "serve.kms.key"};
+    "serve.listen", "serve.listen-mtls", "serve.url", "serve.rate", "serve.connections", "serve.concurrency",
+    "serve.timeout", "serve.otlp", "serve.kms.key", "serve.acme", "serve.acme.listen"};
 
 static const char *const paths[] = {
     "seal.key.file", "seal.folder", "seal.credentials.folder", "audit.key.folder", "audit.anchor.folder", "audit.anchor.s3.key.file",
-    "node.folder", "serve.folder", "serve.kms.socket"};
+    "node.folder", "serve.folder", "serve.kms.socket", "serve.listen-socket", "serve.acme.ca"};
 
 /* Independent of the host's locale: isspace() could match one byte of a multibyte character. */
 static bool is_blank(char character)

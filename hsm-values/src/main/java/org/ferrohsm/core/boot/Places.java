@@ -32,6 +32,7 @@ final class Places {
             ConfigKey.DAEMON_SOCKET,
             ConfigKey.SERVE_FOLDER,
             ConfigKey.SERVE_LISTEN_SOCKET,
+            ConfigKey.SERVE_ACME_CA,
             ConfigKey.SERVE_KMS_SOCKET);
     private static final String SQLITE = "sqlite:";
     private static final Pattern ANCHOR_IN_FILE = Pattern.compile("((?:file|git):)(.+)");
