@@ -21,7 +21,9 @@ public final class MemoryStore implements TokenStore {
     @Override
     public long revision() {
         refuseIfClosed();
-        return committed.revision();
+        return transaction.current() instanceof MemoryReader reader && !(reader instanceof MemoryWriter)
+                ? reader.snapshot().revision()
+                : committed.revision();
     }
 
     @Override

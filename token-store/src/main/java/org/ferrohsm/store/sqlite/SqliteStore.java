@@ -109,6 +109,9 @@ public final class SqliteStore implements TokenStore {
     @Override
     public long revision() {
         refuseIfClosed();
+        if (transaction.current() instanceof SqliteReader snapshot && !(snapshot instanceof SqliteWriter)) {
+            return storedRevision(snapshot.session());
+        }
         long revision = bell.revision();
         return revision == RevisionBell.IN_DOUBT ? askRevision() : revision;
     }
@@ -246,7 +249,7 @@ public final class SqliteStore implements TokenStore {
         Session session = askers.borrow();
         boolean usable = false;
         try {
-            long revision = session.value("SELECT revision FROM state", row -> row.getLong(1));
+            long revision = storedRevision(session);
             usable = true;
             return revision;
         } finally {
@@ -256,6 +259,10 @@ public final class SqliteStore implements TokenStore {
                 askers.throwAway(session);
             }
         }
+    }
+
+    private static long storedRevision(Session session) {
+        return session.value("SELECT revision FROM state", row -> row.getLong(1));
     }
 
     private void refuseIfClosed() {

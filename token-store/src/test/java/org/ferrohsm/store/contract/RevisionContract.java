@@ -6,6 +6,7 @@ import static org.ferrohsm.store.contract.Samples.bytes;
 import static org.ferrohsm.store.contract.Samples.object;
 import static org.ferrohsm.store.contract.Samples.token;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -18,6 +19,7 @@ import org.ferrohsm.store.api.Scopes;
 import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.StoreWriter;
 import org.ferrohsm.store.api.TokenRow;
+import org.ferrohsm.store.fixture.Background;
 import org.junit.jupiter.api.Test;
 
 /** The number that tells of commits. */
@@ -92,5 +94,20 @@ public interface RevisionContract extends StoreFixture {
             writer.insertToken(token(1));
             assertEquals(before, store().revision());
         });
+    }
+
+    @Test
+    default void an_old_snapshot_is_never_given_the_revision_of_a_later_commit() {
+        long inside = store().read(reader -> {
+            reader.tokens();
+            new Background<>(() -> {
+                        change(writer -> writer.insertToken(token(1)));
+                        return true;
+                    })
+                    .get();
+            return store().revision();
+        });
+
+        assertNotEquals(inside, store().revision());
     }
 }

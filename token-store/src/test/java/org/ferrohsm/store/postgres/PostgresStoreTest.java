@@ -77,16 +77,6 @@ class PostgresStoreTest extends OnPostgres implements StoreContract {
     }
 
     @Test
-    void an_old_snapshot_is_never_given_the_revision_of_a_later_commit() {
-        long inside = store.read(reader -> {
-            reader.tokens();
-            put(second(), "later");
-            return store.revision();
-        });
-        assertNotEquals(inside, store.revision());
-    }
-
-    @Test
     void threads_that_arrive_during_a_query_share_the_next_one() {
         AtomicInteger runs = new AtomicInteger();
         Semaphore answers = new Semaphore(0);
