@@ -79,6 +79,7 @@ seals /usr/lib/python3*/ensurepip python3-venv
 service curl           curl
 service chromium       chromium
 service wrk            wrk
+service pebble         pebble
 service softhsm2-util  softhsm2
 service /usr/lib/python3*/ensurepip python3-venv
 plot  /usr/lib/python3/dist-packages/matplotlib python3-matplotlib
