@@ -54,7 +54,7 @@ def part(data, value, keep):
 def armoured(path, what, *versions):
     """The bytes and the fields in a file that `ferrohsm approval export` or `sign` has written."""
     match = re.fullmatch("ferrohsm-approval-" + what + " 1 [0-9a-f-]{36}\n([A-Za-z0-9+/]+={0,2})\n", open(path).read())
-    if not match:
+    if not match or len(match[1]) % 4:
         raise NotCanonical("no " + what)
     data = base64.b64decode(match[1])
     return data, fields(data, *versions)

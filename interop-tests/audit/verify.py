@@ -49,9 +49,10 @@ def genuine(text, keys):
     head, signed = CHECKPOINT.fullmatch(body + "\n"), False
     for line in lines.split("\n")[:-1] if head and text.endswith("\n") else ():
         match = re.fullmatch("\u2014 ([^\\s+]+) ([A-Za-z0-9+/]+={0,2})", line)
-        if not match:
+        content = base64.b64decode(match[2]) if match and len(match[2]) % 4 == 0 else b""
+        if len(content) <= 4 or base64.b64encode(content).decode() != match[2]:
             return None
-        content, size, root = base64.b64decode(match[2]), int(head[2]), base64.b64decode(head[3])
+        size, root = int(head[2]), base64.b64decode(head[3])
         for key in keys:
             if match[1] == key.name and content[:4] == key.id and key.is_checkable():
                 if not key.verifies(head[0], head[1], size, root, content[4:]):

@@ -17,6 +17,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.stream.IntStream;
 import org.ferrohsm.core.audit.AuditAction;
 import org.ferrohsm.core.audit.AuditEvent;
 import org.ferrohsm.core.audit.AuditRecord;
@@ -70,11 +71,11 @@ class SecondVerifierTest {
         return longer;
     }
 
-    private static String withMac(String line, String mac) {
-        return line.substring(0, line.lastIndexOf(' ') + 1) + mac;
+    private static String withLastField(String line, String field) {
+        return line.substring(0, line.lastIndexOf(' ') + 1) + field;
     }
 
-    private static String mac(String line) {
+    private static String lastField(String line) {
         return line.substring(line.lastIndexOf(' ') + 1);
     }
 
@@ -97,8 +98,10 @@ class SecondVerifierTest {
         cases.put("SPLICED " + BAD, log.with(BAD_LINE, other.lines().get(BAD_LINE)));
         cases.put("CHECKPOINT_INVALID", log.with(1, other.lines().get(1)));
         cases.put("DUPLICATE " + BAD, log.with(BAD_LINE, lines.get(BAD_LINE - 1)));
-        cases.put("MAC_MISSING " + BAD, log.with(BAD_LINE, withMac(lines.get(BAD_LINE), "")));
-        cases.put("MAC_INVALID " + BAD, log.with(BAD_LINE, withMac(lines.get(BAD_LINE), mac(lines.get(BAD_LINE + 1)))));
+        cases.put("MAC_MISSING " + BAD, log.with(BAD_LINE, withLastField(lines.get(BAD_LINE), "")));
+        cases.put(
+                "MAC_INVALID " + BAD,
+                log.with(BAD_LINE, withLastField(lines.get(BAD_LINE), lastField(lines.get(BAD_LINE + 1)))));
         cases.put("NOT_CANONICAL " + BAD, log.with(BAD_LINE, "rubbish"));
         List<String> swapped = new ArrayList<>(lines);
         Collections.swap(swapped, BAD_LINE, BAD_LINE + 5);
@@ -110,8 +113,8 @@ class SecondVerifierTest {
         cases.put("INSERTED " + BAD, log.inserted(BAD_LINE, forged));
         List<String> rekeyed = new ArrayList<>(lines.subList(0, ExportedLog.FIRST));
         for (int seq = 0; seq < count; seq++) {
-            rekeyed.add(withMac(
-                    lines.get(ExportedLog.FIRST + seq), mac(other.lines().get(ExportedLog.FIRST))));
+            rekeyed.add(withLastField(
+                    lines.get(ExportedLog.FIRST + seq), lastField(other.lines().get(ExportedLog.FIRST))));
         }
         rekeyed.add(lines.get(head));
         cases.put("GENESIS_REKEYED 0", rekeyed);
@@ -202,6 +205,24 @@ class SecondVerifierTest {
         }
         List<String> verdicts = verdicts(log, exports, true, List.of());
         assertTrue(Collections.frequency(verdicts, "OK") < 10, verdicts.toString());
+    }
+
+    @Test
+    void they_agree_that_a_checkpoint_with_malformed_base64_is_invalid() throws Exception {
+        ExportedLog log = export("one", 30);
+        int line = IntStream.range(0, log.lines().size())
+                .filter(i -> log.lines().get(i).startsWith("checkpoint "))
+                .findFirst()
+                .orElseThrow();
+        String stored = log.lines().get(line);
+        List<List<String>> exports = new ArrayList<>();
+        for (int fromEnd = 6; fromEnd < 10; fromEnd++) {
+            byte[] note = Base64.getDecoder().decode(lastField(stored));
+            note[note.length - fromEnd] = '\n';
+            exports.add(log.with(line, withLastField(stored, Base64.getEncoder().encodeToString(note))));
+        }
+
+        assertEquals(Collections.nCopies(4, "CHECKPOINT_INVALID"), verdicts(log, exports, true, List.of()));
     }
 
     @Test
