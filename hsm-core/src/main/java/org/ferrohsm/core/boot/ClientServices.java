@@ -19,6 +19,7 @@ import org.ferrohsm.core.issuer.Issuers;
 import org.ferrohsm.core.issuer.JwtSigner;
 import org.ferrohsm.core.issuer.JwtVerifier;
 import org.ferrohsm.core.keyring.DeletionGuard;
+import org.ferrohsm.core.keyring.EncryptionCounts;
 import org.ferrohsm.core.keyring.KeyCertificates;
 import org.ferrohsm.core.keyring.KeyEdits;
 import org.ferrohsm.core.keyring.KeyRings;
@@ -69,20 +70,22 @@ public record ClientServices(
                 runtime.objects(),
                 runtime.keys(),
                 runtime.governance(),
-                new KeyEdits(runtime.objects(), gate, governance, runtime.auditLog()),
+                new KeyEdits(runtime.objects(), gate, governance),
                 deletion);
+        KeyRings rings = new KeyRings(
+                runtime.keys(),
+                runtime.objects(),
+                new ClientChanges(runtime.lifecycle()),
+                new VersionReceipts(runtime.auditLog(), clock, random));
         return new ClientServices(
                 new Clients(registry, clock, random),
                 new ClientLogins(registry, slots, runtime.sessions(), gate, runtime.auditLog(), clock, random),
-                new KeyRings(
-                        runtime.keys(),
-                        runtime.objects(),
-                        new ClientChanges(runtime.lifecycle()),
-                        new VersionReceipts(runtime.auditLog(), clock, random)),
+                rings,
                 new KeySearch(new ObjectSealer(random), runtime.objects()),
                 certificates,
                 deletion,
-                new RingCalls(uses, runtime.governance(), runtime.auditLog(), clock, random),
+                new RingCalls(
+                        uses, new EncryptionCounts(rings), runtime.governance(), runtime.auditLog(), clock, random),
                 new RequestViews(runtime.governance(), clock),
                 directory,
                 issuers,

@@ -112,6 +112,12 @@ public final class Governance {
         List<AuditEvent.Builder> run(StoreWriter tx);
     }
 
+    /** Does something that no policy governs, in one transaction with its records. */
+    public void performUngoverned(Work work) {
+        store.write(tx -> audit.append(
+                tx, work.run(tx).stream().map(AuditEvent.Builder::build).toList()));
+    }
+
     /**
      * Does something if the policy allows it and, where it asks for that, it has been approved: approval and deed in one
      * transaction, or neither. Not to be called inside a transaction.

@@ -20,6 +20,7 @@ import org.ferrohsm.core.mechanism.parameter.PssParameters;
 
 /** What an algorithm's name means for a key: a mechanism, and the input for it. */
 record Algorithm(String name, MechanismCall call, byte[] input) {
+    static final String GCM = "AES-GCM";
     static final int NONCE_BYTES = 12;
     static final int TAG_BITS = 128;
 
@@ -133,13 +134,13 @@ record Algorithm(String name, MechanismCall call, byte[] input) {
             throw unfit(call);
         }
         if (call.operation() == Right.ENCRYPT) {
-            return new Algorithm("AES-GCM", MechanismCall.of(Ckm.CKM_AES_GCM), data);
+            return new Algorithm(GCM, MechanismCall.of(Ckm.CKM_AES_GCM), data);
         }
         if (data.length < NONCE_BYTES + TAG_BITS / Byte.SIZE) {
             throw Fault.ENCRYPTED_DATA_LEN_RANGE.because("the ciphertext is too short");
         }
         return new Algorithm(
-                "AES-GCM",
+                GCM,
                 new MechanismCall(
                         Ckm.CKM_AES_GCM, new GcmParameters(Arrays.copyOf(data, NONCE_BYTES), call.extra(), TAG_BITS)),
                 Arrays.copyOfRange(data, NONCE_BYTES, data.length));

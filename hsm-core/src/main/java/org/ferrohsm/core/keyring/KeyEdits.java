@@ -18,8 +18,6 @@ import org.ferrohsm.core.attribute.AttributeSet;
 import org.ferrohsm.core.attribute.AttributeValue;
 import org.ferrohsm.core.attribute.Template;
 import org.ferrohsm.core.audit.AuditAction;
-import org.ferrohsm.core.audit.AuditEvent;
-import org.ferrohsm.core.audit.AuditLog;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.governance.CallBytes;
@@ -49,7 +47,7 @@ import org.jspecify.annotations.Nullable;
  * Changes the label and tags of all versions of a key in one transaction. Both decide which rules and clients a key has, so under a
  * policy its administration must approve.
  */
-public record KeyEdits(ObjectService objects, Gate gate, Governance governance, AuditLog audit) {
+public record KeyEdits(ObjectService objects, Gate gate, Governance governance) {
     /** Approvers must be able to read all of them. */
     private static final int LONGEST_TAGS = 256;
 
@@ -204,10 +202,7 @@ public record KeyEdits(ObjectService objects, Gate gate, Governance governance, 
                     CallBytes.digest(description.getBytes(StandardCharsets.UTF_8)),
                     work);
         } else {
-            access.store()
-                    .write(tx -> audit.append(
-                            tx,
-                            work.run(tx).stream().map(AuditEvent.Builder::build).toList()));
+            governance.performUngoverned(work);
         }
     }
 

@@ -157,23 +157,36 @@ public final class KeyRings {
         caller.require(Right.ROTATE);
         RunningCall.slow();
         return locks.with(caller.token() + label, () -> {
-            KeyRing ring = rotatable(caller, label);
-            KeyInfo before = ring.info(caller, objects);
-            Template.Builder restrictions = Template.builder();
-            ring.newest().attributes().asMap().forEach((type, value) -> {
-                if (INHERITED.contains(type) && value.length() > 0) {
-                    restrictions.put(type, value);
-                }
-            });
-            long number = ring.newest().number() + 1;
-            generate(
-                    caller,
-                    new KeyRequest(label, before.type(), before.signs(), before.decrypts(), before.tags()),
-                    number,
-                    receipts.newId(number),
-                    restrictions);
+            extend(caller, rotatable(caller, label));
             return describe(caller, label);
         });
+    }
+
+    /** Adds a version unless {@code worn} already has a successor. That takes nothing away, so the caller needs no right to it. */
+    void succeed(ClientCall caller, RingKey worn) {
+        RunningCall.slow();
+        locks.with(
+                caller.token() + worn.label(),
+                () -> KeyRing.find(caller, worn.label())
+                        .filter(ring -> ring.newest().id().equals(worn.id()))
+                        .map(ring -> extend(caller, ring)));
+    }
+
+    private boolean extend(ClientCall caller, KeyRing ring) {
+        KeyInfo before = ring.info(caller, objects);
+        Template.Builder restrictions = Template.builder();
+        ring.newest().attributes().asMap().forEach((type, value) -> {
+            if (INHERITED.contains(type) && value.length() > 0) {
+                restrictions.put(type, value);
+            }
+        });
+        long number = ring.newest().number() + 1;
+        return generate(
+                caller,
+                new KeyRequest(before.label(), before.type(), before.signs(), before.decrypts(), before.tags()),
+                number,
+                receipts.newId(number),
+                restrictions);
     }
 
     /** Returns false if another process has made this version first. */

@@ -39,14 +39,22 @@ public final class RingCalls {
     private static final Set<Right> CHANGES = Set.of(Right.DESTROY, Right.EDIT, Right.UNWRAP);
 
     private final KeyUses uses;
+    private final EncryptionCounts counts;
     private final GovernanceService governance;
     private final AuditLog audit;
     private final Clock clock;
     private final SecureRandom random;
     private final NamedLocks locks = new NamedLocks();
 
-    public RingCalls(KeyUses uses, GovernanceService governance, AuditLog audit, Clock clock, SecureRandom random) {
+    public RingCalls(
+            KeyUses uses,
+            EncryptionCounts counts,
+            GovernanceService governance,
+            AuditLog audit,
+            Clock clock,
+            SecureRandom random) {
         this.uses = uses;
+        this.counts = counts;
         this.governance = governance;
         this.audit = audit;
         this.clock = clock;
@@ -73,13 +81,15 @@ public final class RingCalls {
     }
 
     /** A rotation can retire the newest version in the middle of a call, which then starts again with its successor. */
-    private static CallResult withCurrentVersion(
+    private CallResult withCurrentVersion(
             ClientCall caller, KeyCall call, Conditions conditions, Function<RingKey, CallResult> work) {
         caller.require(call.operation());
         KeyRing ring = KeyRing.require(caller, call.key());
         for (int attempt = 1; ; attempt++) {
             try {
-                return work.apply(version(ring.matching(conditions), call));
+                CallResult result = work.apply(version(ring.matching(conditions), call));
+                counts.count(caller, call.key(), result);
+                return result;
             } catch (HsmException e) {
                 if (e.fault() != Fault.KEY_FUNCTION_NOT_PERMITTED || attempt == MAX_ATTEMPTS) {
                     throw e;

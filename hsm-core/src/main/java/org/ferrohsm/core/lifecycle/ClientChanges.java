@@ -53,13 +53,7 @@ public record ClientChanges(Lifecycle lifecycle) {
     private void commit(Session session, Consumer<KeyChange> plan) {
         try (KeyChange change = new KeyChange(lifecycle, session, "")) {
             plan.accept(change);
-            session.access().store().write(tx -> {
-                if (!change.isCurrent(tx)) {
-                    throw conflict();
-                }
-                change.write(tx).forEach(event -> lifecycle.audit().append(tx, event.build()));
-                return true;
-            });
+            lifecycle.governance().performUngoverned(Lifecycle.unlessOutdated(change));
         }
     }
 

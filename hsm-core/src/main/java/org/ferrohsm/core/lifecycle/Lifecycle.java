@@ -10,7 +10,6 @@ import java.util.Locale;
 import java.util.Optional;
 import org.ferrohsm.core.admin.KeyOperations.Transition;
 import org.ferrohsm.core.audit.AuditAction;
-import org.ferrohsm.core.audit.AuditEvent;
 import org.ferrohsm.core.audit.AuditLog;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
@@ -59,7 +58,7 @@ public record Lifecycle(
                     key,
                     what);
             // Suspension is the emergency stop, and can be undone: it never waits for approvers.
-            commit(session, change, deed, List.of(key), transition != Transition.SUSPEND && isGoverned(session, key));
+            commit(change, deed, List.of(key), transition != Transition.SUSPEND && isGoverned(session, key));
         }
     }
 
@@ -71,7 +70,6 @@ public record Lifecycle(
         try (KeyChange change = new KeyChange(this, session, reason)) {
             HsmObject made = rotation.plan(change);
             commit(
-                    session,
                     change,
                     deed(session, GovernedOperation.STATE, old, "rotate"),
                     rotation.versions(),
@@ -85,25 +83,25 @@ public record Lifecycle(
         return new Jobs(this, session);
     }
 
-    private void commit(Session session, KeyChange change, Deed deed, List<HsmObject> keys, boolean governed) {
-        Governance.Work work = tx -> {
-            if (!change.isCurrent(tx)) {
-                throw Fault.OPERATION_ACTIVE.because("somebody else has just changed the key: check it and try again");
-            }
-            return change.write(tx);
-        };
+    private void commit(KeyChange change, Deed deed, List<HsmObject> keys, boolean governed) {
+        Governance.Work work = unlessOutdated(change);
         if (governed) {
             Binding subject = Binding.of("ferrohsm key state")
                     .with(String.valueOf(deed.description()).getBytes(StandardCharsets.UTF_8));
             keys.forEach(key -> subject.with(key.id()).with(change.status(key).since()));
             governance.perform(deed, CallBytes.digest(subject.bytes()), work);
         } else {
-            session.access()
-                    .store()
-                    .write(tx -> audit.append(
-                            tx,
-                            work.run(tx).stream().map(AuditEvent.Builder::build).toList()));
+            governance.performUngoverned(work);
         }
+    }
+
+    static Governance.Work unlessOutdated(KeyChange change) {
+        return tx -> {
+            if (!change.isCurrent(tx)) {
+                throw ClientChanges.conflict();
+            }
+            return change.write(tx);
+        };
     }
 
     Optional<InForce> policy(Session session) {

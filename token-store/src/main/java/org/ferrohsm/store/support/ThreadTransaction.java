@@ -38,7 +38,8 @@ public final class ThreadTransaction {
         try {
             return work.apply(transaction);
         } finally {
-            current.remove();
+            // After remove(), the next get() would allocate, and every use of a key asks.
+            current.set(null);
         }
     }
 }

@@ -1,0 +1,53 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.core.keyring;
+
+import java.nio.ByteBuffer;
+import org.ferrohsm.core.access.ClientCall;
+import org.ferrohsm.core.admin.ClientOperations.Right;
+import org.ferrohsm.core.admin.ServiceOperations.CallResult;
+import org.ferrohsm.core.ck.Cka;
+
+/**
+ * Gives an AES key a new version after about 2^31 messages, half of what SP 800-38D section 8.3 allows with random nonces.
+ *
+ * <p>Only messages whose nonce begins with 16 zero bits are counted. That is as good as counting all of them: the error at the limit
+ * is about 0.6 %. It also needs no state in any process, so nothing is lost in a crash, and other calls never wait for the store.
+ */
+public record EncryptionCounts(KeyRings rings) {
+    private static final int SAMPLE_BITS = Short.SIZE;
+    private static final long LIMIT = 1L << 31;
+
+    /** Counts {@code result} if it is a ciphertext of the key with this label. */
+    void count(ClientCall caller, String label, CallResult result) {
+        if (result.operation() != Right.ENCRYPT
+                || !result.algorithm().equals(Algorithm.GCM)
+                || ByteBuffer.wrap(result.data()).getShort() != 0) {
+            return;
+        }
+        RingKey key = KeyRing.find(caller, label).map(KeyRing::newest).orElse(null);
+        // Whoever decrypts for a key that only encrypts would not have the new version.
+        if (key != null
+                && key.number() == result.version()
+                && key.attributes().flag(Cka.CKA_DECRYPT)
+                && add(caller, key) >= LIMIT) {
+            rings.succeed(caller, key);
+        }
+    }
+
+    private static long add(ClientCall caller, RingKey key) {
+        String entry = "encryptions/" + key.id();
+        return caller.session().access().store().write(tx -> {
+            long count = (1L << SAMPLE_BITS)
+                    + tx.entry(caller.token(), entry)
+                            .filter(stored -> stored.length == Long.BYTES)
+                            .map(stored -> ByteBuffer.wrap(stored).getLong())
+                            .orElse(0L);
+            tx.putEntry(
+                    caller.token(),
+                    entry,
+                    ByteBuffer.allocate(Long.BYTES).putLong(count).array());
+            return count;
+        });
+    }
+}
