@@ -161,6 +161,19 @@ NATIVE(jint, receive)(JNIEnv *env, jobject self, jint fd, jobject into, jint at,
     return transfer(env, fd, into, at, length, waits ? 0 : MSG_DONTWAIT, false);
 }
 
+/* 1 once there is something to read or the connection has ended, 0 if the time is up first. */
+NATIVE(jint, awaitInput)(JNIEnv *env, jobject self, jint fd, jint seconds)
+{
+    struct pollfd input = {.fd = fd, .events = POLLIN};
+    int ready;
+    (void) env;
+    (void) self;
+    do {
+        ready = poll(&input, 1, seconds * 1000);
+    } while (ready < 0 && errno == EINTR);
+    return code(ready);
+}
+
 NATIVE(jint, send)(JNIEnv *env, jobject self, jint fd, jobject from, jint at, jint length)
 {
     (void) self;

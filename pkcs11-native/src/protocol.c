@@ -102,21 +102,31 @@ bool protocol_send(int fd, unsigned char *data, size_t length)
     return send_all(fd, parts, 2);
 }
 
-void protocol_await(int fd, struct spin_state *spin)
+static bool comes_at_once(int fd, struct spin_state *spin)
 {
     if (spin->left > 0) {
         spin->left--;
-        return;
+        return false;
     }
     char byte;
     for (int look = 0; look < LOOKS; look++) {
         if (recv(fd, &byte, 1, MSG_PEEK | MSG_DONTWAIT) >= 0 || errno != EAGAIN) {
             spin->pause = 0;
-            return;
+            return true;
         }
     }
     spin->pause = spin->pause < LONGEST_PAUSE ? 2 * spin->pause + 1 : spin->pause;
     spin->left = spin->pause;
+    return false;
+}
+
+/* Linux also wakes a thread in recv() when the daemon reads the request, and one in poll() only for the answer. */
+void protocol_await(int fd, struct spin_state *spin)
+{
+    struct pollfd answer = {.fd = fd, .events = POLLIN};
+    if (!comes_at_once(fd, spin)) {
+        poll(&answer, 1, -1);
+    }
 }
 
 CK_RV protocol_receive(int fd, struct message *message, size_t most, size_t *response)

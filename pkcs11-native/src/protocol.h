@@ -36,7 +36,7 @@ struct spin_state {
     unsigned left;
 };
 
-/* Spins for up to a few tens of microseconds until the answer arrives, unless it is backing off. */
+/* Waits for the answer. It spins for up to a few tens of microseconds first, unless it is backing off. */
 void protocol_await(int fd, struct spin_state *spin);
 
 /* Receives a frame of at most `most` bytes into the message. CKR_DEVICE_REMOVED if the daemon goes before it has answered. */

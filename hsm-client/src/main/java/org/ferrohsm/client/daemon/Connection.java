@@ -3,10 +3,6 @@
 package org.ferrohsm.client.daemon;
 
 import java.io.IOException;
-import java.net.StandardProtocolFamily;
-import java.net.UnixDomainSocketAddress;
-import java.nio.ByteBuffer;
-import java.nio.channels.SocketChannel;
 import java.nio.file.Path;
 import java.util.UUID;
 import java.util.function.Consumer;
@@ -24,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * during the call closes the connection, since nobody would read the answer.
  */
 final class Connection {
-    private final SocketChannel channel;
+    private final Link link;
     private final Frames frames;
 
     /** An answer: a result, or the CKR_* of a failure. */
@@ -40,17 +36,22 @@ final class Connection {
      * @throws IOException if nobody listens there, or speaks otherwise
      */
     Connection(Path socket) throws IOException {
-        channel = SocketChannel.open(StandardProtocolFamily.UNIX);
-        frames = new Frames(channel);
         boolean interrupted = Thread.interrupted();
         try {
-            channel.connect(UnixDomainSocketAddress.of(socket));
-            frames.greet();
-        } catch (IOException e) {
-            channel.close();
-            throw e;
+            link = Link.connect(socket);
+            frames = new Frames(link);
+            greet();
         } finally {
             restore(interrupted);
+        }
+    }
+
+    private void greet() throws IOException {
+        try {
+            frames.greet();
+        } catch (IOException e) {
+            link.close();
+            throw e;
         }
     }
 
@@ -78,26 +79,17 @@ final class Connection {
     }
 
     boolean isOpen() {
-        return channel.isOpen();
+        return link.isOpen();
     }
 
-    /** Turns this into a connection that makes no calls and only detects the daemon's exit. */
-    void listenOnly() throws IOException {
-        channel.configureBlocking(false);
-    }
-
-    /** Whether the daemon is still connected. Only valid after {@link #listenOnly}. */
+    /** Whether the daemon is still connected. Only valid between calls. */
     boolean isAlive() {
-        try {
-            return channel.read(ByteBuffer.allocate(1)) == 0;
-        } catch (IOException e) {
-            return false;
-        }
+        return link.isAlive();
     }
 
     void close() {
         try {
-            channel.close();
+            link.close();
         } catch (IOException e) {
             throw Fault.GENERAL_ERROR.because("cannot close a connection to the daemon", e);
         }

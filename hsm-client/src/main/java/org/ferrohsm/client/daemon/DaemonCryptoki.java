@@ -22,6 +22,7 @@ import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.operation.Output;
 import org.ferrohsm.core.service.TokenInfo;
 import org.ferrohsm.wire.Call;
+import org.ferrohsm.wire.Protocol;
 import org.ferrohsm.wire.WireReader;
 import org.ferrohsm.wire.WireWriter;
 import org.jspecify.annotations.Nullable;
@@ -35,8 +36,6 @@ public final class DaemonCryptoki implements Cryptoki {
     private static final int INSTANCE_BYTES = 16;
 
     private static final long SESSION_FLAGS = Ckf.CKF_SERIAL_SESSION | Ckf.CKF_RW_SESSION;
-    private static final byte[] HANDSHAKE =
-            "PRIVATE-GNOME-KEYRING-PKCS11-PROTOCOL-V-1".getBytes(StandardCharsets.US_ASCII);
 
     private final List<Path> sockets;
     private final String applicationName;
@@ -171,7 +170,6 @@ public final class DaemonCryptoki implements Cryptoki {
                     generation++;
                     witness = 0;
                 }
-                next.listenOnly();
                 watch = next;
             } catch (IOException e) {
                 next.close();
@@ -255,14 +253,7 @@ public final class DaemonCryptoki implements Cryptoki {
 
     private static Connection introduced(Connection connection, byte[] introduction) throws IOException {
         try {
-            connection.call(
-                    Call.C_Initialize,
-                    out -> {
-                        out.bytes(HANDSHAKE);
-                        out.octet(1);
-                        out.bytes(introduction);
-                    },
-                    in -> true);
+            connection.call(Call.C_Initialize, out -> Protocol.introduce(introduction, out), in -> true);
             return connection;
         } catch (HsmException e) {
             connection.close();

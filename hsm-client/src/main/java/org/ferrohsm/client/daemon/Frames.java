@@ -2,15 +2,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.client.daemon;
 
-import java.io.EOFException;
 import java.io.IOException;
-import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
-import java.nio.channels.SelectionKey;
-import java.nio.channels.Selector;
-import java.nio.channels.SocketChannel;
 import java.util.Arrays;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.wire.Call;
@@ -36,13 +30,13 @@ final class Frames {
     private static final int FIRST_CAPACITY = 16 << 10;
     private static final int KEPT_CAPACITY = 256 << 10;
 
-    private final SocketChannel channel;
+    private final Link link;
     private ByteBuffer frame = ByteBuffer.allocateDirect(FIRST_CAPACITY);
     private int number;
     private int used;
 
-    Frames(SocketChannel channel) {
-        this.channel = channel;
+    Frames(Link link) {
+        this.link = link;
     }
 
     /**
@@ -53,23 +47,13 @@ final class Frames {
     void greet() throws IOException {
         int wanted = Protocol.CURRENT.version();
         frame.clear().put((byte) wanted).flip();
-        flush();
-        awaitGreeting();
+        link.write(frame);
+        link.awaitInput(GREETING_SECONDS);
         frame.clear().limit(1);
         fill();
         if (frame.get(0) != wanted) {
             throw new IOException("the other end speaks version " + frame.get(0) + " of the protocol, not " + wanted);
         }
-    }
-
-    private void awaitGreeting() throws IOException {
-        try (Selector selector = Selector.open()) {
-            channel.configureBlocking(false).register(selector, SelectionKey.OP_READ);
-            if (selector.select(TimeUnit.SECONDS.toMillis(GREETING_SECONDS)) == 0) {
-                throw new SocketTimeoutException("no answer within " + GREETING_SECONDS + " seconds");
-            }
-        }
-        channel.configureBlocking(true);
     }
 
     /**
@@ -105,7 +89,7 @@ final class Frames {
     void send() throws NotSentException {
         frame.clear().limit(used);
         try {
-            flush();
+            link.write(frame);
         } catch (IOException e) {
             throw new NotSentException(e);
         }
@@ -116,7 +100,7 @@ final class Frames {
         // Usually one read gets the whole answer.
         frame.clear();
         while (frame.position() < HEADER) {
-            read();
+            link.read(frame);
         }
         used = Math.max(used, frame.position());
         int got = frame.position() - HEADER;
@@ -165,19 +149,7 @@ final class Frames {
 
     private void fill() throws IOException {
         while (frame.hasRemaining()) {
-            read();
-        }
-    }
-
-    private void read() throws IOException {
-        if (channel.read(frame) < 0) {
-            throw new EOFException("the daemon closed the connection");
-        }
-    }
-
-    private void flush() throws IOException {
-        while (frame.hasRemaining()) {
-            channel.write(frame);
+            link.read(frame);
         }
     }
 }

@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.bridge.handler;
 
-import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.UUID;
@@ -10,13 +9,12 @@ import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.service.Version;
 import org.ferrohsm.wire.Call;
+import org.ferrohsm.wire.Protocol;
 import org.ferrohsm.wire.WireReader;
 import org.ferrohsm.wire.WireWriter;
 
 /** Opening, closing and introducing the library. */
 final class GeneralCalls {
-    private static final byte[] HANDSHAKE =
-            "PRIVATE-GNOME-KEYRING-PKCS11-PROTOCOL-V-1".getBytes(StandardCharsets.US_ASCII);
     private static final Version CRYPTOKI = new Version(3, 2);
 
     private GeneralCalls() {}
@@ -33,7 +31,7 @@ final class GeneralCalls {
         boolean hasReserved = in.flag();
         byte[] reserved = in.bytes();
         in.end();
-        if (!Arrays.equals(handshake, HANDSHAKE)) {
+        if (!Arrays.equals(handshake, Protocol.handshake())) {
             throw Fault.GENERAL_ERROR.because("the client uses an unsupported protocol");
         }
         library.open(Introduction.of(hasReserved ? reserved : new byte[0]));
@@ -51,7 +49,7 @@ final class GeneralCalls {
         out.padded("FerroHSM", 32);
         out.ulong(0);
         out.padded("FerroHSM", 32);
-        out.version(LibraryVersion.read());
+        out.version(LibraryVersion.CURRENT);
     }
 
     private static void failureReason(Library library, WireReader in, WireWriter out) {

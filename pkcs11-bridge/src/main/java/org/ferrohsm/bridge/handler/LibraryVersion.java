@@ -10,10 +10,12 @@ import org.ferrohsm.core.service.Version;
 
 /** The version that the build wrote into {@code version.properties}. */
 final class LibraryVersion {
+    static final Version CURRENT = read();
+
     private LibraryVersion() {}
 
     /** Major and minor of {@code major.minor.rest}. */
-    static Version read() {
+    private static Version read() {
         Properties properties = new Properties();
         try (InputStream file = LibraryVersion.class.getResourceAsStream("version.properties")) {
             properties.load(file);

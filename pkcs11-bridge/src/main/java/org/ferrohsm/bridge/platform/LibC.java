@@ -70,6 +70,8 @@ public final class LibC {
 
     native boolean hasEnded(int fd);
 
+    native int awaitInput(int fd, int seconds);
+
     native int timeout(int fd, int seconds);
 
     native long[] peer(int fd);

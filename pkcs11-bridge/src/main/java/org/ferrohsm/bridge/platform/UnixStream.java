@@ -18,6 +18,7 @@ public final class UnixStream implements AutoCloseable {
     private final LibC libc;
     private final int fd;
     private boolean open = true;
+    private int timeoutSeconds;
 
     UnixStream(LibC libc, int fd) {
         this.libc = libc;
@@ -27,6 +28,7 @@ public final class UnixStream implements AutoCloseable {
     /** The most that one {@link #receive} or {@link #send} waits. */
     public void timeout(int seconds) throws IOException {
         libc.check(libc.timeout(fd, seconds), "cannot set a socket's timeout");
+        timeoutSeconds = seconds;
     }
 
     /** Who connected. */
@@ -48,6 +50,16 @@ public final class UnixStream implements AutoCloseable {
     public int receive(ByteBuffer into) throws IOException {
         return moved(
                 into, libc.receive(fd, into, into.position(), into.remaining(), true), "cannot read from a client");
+    }
+
+    /**
+     * The same as {@link #receive}, for bytes that have probably not arrived yet. Linux also wakes a thread in recv() when the other
+     * end reads the last answer, and one in poll() only for input.
+     */
+    public int awaitAndReceive(ByteBuffer into) throws IOException {
+        return libc.check(libc.awaitInput(fd, timeoutSeconds), "cannot wait for a client") == 0
+                ? TIMEOUT
+                : receive(into);
     }
 
     /** Reads what is there as {@link #receive} does, but waits for nothing: true if something was there. */

@@ -107,7 +107,13 @@ final class Connection implements Runnable {
         try {
             Protocol protocol = frames.greet();
             Bridge bridge = new Bridge(library, around.handlers(), protocol, around.debug());
-            Consumer<Call> admission = call -> throttle.admit(call, !frames.skipped());
+            Consumer<Call> admission = call -> {
+                // Such a call is a whole operation, and the HTTP service answers its caller before it sends another.
+                if (call == Call.C_Administer) {
+                    frames.expectPause();
+                }
+                throttle.admit(call, !frames.skipped());
+            };
             while (frames.next(library.isOpen() ? idleSeconds : PATIENCE_SECONDS)) {
                 calling = true;
                 called = true;

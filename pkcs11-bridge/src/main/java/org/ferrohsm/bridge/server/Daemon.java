@@ -179,10 +179,10 @@ public final class Daemon {
             UnixListener listener,
             Connection.Surroundings around) {
         DaemonSettings settings = config.daemon().forOneUser();
-        Server server =
-                new Server(listener, new Accounts(libc), settings, around, privateDaemon::isCurrent, UnixStream::peer);
+        Accounts accounts = new Accounts(libc);
+        Server server = new Server(listener, accounts, settings, around, privateDaemon::isCurrent, UnixStream::peer);
         privateDaemon.watch(server, runtime, listener);
-        WarmUp warmUp = new WarmUp(runtime, around);
+        WarmUp warmUp = new WarmUp(runtime, around, accounts.own());
         if (config.daemon().lingerSeconds() > 0) {
             warmUp.start();
         }

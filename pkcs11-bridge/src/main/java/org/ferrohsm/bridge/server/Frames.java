@@ -87,10 +87,10 @@ final class Frames {
     boolean next(int idleSeconds) throws IOException {
         long begun = nanoTime.getAsLong();
         frame.clear().limit(HEADER);
-        int count = comesAtOnce() ? frame.position() : stream.receive(frame);
+        int count = comesAtOnce() ? frame.position() : stream.awaitAndReceive(frame);
         while (count == UnixStream.TIMEOUT
                 && (idleSeconds == 0 || nanoTime.getAsLong() - begun < TimeUnit.SECONDS.toNanos(idleSeconds))) {
-            count = stream.receive(frame);
+            count = stream.awaitAndReceive(frame);
         }
         if (count <= 0) {
             return false;
@@ -108,6 +108,11 @@ final class Frames {
         fill(start);
         readMessage(start);
         return true;
+    }
+
+    /** Blocks for the next request without polling first. */
+    void expectPause() {
+        pauseLeft = Math.max(pauseLeft, 1);
     }
 
     /** Polls briefly, and returns whether the next request has started to arrive. */

@@ -5,22 +5,16 @@ package org.ferrohsm.bridge.server;
 import java.util.Arrays;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import org.ferrohsm.core.attribute.Template;
 import org.ferrohsm.core.boot.HsmRuntime;
-import org.ferrohsm.core.ck.Cka;
-import org.ferrohsm.core.ck.Ckf;
-import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.fault.HsmException;
-import org.ferrohsm.core.session.Application;
-import org.ferrohsm.core.session.Session;
 
 /**
  * Prepares a private daemon for the next programs. It loads the signature engine, and reads a public key as ssh does until Java
  * has compiled that code: the daemon serves too few programs to get there by itself, and the interpreter is several times slower.
  */
 final class WarmUp {
-    /** HotSpot compiles a method after 256 calls. */
-    private static final int ROUNDS = 300;
+    /** HotSpot compiles a method after 256 calls, or a few times as many while its compiler is busy. */
+    private static final int ROUNDS = 800;
     /** The program that started the daemon goes first. */
     private static final long DELAY_MILLIS = 150;
 
@@ -29,12 +23,14 @@ final class WarmUp {
 
     private final HsmRuntime runtime;
     private final Connection.Surroundings around;
+    private final long uid;
     private final CountDownLatch stopped = new CountDownLatch(1);
     private final Thread thread = new Thread(this::run, "warm-up");
 
-    WarmUp(HsmRuntime runtime, Connection.Surroundings around) {
+    WarmUp(HsmRuntime runtime, Connection.Surroundings around, long uid) {
         this.runtime = runtime;
         this.around = around;
+        this.uid = uid;
     }
 
     void start() {
@@ -58,11 +54,12 @@ final class WarmUp {
                 return;
             }
             loadEngine();
+            SampleClient client = new SampleClient(around, uid);
             long end = around.nanoTime().getAsLong() + TimeUnit.SECONDS.toNanos(LIMIT_SECONDS);
             for (int i = 0;
                     i < ROUNDS && stopped.getCount() > 0 && around.nanoTime().getAsLong() - end < 0;
                     i++) {
-                readPublicKey();
+                client.readPublicKey();
             }
         } catch (HsmException e) {
             around.log().detail("skipped the warm-up: " + e.getMessage());
@@ -75,28 +72,5 @@ final class WarmUp {
     private void loadEngine() {
         runtime.engines().keyFactory("EC");
         Arrays.stream(runtime.slots().slotIds(true)).findFirst().ifPresent(runtime.slots()::mechanisms);
-    }
-
-    private void readPublicKey() {
-        long[] slots = runtime.slots().slotIds(true);
-        if (slots.length == 0) {
-            return;
-        }
-        Application application = runtime.newApplication("ferrohsm daemon");
-        try {
-            runtime.slots().tokenInfo(application, slots[0]);
-            Session session = runtime.sessions().open(application, slots[0], Ckf.CKF_SERIAL_SESSION);
-            runtime.objects()
-                    .findInit(
-                            session,
-                            Template.builder()
-                                    .put(Cka.CKA_CLASS, Cko.CKO_PUBLIC_KEY)
-                                    .build());
-            for (long key : runtime.objects().find(session, 1)) {
-                runtime.objects().read(session, key, Cka.CKA_KEY_TYPE, Cka.CKA_LABEL, Cka.CKA_ID);
-            }
-        } finally {
-            runtime.closeApplication(application);
-        }
     }
 }

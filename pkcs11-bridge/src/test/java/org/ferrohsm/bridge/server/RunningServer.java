@@ -28,7 +28,8 @@ import org.ferrohsm.core.secret.SecretBytes;
 /** A daemon in this JVM, in a folder of a test. */
 final class RunningServer implements AutoCloseable {
     final Path socket;
-    private final HsmHost host;
+    final HsmHost host;
+    final Connection.Surroundings around;
     private final Queue<Peer> nextPeers = new ConcurrentLinkedQueue<>();
     private final UnixListener listener;
     private final Server server;
@@ -66,14 +67,9 @@ final class RunningServer implements AutoCloseable {
         host.whenOpen(runtime -> runtime.slots().initToken(runtime.newApplication("the test"), 0, pin, "served"));
         listener = UnixListener.bind(libc, config.daemon().socket());
         Users users = new Users(config.daemon(), uid -> uid, nanoTime);
-        server = new Server(
-                listener,
-                new Accounts(libc),
-                config.daemon(),
-                Connection.Surroundings.of(
-                        host, users, new DebugLog(environment, stream), new ServerLog(environment, stream), nanoTime),
-                () -> true,
-                this::peer);
+        around = Connection.Surroundings.of(
+                host, users, new DebugLog(environment, stream), new ServerLog(environment, stream), nanoTime);
+        server = new Server(listener, new Accounts(libc), config.daemon(), around, () -> true, this::peer);
         thread = new Thread(server::run, "server");
         thread.start();
     }

@@ -1,0 +1,98 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.client.daemon;
+
+import java.io.EOFException;
+import java.io.IOException;
+import java.net.SocketTimeoutException;
+import java.net.StandardProtocolFamily;
+import java.net.UnixDomainSocketAddress;
+import java.nio.ByteBuffer;
+import java.nio.channels.ClosedByInterruptException;
+import java.nio.channels.SelectionKey;
+import java.nio.channels.Selector;
+import java.nio.channels.SocketChannel;
+import java.nio.file.Path;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * A socket to the daemon. It waits in a selector, because Linux also wakes a thread in a blocking read when the daemon reads the
+ * request.
+ */
+final class Link implements AutoCloseable {
+    private final SocketChannel channel;
+    private final SelectionKey key;
+
+    private Link(SocketChannel channel, SelectionKey key) {
+        this.channel = channel;
+        this.key = key;
+    }
+
+    static Link connect(Path socket) throws IOException {
+        SocketChannel channel = SocketChannel.open(StandardProtocolFamily.UNIX);
+        try {
+            channel.connect(UnixDomainSocketAddress.of(socket));
+            return new Link(channel, channel.configureBlocking(false).register(Selector.open(), SelectionKey.OP_READ));
+        } catch (IOException e) {
+            channel.close();
+            throw e;
+        }
+    }
+
+    /** Writes all that is left in {@code bytes}. */
+    void write(ByteBuffer bytes) throws IOException {
+        channel.write(bytes);
+        while (bytes.hasRemaining()) {
+            await(SelectionKey.OP_WRITE, 0);
+            channel.write(bytes);
+        }
+    }
+
+    /** Reads at least one byte. */
+    void read(ByteBuffer into) throws IOException {
+        int count;
+        do {
+            await(SelectionKey.OP_READ, 0);
+            count = channel.read(into);
+        } while (count == 0);
+        if (count < 0) {
+            throw new EOFException("the daemon closed the connection");
+        }
+    }
+
+    /** Waits until there is something to read. */
+    void awaitInput(int seconds) throws IOException {
+        if (!await(SelectionKey.OP_READ, TimeUnit.SECONDS.toMillis(seconds))) {
+            throw new SocketTimeoutException("no answer within " + seconds + " seconds");
+        }
+    }
+
+    /** Whether the daemon is still connected. Only valid while no answer is expected. */
+    boolean isAlive() {
+        try {
+            return channel.read(ByteBuffer.allocate(1)) == 0;
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    boolean isOpen() {
+        return channel.isOpen();
+    }
+
+    /** False if the time is up first; 0 sets no limit. */
+    private boolean await(int operation, long millis) throws IOException {
+        boolean ready = key.interestOps(operation).selector().select(selected -> {}, millis) > 0;
+        if (Thread.currentThread().isInterrupted()) {
+            throw new ClosedByInterruptException();
+        }
+        return ready;
+    }
+
+    @Override
+    public void close() throws IOException {
+        try (channel) {
+            key.selector().close();
+        }
+    }
+}
