@@ -48,6 +48,7 @@ public final class WebServer implements AutoCloseable {
 
     private final Server server;
     private final WaitingConnections waiting;
+    private final BusyConnections busy = new BusyConnections();
     private final List<SslContextFactory> secured = new ArrayList<>();
 
     /** Each connection can have a thread, so slow callers cannot starve the others. */
@@ -111,6 +112,7 @@ public final class WebServer implements AutoCloseable {
         }
         HttpConnectionFactory http = new HttpConnectionFactory(config);
         http.addBean(waiting);
+        http.addBean(busy);
         return http;
     }
 
@@ -131,6 +133,7 @@ public final class WebServer implements AutoCloseable {
             public boolean handle(Request request, Response response, Callback done) throws IOException {
                 Connection connection = request.getConnectionMetaData().getConnection();
                 Exchange exchange = new Exchange(request, () -> waiting.busy(connection));
+                long requested = request.getBeginNanoTime();
                 Reply reply;
                 try {
                     reply = application.apply(exchange);
@@ -143,6 +146,7 @@ public final class WebServer implements AutoCloseable {
                     waiting.answered(connection);
                 }
                 reply.finish(response, done);
+                busy.awaitNext(connection, requested);
                 return true;
             }
         }));
