@@ -79,7 +79,7 @@ class Client:
     def replace_key(self):
         self.recall()
         if self.key:
-            self.call("DELETE", f"/api/v1/keys/{self.key[0]}?version=1", accept=(204,), if_repeated=404)
+            self.call("DELETE", f"/api/v1/keys/{self.key[0]}?version=1", accept=(204,), if_repeated=404, headers={"If-Match": "*"})
         label, self.key = uuid.uuid4().hex, None
         self.call("POST", "/api/v1/keys", {"label": label, "type": "aes:256"}, (201,), if_repeated=409)
         self.key = label, self.call("POST", f"/api/v1/keys/{label}/encrypt", {"plaintext": label})["ciphertext"]
