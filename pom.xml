@@ -45,6 +45,8 @@
     <!-- Most test classes end before the optimising compiler pays; it took half of their time. -->
     <test.jvm.quick>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=160m ${test.jvm.memory}</test.jvm.quick>
     <test.jvm.memory>-XX:+UseSerialGC -XX:-UsePerfData -XX:+UseTransparentHugePages -Xlog:pagesize=off</test.jvm.memory>
+    <!-- For modules whose tests also compute with the JDK's or Bouncy Castle's arithmetic. -->
+    <test.jvm.arithmetic>-XX:+UnlockDiagnosticVMOptions -XX:-DisplayVMOutput "-XX:CompilerDirectivesFile=${maven.multiModuleProjectDirectory}/.mvn/optimise-arithmetic.json" ${test.jvm.memory}</test.jvm.arithmetic>
     <test.jvm.second>${test.jvm.quick}</test.jvm.second>
     <test.jvm.access>-XX:+EnableDynamicAgentLoading --enable-native-access=ALL-UNNAMED</test.jvm.access>
     <!-- How many test classes run at once, each in a JVM of its own: most wait for a disk or another program half of the time. -->

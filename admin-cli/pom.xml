@@ -13,6 +13,10 @@
   <artifactId>admin-cli</artifactId>
   <description>The ferrohsm command</description>
 
+  <properties>
+    <test.jvm.quick>${test.jvm.arithmetic}</test.jvm.quick>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>org.ferrohsm</groupId>

@@ -15,7 +15,7 @@
 
   <properties>
     <!-- The second JDK mostly runs vectors here, and big numbers need the optimising compiler. -->
-    <test.jvm.second>${test.jvm.memory}</test.jvm.second>
+    <test.jvm.second>${test.jvm.arithmetic}</test.jvm.second>
   </properties>
 
   <dependencies>

@@ -13,6 +13,10 @@
   <artifactId>ferrohsm-jca</artifactId>
   <description>The JCA/JCE provider FerroHSM</description>
 
+  <properties>
+    <test.jvm.quick>${test.jvm.arithmetic}</test.jvm.quick>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>org.ferrohsm</groupId>

@@ -34,6 +34,7 @@ if [ ! -e "$lib/java/ferrohsm-cli.classlist" ] && [ -e "$lib/java/ferrohsm-cli.j
     "$lib/record-classes.sh" >/dev/null 2>&1 || echo "ferrohsm: $lib/record-classes.sh failed; programs will start more slowly" >&2
 fi
 # A package may have one without the other.
-[ ! -e "$lib/java/ferrohsm-pkcs11-bridge.jar" ] || archive ferrohsm ferrohsm-pkcs11-bridge.jar
+[ ! -e "$lib/java/ferrohsm-pkcs11-bridge.jar" ] || archive ferrohsm ferrohsm-pkcs11-bridge.jar &
 [ ! -e "$lib/java/ferrohsm-cli.jar" ] || archive ferrohsm-cli ferrohsm-cli.jar
+wait
 cp "$java_home/release" "$lib/java/archive.release" 2>/dev/null || rm -f "$lib/java/archive.release"

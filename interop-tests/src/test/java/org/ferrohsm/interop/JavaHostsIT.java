@@ -27,7 +27,7 @@ class JavaHostsIT {
 
     @BeforeEach
     void a_token() {
-        home = new Home(folder, "daemon.linger-seconds = 60").withQuickJava();
+        home = new Home(folder, "daemon.linger-seconds = 45").withQuickJava();
         home.newToken("java");
         home.write(
                 "p11.cfg",

@@ -98,7 +98,7 @@ class PrivateDaemonStartIT {
 
     @Test
     void a_shell_cron_and_another_session_of_the_user_share_a_daemon() throws IOException {
-        home.configure("daemon.linger-seconds = 60\n");
+        home.configure("daemon.linger-seconds = 45\n");
         home.pkcs11Tool("-L").succeeded();
         long first = home.privateDaemons().get(0).process();
         home.with("XDG_RUNTIME_DIR", "").with("DISPLAY", ":0").with("LANG", "C");
@@ -216,7 +216,7 @@ class PrivateDaemonStartIT {
     @Test
     void root_uses_the_daemon_of_a_stores_owner_and_starts_none() throws IOException {
         assumeTrue(ROOT);
-        home.configure("daemon.linger-seconds = 60\n");
+        home.configure("daemon.linger-seconds = 45\n");
         home.run("chown", "-R", NOBODY, folder.toString()).succeeded();
         try (Host host = home.host()) {
             host.call("initialize").ok();

@@ -18,6 +18,9 @@ final class WarmUp {
     /** The program that started the daemon goes first. */
     private static final long DELAY_MILLIS = 150;
 
+    /** A daemon that exits sooner serves too few programs to win the time of the rounds back. */
+    private static final long LEAST_LINGER_SECONDS = 60;
+
     private static final long LIMIT_SECONDS = 3;
     private static final long STOP_SECONDS = 20;
 
@@ -54,17 +57,21 @@ final class WarmUp {
                 return;
             }
             loadEngine();
-            SampleClient client = new SampleClient(around, uid);
-            long end = around.nanoTime().getAsLong() + TimeUnit.SECONDS.toNanos(LIMIT_SECONDS);
-            for (int i = 0;
-                    i < ROUNDS && stopped.getCount() > 0 && around.nanoTime().getAsLong() - end < 0;
-                    i++) {
-                client.readPublicKey();
+            if (runtime.config().daemon().lingerSeconds() >= LEAST_LINGER_SECONDS) {
+                rehearse();
             }
         } catch (HsmException e) {
             around.log().detail("skipped the warm-up: " + e.getMessage());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
+        }
+    }
+
+    private void rehearse() {
+        SampleClient client = new SampleClient(around, uid);
+        long end = around.nanoTime().getAsLong() + TimeUnit.SECONDS.toNanos(LIMIT_SECONDS);
+        for (int i = 0; i < ROUNDS && stopped.getCount() > 0 && around.nanoTime().getAsLong() - end < 0; i++) {
+            client.readPublicKey();
         }
     }
 
