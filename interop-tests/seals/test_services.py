@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Seals in key services."""
 import json
+import shutil
 import unittest
 
 import boto3
@@ -110,6 +111,32 @@ class Others(unittest.TestCase):
         machine.run("ferrohsm seal status")
         azure.versions.clear()
         machine.run("ferrohsm seal status", 13, "not found")
+
+    @unittest.skipUnless(shutil.which("vault"), "vault is not on the PATH")
+    def test_transit_in_vault_needs_the_version_that_wrapped_until_the_seal_is_rotated(self):
+        machine = Machine(self)
+        address = machine.serve("vault server -dev -dev-no-store-token -dev-root-token-id=root -dev-listen-address=127.0.0.1:{port}")
+        until(lambda: "Development mode should NOT" in machine.read("server.log"))
+
+        def vault(path, **body):
+            return json.loads(post(f"{address}/v1/{path}", body, {"X-Vault-Token": "root"}) or "{}")
+
+        vault("sys/mounts/transit", type="transit")
+        vault("transit/keys/seal")
+        vault("sys/policy/hsm", policy="".join(f'path "transit/{use}/seal" {{ capabilities = ["update"] }}\n' for use in ("encrypt", "decrypt")))
+        token = vault("auth/token/create", policies=["hsm"], period="1h")["auth"]["client_token"]
+        machine.write("token", token + "\n")
+        machine.configure("kms", type="transit", address=address, key="seal", token_file="token")
+        machine.run("ferrohsm seal init kms")
+        vault("transit/keys/seal/rotate")
+        vault("transit/keys/seal/config", min_decryption_version=2)
+        machine.run("ferrohsm seal status", 13, "too old")
+        vault("transit/keys/seal/config", min_decryption_version=1)
+        machine.run("ferrohsm seal rotate kms")
+        vault("transit/keys/seal/config", min_decryption_version=2)
+        machine.run("ferrohsm seal status")
+        vault("auth/token/revoke", token=token)
+        machine.run("ferrohsm seal status", 13, "403")
 
     def test_transit_in_another_ferrohsm_unseals_a_waiting_daemon_when_it_comes_back(self):
         port = free_port()
