@@ -3,7 +3,7 @@
 // The service's health and the state of its issuers.
 
 import { api } from './api.js';
-import { action, facts, fill, h, live, note, table, time } from './dom.js';
+import { action, facts, fill, h, live, note, quoted, table, time } from './dom.js';
 
 const NEXT_CHANGE = { active: 'Retires ', next: 'Starts signing ', retired: 'Leaves the key set ', legacy: 'Stops verifying ' };
 
@@ -13,7 +13,7 @@ async function load() {
 }
 
 const issuer = ({ name, url, algorithm, keys }) => [
-  h('h2', `Issuer ${name}`),
+  h('h2', 'The JWT issuer ', quoted(name)),
   h('p.quiet', `${url} · ${algorithm} · `, h('a', { href: `/issuers/${name}/jwks.json` }, 'key set')),
   table(['Key', 'State', 'Next'], keys.map(key => [
     h('code', key.kid), key.state, [NEXT_CHANGE[key.state], Date.parse(key.until) > Date.now() ? time(key.until) : 'with the next token']])),
