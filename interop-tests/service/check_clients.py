@@ -1,6 +1,7 @@
 # SPDX-FileCopyrightText: The FerroHSM authors
 # SPDX-License-Identifier: Apache-2.0
-"""Unmodified clients over HTTPS: curl, OpenSSL, SOPS, cosign, hvac, node-vault and PyJWT."""
+"""Unmodified clients over HTTPS: curl, OpenSSL, SOPS, cosign, hvac, node-vault, Vault itself and PyJWT."""
+import json
 import os
 import signal
 import ssl
@@ -11,7 +12,7 @@ import jwt
 
 from machine import PROJECT, SO, Machine, b64, daemon_of, free_port, need, until
 
-need("curl", "openssl", "sops", "cosign", "node", "npm")
+need("curl", "openssl", "sops", "cosign", "vault", "node", "npm")
 with Machine() as machine:
     mtls = f"https://127.0.0.1:{free_port()}"
     service = machine.serve("https", "--listen-mtls", mtls)
@@ -47,7 +48,7 @@ with Machine() as machine:
 
     vault = hvac.Client(service.url, token, session=machine.http())
     transit = vault.secrets.transit
-    assert vault.is_authenticated() and not vault.sys.is_sealed()
+    assert vault.is_authenticated() and vault.sys.is_initialized() and not vault.sys.is_sealed()
     transit.create_key("data")
     first = transit.encrypt_data("data", b64(b"secret"))["data"]["ciphertext"]
     transit.rotate_key("data")
@@ -72,6 +73,22 @@ with Machine() as machine:
     transit.rotate_key("data")
     assert machine.sh("sops rotate -i secret.yaml; grep -q vault:v3: secret.yaml; sops decrypt secret.yaml") == "password: hunter2"
     print("SOPS: encrypted, rotated and decrypted")
+
+    assert machine.sh("""
+        { vault status; vault token lookup; vault write -f transit/keys/unseal; vault list transit/keys; } >&2
+        vault write -field=ciphertext transit/encrypt/unseal plaintext=aGk= | vault write -field=plaintext transit/decrypt/unseal ciphertext=-""") == "aGk="
+    address = f"127.0.0.1:{free_port()}"
+    (machine.home / "vault.json").write_text(json.dumps({
+        "storage": {"file": {"path": "vault"}}, "listener": {"tcp": {"address": address, "tls_disable": True}}, "api_addr": "http://" + address,
+        "disable_mlock": True, "seal": {"transit": {"mount_path": "transit", "key_name": "unseal"}}}))
+    for is_new in True, False:
+        server = machine.start("vault", "server", "-config=vault.json", stderr=subprocess.DEVNULL)
+        if is_new:
+            until(lambda: machine.http().post(f"http://{address}/v1/sys/init", json={"recovery_shares": 1, "recovery_threshold": 1}).ok, 60)
+        until(lambda: machine.http().get(f"http://{address}/v1/sys/health").ok, 60)
+        server.terminate()
+        server.wait(60)
+    print("Vault: its command encrypted and decrypted, and its server unsealed itself after a restart")
 
     # Keeps cosign from fetching the trust root of the public Sigstore.
     machine.env["TUF_MIRROR"] = service.url

@@ -13,11 +13,14 @@ import org.ferrohsm.rest.http.Reply;
 import org.ferrohsm.rest.http.Router;
 import org.ferrohsm.rest.watch.Health;
 
-/** What Vault clients ask before they use a key.  */
+/** What Vault clients ask before they use a key. */
 public record SystemRoutes(ServiceOperations service, Health health, Clock clock) {
     public void addTo(Router router) {
         router.publish("/v1/sys/health", call -> status(503));
         router.publish("/v1/sys/seal-status", call -> status(200));
+        router.publish("/v1/sys/init", call -> Reply.json(Json.object().put("initialized", true)));
+        // Any node answers any call, so there is no leader that a client should go to.
+        router.publish("/v1/sys/leader", call -> Reply.json(Json.object().put("ha_enabled", false)));
         Vault.route(router, "GET", "/v1/auth/token/lookup-self", this::lookup);
     }
 

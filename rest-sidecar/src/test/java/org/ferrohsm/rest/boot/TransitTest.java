@@ -121,6 +121,14 @@ class TransitTest extends SiteTest {
     }
 
     @Test
+    void the_questions_of_vault_status_need_no_token() {
+        Web anybody = site.with("");
+        assertEquals("false", anybody.get("/v1/sys/seal-status").text("sealed"));
+        assertEquals("false", anybody.get("/v1/sys/leader").text("ha_enabled"));
+        assertEquals("true", anybody.get("/v1/sys/init").text("initialized"));
+    }
+
+    @Test
     void renewing_a_token_never_extends_its_life() {
         site.pass(Duration.ofDays(1));
         Web.Answer lease = all.post("/v1/auth/token/renew-self", "{'increment':'9999h'}");
