@@ -2,6 +2,8 @@
 # SPDX-License-Identifier: Apache-2.0
 """Measures how the costs of a token grow with its keys, on both stores, and draws them. `make many-keys` runs it."""
 import argparse
+import os
+import re
 import subprocess
 import tempfile
 
@@ -25,6 +27,11 @@ def run(part, folder, count, url):
                            check=True, stdout=subprocess.PIPE, text=True, timeout=7200).stdout
     print(lines, end="", flush=True)
     return {name: float(value.replace(",", "")) for name, value, _ in (line.rsplit(None, 2) for line in lines.splitlines())}
+
+
+def round_trip(database):
+    report = database.sh(f"pgbench -n -M prepared -T 3 -f - -p {database.primary} postgres", "SELECT 1")
+    print(f"SELECT 1 in pgbench: {float(re.search(r'latency average = ([0-9.]+)', report)[1]) * 1000:.0f} us", flush=True)
 
 
 def draw(counts, results, file):
@@ -62,6 +69,13 @@ def main():
                 # Otherwise the server would do this during the measurement.
                 database.sql("VACUUM ANALYZE; CHECKPOINT")
                 results[store].append(run("ask", folder, count, url))
+        round_trip(database)
+        # In a virtual machine, waking an idle core takes longer than the query.
+        print("PostgreSQL again, with the node and the server on one core", flush=True)
+        for process in 0, database.server(database.primary):
+            os.sched_setaffinity(process, [min(os.sched_getaffinity(0))])
+        run("ask", folder, count, url)
+        round_trip(database)
     draw(counts, results, PROJECT / "target/many-keys.svg")
 
 

@@ -77,9 +77,11 @@ class Database(contextlib.ExitStack):
         self.stop(self.standby)
         self.rebuild_standby()
 
+    def server(self, port):
+        return int((self.folder / f"{port}/postmaster.pid").read_text().split()[0])
+
     def processes(self):
-        servers = [(self.folder / f"{port}/postmaster.pid").read_text().split()[0] for port in self.ports]
-        return [child for server in servers for child in Path(f"/proc/{server}/task/{server}/children").read_text().split()]
+        return [child for server in map(self.server, self.ports) for child in Path(f"/proc/{server}/task/{server}/children").read_text().split()]
 
     def url(self, user="node", ports=None, schema="ferrohsm"):
         hosts = ",".join(f"127.0.0.1:{port}" for port in ports or self.ports)

@@ -34,6 +34,7 @@ import org.ferrohsm.core.token.TokenAccess;
 public final class ManyObjects {
     private static final int BATCH = 1000;
     private static final int QUESTIONS = 20_000;
+    private static final int PASSES = 8;
     private static final double MICROS = 1e3;
     private static final double MILLIS = 1e6;
 
@@ -106,7 +107,7 @@ public final class ManyObjects {
             find(token, count / 2);
             print("the first search after the login", System.nanoTime() - start, MILLIS, "ms");
             Random random = new Random(1);
-            for (int pass = 0; pass < 4; pass++) {
+            for (int pass = 0; pass < PASSES; pass++) {
                 each(token.hsm, "a search by CKA_ID", () -> find(token, random.nextInt(count)));
             }
             each(
