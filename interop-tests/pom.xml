@@ -132,6 +132,7 @@
             </goals>
             <configuration>
               <skipITs>${daemon.skip}</skipITs>
+              <argLine>${test.jvm.arithmetic} ${test.jvm.access} ${test.jvm.args}</argLine>
               <dependenciesToScan>
                 <dependency>org.ferrohsm:ferrohsm-jca:test-jar:tests</dependency>
               </dependenciesToScan>

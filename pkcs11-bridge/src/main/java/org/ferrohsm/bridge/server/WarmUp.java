@@ -70,7 +70,9 @@ final class WarmUp {
     private void rehearse() {
         SampleClient client = new SampleClient(around, uid);
         long end = around.nanoTime().getAsLong() + TimeUnit.SECONDS.toNanos(LIMIT_SECONDS);
-        for (int i = 0; i < ROUNDS && stopped.getCount() > 0 && around.nanoTime().getAsLong() - end < 0; i++) {
+        for (int i = 0;
+                i < ROUNDS && stopped.getCount() > 0 && around.nanoTime().getAsLong() - end < 0;
+                i++) {
             client.readPublicKey();
         }
     }
