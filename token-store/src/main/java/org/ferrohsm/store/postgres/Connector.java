@@ -141,6 +141,7 @@ final class Connector {
         properties.setProperty("connectTimeout", Long.toString(Timeouts.PROBE.toSeconds()));
         properties.setProperty("socketTimeout", Long.toString(Timeouts.PROBE.toSeconds()));
         properties.setProperty("tcpKeepAlive", "true");
+        properties.setProperty("socketFactory", PollingSockets.class.getName());
         properties.setProperty("prepareThreshold", "2");
         properties.setProperty("logServerErrorDetail", "false");
         return properties;
