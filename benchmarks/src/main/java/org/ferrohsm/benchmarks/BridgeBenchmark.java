@@ -4,9 +4,11 @@ package org.ferrohsm.benchmarks;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.ferrohsm.bridge.Bridge;
 import org.ferrohsm.bridge.DebugLog;
 import org.ferrohsm.bridge.handler.Attachment;
@@ -21,6 +23,7 @@ import org.ferrohsm.core.session.Application;
 import org.ferrohsm.wire.Call;
 import org.ferrohsm.wire.Protocol;
 import org.ferrohsm.wire.WireReader;
+import org.ferrohsm.wire.WireWriter;
 import org.ferrohsm.wire.codec.TemplateReader;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
@@ -77,7 +80,7 @@ public class BridgeBenchmark {
     private final OpenToken token = new OpenToken();
     private final ByteBuffer buffer = ByteBuffer.allocateDirect(CAPACITY);
     private final byte[] template = template();
-    private final byte[] sessionInfo = request(Call.C_GetSessionInfo, longBytes(token.session.handle()));
+    private final byte[] sessionInfo = request(Call.C_GetSessionInfo, out -> out.ulong(token.session.handle()));
     private final Bridge bridge = open();
 
     /** Closes the store. */
@@ -107,17 +110,7 @@ public class BridgeBenchmark {
                 new Handlers(),
                 Protocol.CURRENT,
                 new DebugLog(Map.of(), System.err));
-        byte[] handshake = "PRIVATE-GNOME-KEYRING-PKCS11-PROTOCOL-V-1".getBytes(StandardCharsets.US_ASCII);
-        byte[] arguments = ByteBuffer.allocate(5 + handshake.length + 7)
-                .put((byte) 1)
-                .putInt(handshake.length)
-                .put(handshake)
-                .put((byte) 0)
-                .put((byte) 1)
-                .putInt(1)
-                .put((byte) 0)
-                .array();
-        byte[] message = request(Call.C_Initialize, arguments);
+        byte[] message = request(Call.C_Initialize, out -> Protocol.introduce(new byte[1], out));
         buffer.put(0, message);
         opened.call(buffer, message.length);
         if (buffer.getInt(0) != Call.C_Initialize.id()) {
@@ -126,18 +119,11 @@ public class BridgeBenchmark {
         return opened;
     }
 
-    private static byte[] request(Call call, byte[] arguments) {
-        byte[] signature = call.request().getBytes(StandardCharsets.US_ASCII);
-        return ByteBuffer.allocate(8 + signature.length + arguments.length)
-                .putInt(call.id())
-                .putInt(signature.length)
-                .put(signature)
-                .put(arguments)
-                .array();
-    }
-
-    private static byte[] longBytes(long value) {
-        return ByteBuffer.allocate(Long.BYTES).putLong(value).array();
+    private static byte[] request(Call call, Consumer<WireWriter> parts) {
+        ByteBuffer message = ByteBuffer.allocate(CAPACITY);
+        WireWriter out = WireWriter.request(message, call);
+        parts.accept(out);
+        return Arrays.copyOf(message.array(), out.end());
     }
 
     private static byte[] template() {

@@ -31,7 +31,7 @@ public record EncryptionCounts(KeyRings rings) {
                 && key.number() == result.version()
                 && key.attributes().flag(Cka.CKA_DECRYPT)
                 && add(caller, key) >= LIMIT) {
-            rings.succeed(caller, key);
+            rings.addVersionAfter(caller, key);
         }
     }
 

@@ -26,7 +26,7 @@ import org.ferrohsm.core.governance.Governance;
 import org.ferrohsm.core.governance.InForce;
 import org.ferrohsm.core.governance.policy.GovernedOperation;
 import org.ferrohsm.core.governance.policy.KeyFacts;
-import org.ferrohsm.core.lifecycle.ClientChanges;
+import org.ferrohsm.core.lifecycle.Lifecycle;
 import org.ferrohsm.core.object.HsmObject;
 import org.ferrohsm.core.object.KeyState;
 import org.ferrohsm.core.object.KeyStatus;
@@ -173,7 +173,7 @@ public record KeyEdits(ObjectService objects, Gate gate, Governance governance) 
                     || next.stream()
                             .anyMatch(part ->
                                     tx.objectVersion(access.token(), part.id()).orElse(0) != part.version() - 1)) {
-                throw ClientChanges.conflict();
+                throw Lifecycle.conflict();
             }
             return next.stream()
                     .map(part -> access.writer()

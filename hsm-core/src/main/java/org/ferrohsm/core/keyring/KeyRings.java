@@ -162,17 +162,17 @@ public final class KeyRings {
         });
     }
 
-    /** Adds a version unless {@code worn} already has a successor. That takes nothing away, so the caller needs no right to it. */
-    void succeed(ClientCall caller, RingKey worn) {
+    /** Adds a version unless there already is a newer one than {@code key}. That takes nothing away, so the caller needs no right to it. */
+    void addVersionAfter(ClientCall caller, RingKey key) {
         RunningCall.slow();
-        locks.with(
-                caller.token() + worn.label(),
-                () -> KeyRing.find(caller, worn.label())
-                        .filter(ring -> ring.newest().id().equals(worn.id()))
-                        .map(ring -> extend(caller, ring)));
+        locks.run(
+                caller.token() + key.label(),
+                () -> KeyRing.find(caller, key.label())
+                        .filter(ring -> ring.newest().id().equals(key.id()))
+                        .ifPresent(ring -> extend(caller, ring)));
     }
 
-    private boolean extend(ClientCall caller, KeyRing ring) {
+    private void extend(ClientCall caller, KeyRing ring) {
         KeyInfo before = ring.info(caller, objects);
         Template.Builder restrictions = Template.builder();
         ring.newest().attributes().asMap().forEach((type, value) -> {
@@ -181,7 +181,7 @@ public final class KeyRings {
             }
         });
         long number = ring.newest().number() + 1;
-        return generate(
+        generate(
                 caller,
                 new KeyRequest(before.label(), before.type(), before.signs(), before.decrypts(), before.tags()),
                 number,

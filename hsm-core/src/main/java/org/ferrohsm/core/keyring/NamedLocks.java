@@ -12,6 +12,13 @@ final class NamedLocks {
 
     private final Map<String, Entry> entries = new ConcurrentHashMap<>();
 
+    void run(String name, Runnable work) {
+        with(name, () -> {
+            work.run();
+            return name;
+        });
+    }
+
     <T> T with(String name, Supplier<T> work) {
         Entry entry = entries.merge(
                 name, new Entry(new Object(), 1), (held, fresh) -> new Entry(held.monitor, held.users + 1));

@@ -17,7 +17,7 @@ import org.ferrohsm.core.admin.ServiceOperations.KeyCall;
 import org.ferrohsm.core.audit.AuditLog;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.fault.Fault;
-import org.ferrohsm.core.lifecycle.ClientChanges;
+import org.ferrohsm.core.lifecycle.Lifecycle;
 import org.ferrohsm.core.object.VersionId;
 
 /**
@@ -68,7 +68,7 @@ public record VersionReceipts(AuditLog audit, Clock clock, SecureRandom random) 
         if (KeyRing.find(caller, call.key()).flatMap(plan::madeIn).isEmpty()) {
             maker.accept(plan);
         }
-        RingKey made = plan.madeIn(KeyRing.require(caller, call.key())).orElseThrow(ClientChanges::conflict);
+        RingKey made = plan.madeIn(KeyRing.require(caller, call.key())).orElseThrow(Lifecycle::conflict);
         kept.put(
                 id,
                 KeptCalls.NO_REQUEST,

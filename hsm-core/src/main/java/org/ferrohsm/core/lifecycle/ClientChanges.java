@@ -8,7 +8,6 @@ import java.util.function.Consumer;
 import org.ferrohsm.core.admin.KeyOperations.Transition;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.fault.Fault;
-import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.object.HsmObject;
 import org.ferrohsm.core.object.KeyState;
 import org.ferrohsm.core.object.KeyStatus;
@@ -20,7 +19,7 @@ public record ClientChanges(Lifecycle lifecycle) {
     public void rotate(Session session, String label, UUID newest) {
         Rotation rotation = new Rotation(lifecycle, session, label);
         if (!rotation.newest().id().equals(newest)) {
-            throw conflict();
+            throw Lifecycle.conflict();
         }
         requireSafeToRetire(session, rotation.versions());
         commit(session, change -> rotation.plan(change));
@@ -55,9 +54,5 @@ public record ClientChanges(Lifecycle lifecycle) {
             plan.accept(change);
             lifecycle.governance().performUngoverned(Lifecycle.unlessOutdated(change));
         }
-    }
-
-    public static HsmException conflict() {
-        return Fault.OPERATION_ACTIVE.because("somebody else has just changed the key: check it and try again");
     }
 }

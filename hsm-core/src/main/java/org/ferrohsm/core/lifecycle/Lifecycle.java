@@ -98,10 +98,15 @@ public record Lifecycle(
     static Governance.Work unlessOutdated(KeyChange change) {
         return tx -> {
             if (!change.isCurrent(tx)) {
-                throw ClientChanges.conflict();
+                throw conflict();
             }
             return change.write(tx);
         };
+    }
+
+    /** The refusal of a change that was planned for a key as it no longer is. */
+    public static HsmException conflict() {
+        return Fault.OPERATION_ACTIVE.because("somebody else has just changed the key: check it and try again");
     }
 
     Optional<InForce> policy(Session session) {

@@ -183,9 +183,7 @@ public final class Daemon {
         Server server = new Server(listener, accounts, settings, around, privateDaemon::isCurrent, UnixStream::peer);
         privateDaemon.watch(server, runtime, listener);
         WarmUp warmUp = new WarmUp(runtime, around, accounts.own());
-        if (config.daemon().lingerSeconds() > 0) {
-            warmUp.start();
-        }
+        warmUp.start();
         server.run();
         warmUp.stop();
     }

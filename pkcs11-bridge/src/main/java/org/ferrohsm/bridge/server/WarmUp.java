@@ -27,6 +27,7 @@ final class WarmUp {
     private final HsmRuntime runtime;
     private final Connection.Surroundings around;
     private final long uid;
+    private final long lingerSeconds;
     private final CountDownLatch stopped = new CountDownLatch(1);
     private final Thread thread = new Thread(this::run, "warm-up");
 
@@ -34,11 +35,15 @@ final class WarmUp {
         this.runtime = runtime;
         this.around = around;
         this.uid = uid;
+        this.lingerSeconds = runtime.config().daemon().lingerSeconds();
     }
 
+    /** Does nothing in a daemon that exits with its first program. */
     void start() {
-        thread.setDaemon(true);
-        thread.start();
+        if (lingerSeconds > 0) {
+            thread.setDaemon(true);
+            thread.start();
+        }
     }
 
     /** Waits for the current round, so that the store can be closed. */
@@ -57,7 +62,7 @@ final class WarmUp {
                 return;
             }
             loadEngine();
-            if (runtime.config().daemon().lingerSeconds() >= LEAST_LINGER_SECONDS) {
+            if (lingerSeconds >= LEAST_LINGER_SECONDS) {
                 rehearse();
             }
         } catch (HsmException e) {
