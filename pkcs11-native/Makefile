@@ -14,6 +14,8 @@ PRODUCT_VERSION := $(shell sed -n 's/^  <version>\([0-9]*\)\.\([0-9]*\)\..*/\1, 
 
 WARNINGS := -Wall -Wextra -Werror -Wshadow -Wconversion -Wstrict-prototypes -Wmissing-prototypes -Wvla -Wundef
 HARDENING := -fstack-protector-strong -D_FORTIFY_SOURCE=2
+# A call passes through many small functions in several files; inlining them saves a tenth of an empty one. Clang would need a linker plugin.
+LINK_TIME := $(if $(findstring clang,$(shell $(CC) --version)),,-flto -flto-partition=one) -fno-plt
 # The prefix map keeps the build folder out of the libraries, so that builds are reproducible.
 CFLAGS_ALL := -std=c11 -D_GNU_SOURCE -O2 -g "-ffile-prefix-map=$$(pwd)=." -fPIC -fvisibility=hidden $(WARNINGS) \
 	"-DPRODUCT_VERSION=$(PRODUCT_VERSION)" -I$(OUT)/generated -Isrc -isystem $(JAVA_HOME)/include -isystem $(JAVA_HOME)/include/linux $(CFLAGS)
@@ -101,6 +103,8 @@ $(1)/fuzz_$(2): $$(patsubst %,$(1)/%.o,fuzz/fuzz_$(2) $$(PARTS_$(2)) $(4))
 endef
 
 $(eval $(call build,$(OUT)/release,$(HARDENING)))
+# The unit tests use the objects above, because --wrap cannot replace a function that was inlined.
+$(eval $(call build,$(OUT)/lto,$(HARDENING) $(LINK_TIME)))
 $(eval $(call build,$(OUT)/asan,$(SANITIZE)))
 $(eval $(call build,$(OUT)/tsan,$(THREADS)))
 $(eval $(call build,$(OUT)/clang,$(FUZZ_SANITIZE)))
@@ -121,7 +125,7 @@ $(OUT)/ferrohsm-seal-pkcs11: $(OUT)/release/sealhelper.o
 $(OUT)/libferrohsm-platform.so: $(OUT)/release/platform.o
 	$(CC) $(CFLAGS_ALL) $(HARDENING) $(LDFLAGS_ALL) -shared -Wl,--no-undefined $< -o $@
 
-$(OUT)/libferrohsm-pkcs11.so: $(OUT)/release/libferrohsm-pkcs11.so
+$(OUT)/libferrohsm-pkcs11.so: $(OUT)/lto/libferrohsm-pkcs11.so
 	cp $< $@
 
 all: $(OUT)/ferrohsm-import-pkcs11

@@ -3,6 +3,7 @@
 #include "pending.h"
 
 #include <pthread.h>
+#include <stdatomic.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -41,6 +42,8 @@ static const struct {
 
 static pthread_mutex_t lock = PTHREAD_MUTEX_INITIALIZER;
 static struct entry *first;
+/* Most programs never have a pending call, and their threads should not meet at the lock whenever they close a session. */
+static atomic_bool ever_used;
 
 static const char *name_of(uint32_t id)
 {
@@ -73,6 +76,7 @@ static struct entry *find(CK_SESSION_HANDLE session, const char *function)
 
 static bool put(CK_SESSION_HANDLE session, const char *function, struct pending buffer)
 {
+    ever_used = true;
     pthread_mutex_lock(&lock);
     struct entry *entry = find(session, function);
     if (entry == NULL) {
@@ -117,6 +121,9 @@ bool pending_find(CK_SESSION_HANDLE session, const CK_UTF8CHAR *function, struct
 
 void pending_forget(CK_SESSION_HANDLE session, const CK_UTF8CHAR *function)
 {
+    if (!ever_used) {
+        return;
+    }
     pthread_mutex_lock(&lock);
     for (struct entry **place = &first; *place != NULL;) {
         struct entry *entry = *place;

@@ -70,7 +70,9 @@ public final class Refusals {
 
     /** Records the counts of some sessions. */
     public void closeSessions(Set<Long> sessions) {
-        close((refusal, count) -> refusal.session() != null && sessions.contains(refusal.session()));
+        if (!counts.isEmpty()) {
+            close((refusal, count) -> refusal.session() != null && sessions.contains(refusal.session()));
+        }
     }
 
     /** Records all counts. */

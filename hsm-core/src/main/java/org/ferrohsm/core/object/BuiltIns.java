@@ -42,9 +42,12 @@ public final class BuiltIns {
 
     /** The built-in object with an identity, if there is one. */
     public Optional<HsmObject> find(UUID id) {
-        return id.getMostSignificantBits() == MECHANISMS
-                ? Optional.of(mechanism(id.getLeastSignificantBits()))
-                : objects.stream().filter(object -> object.id().equals(id)).findFirst();
+        if (id.getMostSignificantBits() == MECHANISMS) {
+            return Optional.of(mechanism(id.getLeastSignificantBits()));
+        }
+        return id.getMostSignificantBits() == NAMESPACE
+                ? objects.stream().filter(object -> object.id().equals(id)).findFirst()
+                : Optional.empty();
     }
 
     private static HsmObject profile(long profile) {

@@ -32,7 +32,10 @@ public final class HsmObject implements OpenedKey, AutoCloseable {
     private final SecretAttributes secrets;
     private final FirstUse firstUse;
     private final Map<Class<?>, Object> prepared = new ConcurrentHashMap<>();
+    // Every use of a key asks for these three. They are read lazily, because a decoded object may not be valid.
     private @Nullable KeyPurpose purpose;
+    private @Nullable Long keyType;
+    private @Nullable KeyStatus status;
     private volatile long size;
 
     /** Takes the secrets over. */
@@ -110,7 +113,23 @@ public final class HsmObject implements OpenedKey, AutoCloseable {
 
     /** CKA_KEY_TYPE, or -1 if this is not a key. */
     public long keyType() {
-        return attributes.number(Cka.CKA_KEY_TYPE, -1);
+        Long known = keyType;
+        if (known == null) {
+            known = attributes.number(Cka.CKA_KEY_TYPE, -1);
+            keyType = known;
+        }
+        return known;
+    }
+
+    /** The status that this object's own attributes give it. A copy may have given its value a newer one. */
+    public KeyStatus ownStatus() {
+        KeyStatus known = status;
+        if (known == null) {
+            KeyStatus hidden = KeyStatus.ofHidden(attributes);
+            known = hidden != null ? hidden : KeyStatus.ofValue(attributes);
+            status = known;
+        }
+        return known;
     }
 
     /** Whether this is a private or secret key. */

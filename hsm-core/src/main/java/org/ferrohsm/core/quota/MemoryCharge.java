@@ -3,34 +3,38 @@
 package org.ferrohsm.core.quota;
 
 import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
 
 /** The part of a user's memory that one session, token or connection occupies. */
 public final class MemoryCharge {
-    private final AtomicLong total;
+    private final @Nullable AtomicLong total;
     private volatile long bytes;
     private boolean released;
 
-    MemoryCharge(AtomicLong total) {
+    /** Without a {@code total} it counts nothing. */
+    MemoryCharge(@Nullable AtomicLong total) {
         this.total = total;
     }
 
     /** Replaces the amount. Does nothing after {@link #release}, which another thread may have called meanwhile. */
     public void set(long now) {
-        if (now != bytes) {
-            change(now);
-        }
-    }
-
-    private synchronized void change(long now) {
-        if (!released) {
-            total.addAndGet(now - bytes);
-            bytes = now;
+        if (total != null && now != bytes) {
+            change(total, now, false);
         }
     }
 
     /** Gives the memory back for good. */
-    public synchronized void release() {
-        change(0);
-        released = true;
+    public void release() {
+        if (total != null) {
+            change(total, 0, true);
+        }
+    }
+
+    private synchronized void change(AtomicLong sum, long now, boolean isLast) {
+        if (!released) {
+            sum.addAndGet(now - bytes);
+            bytes = now;
+            released = isLast;
+        }
     }
 }

@@ -78,9 +78,9 @@ public final class Quota {
         return memory.get();
     }
 
-    /** Begins to count the memory of something, at 0 bytes. */
+    /** Begins to count the memory of something, at 0 bytes. Nothing is counted for a user without limits. */
     public MemoryCharge charge() {
-        return new MemoryCharge(memory);
+        return new MemoryCharge(isLimited() ? memory : null);
     }
 
     public boolean exceedsMemory() {

@@ -20,9 +20,21 @@ final class FreeUse implements Lease {
     private final Consent.Use use;
     private final @Nullable InForce inForce;
     private final long stamp;
+    private final long revision;
 
-    /** {@code inForce} is the policy that allowed it, and {@code stamp} stands for the states of keys at that time. */
-    FreeUse(Lease lease, Gate gate, Session session, Consent.Use use, @Nullable InForce inForce, long stamp) {
+    /**
+     * {@code inForce} is the policy that allowed it, and {@code stamp} stands for the states of keys at that time. Both were read after
+     * the store's {@code revision}.
+     */
+    FreeUse(
+            Lease lease,
+            Gate gate,
+            Session session,
+            Consent.Use use,
+            @Nullable InForce inForce,
+            long stamp,
+            long revision) {
+        this.revision = revision;
         this.lease = lease;
         this.gate = gate;
         this.stamp = stamp;
@@ -33,8 +45,10 @@ final class FreeUse implements Lease {
 
     @Override
     public void goOn() {
-        gate.states().requireStill(session, use, stamp, false);
-        gate.consent().requireFree(session, use, inForce);
+        if (session.access().store().revision() != revision) {
+            gate.states().requireStill(session, use, stamp, false);
+            gate.consent().requireFree(session, use, inForce);
+        }
     }
 
     @Override

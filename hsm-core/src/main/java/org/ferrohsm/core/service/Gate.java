@@ -140,12 +140,13 @@ public final class Gate {
             long usage) {
         LeaseKey lease = leaseKey(session, action, key, call.type());
         Consent.Use use = new Consent.Use(action, key, other, call, usage);
+        long revision = session.access().store().revision();
         InForce inForce = consent.inForce(session);
         long stamp = states.stamp(session);
         KeyState recovery = states.admit(session, use, stamp, inForce != null);
         GovernedUse governed = consent.governed(session, use, inForce, recovery);
         return governed == null
-                ? new FreeUse(leases.acquire(lease), this, session, use, inForce, stamp)
+                ? new FreeUse(leases.acquire(lease), this, session, use, inForce, stamp, revision)
                 : governed.guardedBy(() -> states.requireStill(session, use, stamp, recovery != null));
     }
 
@@ -251,17 +252,15 @@ public final class Gate {
 
     /** Records the counts of uses and refusals of sessions that are being closed, in one transaction. */
     public void sessionsClosed(Collection<Session> sessions) {
-        closeCounts(sessions.stream().map(Session::handle).collect(Collectors.toSet()));
+        Set<Long> handles = sessions.stream().map(Session::handle).collect(Collectors.toSet());
+        leases.closeSessions(handles);
+        audit.refusals().closeSessions(handles);
     }
 
     /** The same for one session, which many programs close after every operation. */
     void sessionClosed(Session session) {
-        closeCounts(Set.of(session.handle()));
-    }
-
-    private void closeCounts(Set<Long> handles) {
-        leases.closeSessions(handles);
-        audit.refusals().closeSessions(handles);
+        leases.closeSession(session.handle());
+        audit.refusals().closeSessions(Set.of(session.handle()));
     }
 
     private static boolean allows(HsmObject key, long mechanism) {

@@ -57,8 +57,12 @@ public final class RepeatedInit {
 
     void cancel(OperationKind kind) {
         if (last != null && last.kind == kind) {
-            deferred = null;
-            last = null;
+            cancel();
         }
+    }
+
+    void cancel() {
+        deferred = null;
+        last = null;
     }
 }

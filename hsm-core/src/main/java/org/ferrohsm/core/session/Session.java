@@ -313,8 +313,9 @@ public final class Session {
 
     /** Ends all operations. */
     public void abortAll() {
-        for (OperationKind kind : OperationKind.values()) {
-            abort(kind, Fault.FUNCTION_CANCELED);
+        repeated.cancel();
+        while (!operations.isEmpty()) {
+            abort(operations.keySet().iterator().next(), Fault.FUNCTION_CANCELED);
         }
         find = null;
         awaited.clear();

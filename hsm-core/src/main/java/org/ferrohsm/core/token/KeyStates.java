@@ -65,12 +65,9 @@ public final class KeyStates {
 
     /** The same, for a caller who has just asked for the {@link #stamp}. */
     public KeyStatus of(UUID token, HsmObject key, long stamp) {
-        KeyStatus hidden = KeyStatus.ofHidden(key.attributes());
-        if (hidden != null) {
-            return hidden;
-        }
-        if (stamp == NEVER_CHANGED || !mayHaveStoredCopy(key)) {
-            return KeyStatus.ofValue(key.attributes());
+        KeyStatus own = key.ownStatus();
+        if (stamp == NEVER_CHANGED || own.state().isHidden() || !mayHaveStoredCopy(key)) {
+            return own;
         }
         Cache cache = key.prepared(Cache.class, opened -> new Cache());
         Bound known = cache.bound;

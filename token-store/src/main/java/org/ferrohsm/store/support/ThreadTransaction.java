@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.store.support;
 
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import org.ferrohsm.store.api.StoreReader;
 import org.jspecify.annotations.Nullable;
@@ -15,9 +16,12 @@ public final class ThreadTransaction {
     @SuppressWarnings("ThreadLocalUsage")
     private final ThreadLocal<@Nullable StoreReader> current = new ThreadLocal<>();
 
+    /** Transactions of all threads. Every use of a key asks several times, and this is cheaper to read than a thread-local. */
+    private final AtomicInteger running = new AtomicInteger();
+
     /** The transaction of this thread, if there is one. */
     public @Nullable StoreReader current() {
-        return current.get();
+        return running.get() == 0 ? null : current.get();
     }
 
     /**
@@ -35,10 +39,12 @@ public final class ThreadTransaction {
     /** Runs {@code work} with {@code transaction} as this thread's. */
     public <R extends StoreReader, T> T run(R transaction, Function<? super R, T> work) {
         current.set(transaction);
+        running.incrementAndGet();
         try {
             return work.apply(transaction);
         } finally {
-            // After remove(), the next get() would allocate, and every use of a key asks.
+            running.decrementAndGet();
+            // After remove(), the next get() would allocate.
             current.set(null);
         }
     }
