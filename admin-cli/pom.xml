@@ -60,4 +60,22 @@
     </plugins>
   </build>
 
+  <profiles>
+    <!-- A build without tests makes no jar of fixtures, and Maven would still look for it. -->
+    <profile>
+      <id>tests</id>
+      <activation>
+        <property>
+          <name>!maven.test.skip</name>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>org.ferrohsm</groupId>
+          <artifactId>hsm-core</artifactId>
+          <type>test-jar</type>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>

@@ -72,6 +72,7 @@
               <includes>
                 <include>org/ferrohsm/core/mechanism/family/Vector*</include>
                 <include>org/ferrohsm/core/ChildJvm*</include>
+                <include>org/ferrohsm/core/boot/TestTokens*</include>
               </includes>
             </configuration>
           </execution>

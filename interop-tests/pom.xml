@@ -236,6 +236,8 @@
                 </goals>
                 <configuration>
                   <jvm>${second.java.home}/bin/java</jvm>
+                  <!-- Several of these few classes mostly wait, and nothing else is left to do meanwhile. -->
+                  <forkCount>5</forkCount>
                   <environmentVariables>
                     <FERROHSM_JAVA_HOME>${second.java.home}</FERROHSM_JAVA_HOME>
                   </environmentVariables>

@@ -36,7 +36,7 @@ check_format >target/format.log 2>&1 || { cat target/format.log; exit 1; } &
 format=$!
 
 status=0
-scripts/test-progress.sh target/test.log mvn -B -ntp -T 2 -Dspotless.check.skip "$@" || status=$?
+scripts/test-progress.sh target/test.log mvn -B -ntp -T 3 -Dspotless.check.skip "$@" || status=$?
 if ! wait "$format"; then
     echo 'The format check failed: see target/format.log, and run `make format`.'
     status=1

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class AuditExportTest extends CliTest {
     @Test
     void an_export_is_verified_elsewhere() throws IOException {
-        operator.makesToken("demo");
+        operator.hasToken("demo");
         Path export = folder.resolve("log.txt");
         operator.succeeds("audit", "export", export.toString());
         Path key = operator.auditKey();
@@ -45,7 +45,7 @@ class AuditExportTest extends CliTest {
     @ParameterizedTest
     @ValueSource(strings = {"", "\n", "<html>404</html>\n"})
     void a_file_without_a_checkpoint_proves_nothing(String download) throws IOException {
-        operator.makesToken("demo");
+        operator.hasToken("demo");
         Path anchor = Files.writeString(folder.resolve("from-the-anchor"), download);
         Outcome outcome = operator.runs("audit", "verify", "--anchor", anchor.toString());
         assertEquals(ExitCode.USAGE.code(), outcome.code(), outcome.out());
@@ -67,7 +67,7 @@ class AuditExportTest extends CliTest {
 
     @Test
     void an_export_that_fails_leaves_nothing_behind() throws IOException {
-        operator.makesToken("demo");
+        operator.hasToken("demo");
         Path folderOfNobody = folder.resolve("none");
         Outcome outcome =
                 operator.runs("audit", "export", folderOfNobody.resolve("log").toString());
@@ -83,7 +83,7 @@ class AuditExportTest extends CliTest {
 
     @Test
     void a_checkpoint_that_was_kept_elsewhere_convicts_a_store_that_was_put_back() throws IOException {
-        operator.makesToken("demo");
+        operator.hasToken("demo");
         Path old = Files.copy(operator.database(), folder.resolve("old.db"));
         operator.makesKey("aes:128", "k");
         Path kept = Files.writeString(
@@ -112,7 +112,7 @@ class AuditExportTest extends CliTest {
 
     @Test
     void one_record_is_proven_to_somebody_who_has_the_keys_alone() throws IOException {
-        operator.makesToken("demo");
+        operator.hasToken("demo");
         Outcome early = operator.runs("audit", "prove", "--record", "1");
         assertEquals(ExitCode.USAGE.code(), early.code(), early.out());
         Path keys = Files.writeString(
@@ -144,7 +144,7 @@ class AuditExportTest extends CliTest {
     @Test
     void anchors_get_every_checkpoint_and_one_that_is_away_is_told_of() throws IOException {
         assertEquals(ExitCode.NOT_FOUND.code(), operator.runs("audit", "anchor").code());
-        operator.makesToken("demo");
+        operator.hasToken("demo");
         Path kept = folder.resolve("kept");
         Path away = folder.resolve("away/kept");
         Files.writeString(
@@ -164,7 +164,7 @@ class AuditExportTest extends CliTest {
 
     @Test
     void records_are_exported_for_other_programs_too() throws IOException {
-        operator.makesToken("a=b");
+        operator.hasToken("a=b");
         operator.runs("key", "list", "--pin", "env:WRONG");
         int count = operator.records().size();
         for (String format : List.of("jsonl", "cef", "otel")) {
@@ -193,7 +193,7 @@ class AuditExportTest extends CliTest {
 
     @Test
     void segments_of_an_archive_are_verified_together_and_only_in_their_order() {
-        operator.makesToken("demo");
+        operator.hasToken("demo");
         String old = folder.resolve("old").toString();
         String next = folder.resolve("next").toString();
         String rest = folder.resolve("rest").toString();

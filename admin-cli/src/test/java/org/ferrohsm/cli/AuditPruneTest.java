@@ -23,7 +23,7 @@ class AuditPruneTest extends CliTest {
 
     @Test
     void a_pruned_log_verifies_alone_and_with_its_archives_and_can_be_backed_up() throws IOException {
-        operator.makesToken("demo");
+        operator.hasToken("demo");
         long second = operator.succeeds("audit", "prune", file("1"), "--json")
                 .json()
                 .get("before")

@@ -33,7 +33,7 @@ class AuditTest extends CliTest {
 
     @Test
     void an_operation_that_there_is_not_is_refused_and_does_not_look_as_if_nothing_had_happened() {
-        operator.makesToken("demo");
+        operator.hasToken("demo");
         Outcome outcome = operator.runs("audit", "show", "--operation", "LOGN");
         assertEquals(ExitCode.USAGE.code(), outcome.code());
         assertTrue(outcome.err().contains("LOGIN"), outcome.err());
@@ -43,7 +43,7 @@ class AuditTest extends CliTest {
 
     @Test
     void what_was_done_is_shown_in_order() {
-        operator.makesToken("demo");
+        operator.hasToken("demo");
         operator.makesKey("ec:P-256", "k");
         operator.runs("key", "list", "--pin", "env:WRONG");
         List<String> operations = operator.recorded("operation");
@@ -59,7 +59,7 @@ class AuditTest extends CliTest {
 
     @Test
     void filters_choose_and_tail_counts_what_they_chose() {
-        operator.makesToken("demo");
+        operator.hasToken("demo");
         operator.makesKey("aes:128", "one");
         operator.makesKey("aes:128", "two");
         operator.runs("key", "list", "--pin", "env:WRONG");
@@ -93,7 +93,7 @@ class AuditTest extends CliTest {
 
     @Test
     void an_untouched_log_verifies_with_its_macs() {
-        operator.makesToken("demo");
+        operator.hasToken("demo");
         operator.makesKey("ec:P-256", "k");
         JsonNode report =
                 operator.succeeds("audit", "verify", "--output", "json").json();
@@ -106,7 +106,7 @@ class AuditTest extends CliTest {
 
     @Test
     void verification_without_the_key_says_that_no_mac_was_checked() throws IOException {
-        operator.makesToken("demo");
+        operator.hasToken("demo");
         Path key = operator.auditKey();
         Path taken = Files.move(key, folder.resolve("taken-away.key"));
         Outcome without = operator.succeeds("audit", "verify");
@@ -121,7 +121,7 @@ class AuditTest extends CliTest {
 
     @Test
     void any_byte_flipped_in_a_record_is_damage_that_names_it() throws SQLException {
-        operator.makesToken("demo");
+        operator.hasToken("demo");
         operator.makesKey("aes:128", "k");
         int count = operator.records().size();
         for (int seq = 0; seq < count; seq++) {
@@ -141,7 +141,7 @@ class AuditTest extends CliTest {
 
     @Test
     void an_edited_record_is_told_to_people_too() throws SQLException {
-        operator.makesToken("demo");
+        operator.hasToken("demo");
         byte[] record = record(2);
         record[record.length - 1] ^= 1;
         replace(2, record);
@@ -152,7 +152,7 @@ class AuditTest extends CliTest {
 
     @Test
     void records_that_cannot_be_read_are_shown_as_such() throws SQLException {
-        operator.makesToken("demo");
+        operator.hasToken("demo");
         replace(1, new byte[] {1, 2, 3});
         assertEquals("UNREADABLE", operator.recorded("operation").get(1));
         assertTrue(
@@ -161,7 +161,7 @@ class AuditTest extends CliTest {
 
     @Test
     void a_log_without_its_last_records_is_truncated() throws SQLException {
-        operator.makesToken("demo");
+        operator.hasToken("demo");
         execute("DELETE FROM audit WHERE seq = (SELECT max(seq) FROM audit)");
         assertEquals(
                 Damage.TRUNCATED.exitCode(), operator.runs("audit", "verify").code());
@@ -169,7 +169,7 @@ class AuditTest extends CliTest {
 
     @Test
     void a_log_that_lost_its_head_can_still_be_shown_and_verified() throws SQLException {
-        operator.makesToken("demo");
+        operator.hasToken("demo");
         execute("DELETE FROM entry WHERE name = 'audit.head'");
         assertEquals(
                 Damage.HEAD_MISSING.exitCode(),
@@ -181,7 +181,7 @@ class AuditTest extends CliTest {
 
     @Test
     void an_object_removed_behind_our_back_contradicts_the_log() throws SQLException {
-        operator.makesToken("demo");
+        operator.hasToken("demo");
         operator.makesKey("aes:128", "k");
         execute("DELETE FROM object");
         Outcome doctor = operator.runs("doctor");
@@ -191,7 +191,7 @@ class AuditTest extends CliTest {
 
     @Test
     void without_the_seal_key_the_log_is_verified_but_not_the_tokens_state() throws IOException {
-        operator.makesToken("demo");
+        operator.hasToken("demo");
         Files.delete(folder.resolve("seal.key"));
         JsonNode report =
                 operator.succeeds("audit", "verify", "--output", "json").json();

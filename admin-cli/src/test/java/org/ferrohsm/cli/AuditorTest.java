@@ -58,7 +58,7 @@ class AuditorTest extends CliTest {
                 folder.resolve("keys"),
                 operator.succeeds("audit", "checkpoint", "--keys").out());
         List<String> yesterday = export("yesterday");
-        operator.makesToken("demo");
+        operator.hasToken("demo");
         List<String> today = export("today");
 
         finds(0, "notes agrees", today, "--anchor", file("notes"));

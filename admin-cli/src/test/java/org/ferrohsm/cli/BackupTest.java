@@ -25,7 +25,7 @@ class BackupTest {
     @BeforeEach
     void makeStore() throws IOException {
         operator = new Operator(folder);
-        operator.makesToken("prod");
+        operator.hasToken("prod");
         operator.makesKey("ec:P-256", "signer");
         file = folder.resolve("all.backup").toString();
     }

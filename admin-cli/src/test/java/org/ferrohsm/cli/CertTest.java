@@ -19,7 +19,7 @@ class CertTest extends CliTest {
 
     @BeforeEach
     void makeToken() {
-        operator.makesToken("demo");
+        operator.hasToken("demo");
         openSsl = new OpenSsl(folder);
     }
 

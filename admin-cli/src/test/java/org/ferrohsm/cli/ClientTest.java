@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 class ClientTest extends CliTest {
     @BeforeEach
     void makeToken() {
-        operator.makesToken("demo");
+        operator.hasToken("demo");
     }
 
     private Operator.Outcome asOfficer(String line) {

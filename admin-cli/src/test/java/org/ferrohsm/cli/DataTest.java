@@ -35,7 +35,7 @@ class DataTest extends CliTest {
 
     @BeforeEach
     void makeToken() throws IOException {
-        operator.makesToken("demo");
+        operator.hasToken("demo");
         openSsl = new OpenSsl(folder);
         data = Files.write(folder.resolve("data"), bytes(LENGTH));
     }

@@ -32,7 +32,7 @@ class ForeignFilesTest {
     void importACaThatOpenSslCreated(@TempDir Path shared) throws IOException {
         folder = shared;
         operator = new Operator(folder);
-        operator.makesToken("demo");
+        operator.hasToken("demo");
         Files.writeString(folder.resolve("pass"), "Grüße");
         openssl("req -x509 -newkey rsa:2048 -nodes -keyout ca.key -out ca.pem -subj /CN=CA");
         openssl("req -new -key ca.key -subj /CN=web -out web.csr");

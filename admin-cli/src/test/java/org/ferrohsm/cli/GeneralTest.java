@@ -88,7 +88,7 @@ class GeneralTest extends CliTest {
 
     @Test
     void errors_are_json_where_json_was_asked_for() {
-        operator.makesToken("demo");
+        operator.hasToken("demo");
         Outcome outcome = operator.runs("key", "list", "--pin", "env:WRONG", "--output", "json");
         JsonNode error = outcome.jsonError();
         assertEquals(outcome.code(), error.get("exitCode").asInt());
@@ -142,7 +142,7 @@ class GeneralTest extends CliTest {
 
     @Test
     void the_store_option_stands_above_environment_and_configuration() {
-        operator.makesToken("here");
+        operator.hasToken("here");
         operator.environment().put("FERROHSM_STORE", "sqlite:" + folder.resolve("environment.db"));
         assertEquals("", operator.succeeds("token", "list").out());
         String store = "sqlite:" + operator.database();
@@ -152,7 +152,7 @@ class GeneralTest extends CliTest {
 
     @Test
     void the_config_option_stands_above_the_environment() {
-        operator.makesToken("here");
+        operator.hasToken("here");
         operator.environment().put("FERROHSM_CONF", "/nonexistent");
         assertEquals(ExitCode.USAGE.code(), operator.runs("token", "list").code());
         assertTrue(operator.succeeds(
@@ -187,7 +187,7 @@ class GeneralTest extends CliTest {
 
     @Test
     void a_lost_seal_key_is_said_and_not_replaced() throws IOException {
-        operator.makesToken("demo");
+        operator.hasToken("demo");
         Files.delete(folder.resolve("seal.key"));
         Outcome outcome = operator.runs("token", "list");
         assertTrue(outcome.code() != 0);
@@ -200,7 +200,7 @@ class GeneralTest extends CliTest {
 
     @Test
     void the_doctor_finds_a_good_store_good() {
-        operator.makesToken("demo");
+        operator.hasToken("demo");
         operator.makesKey("aes:128", "k");
         JsonNode findings = operator.succeeds("doctor", "--output", "json").json();
         findings.forEach(finding -> {
@@ -220,7 +220,7 @@ class GeneralTest extends CliTest {
 
     @Test
     void the_doctor_notices_who_else_can_read_the_seal_key() throws IOException {
-        operator.makesToken("demo");
+        operator.hasToken("demo");
         Files.setPosixFilePermissions(operator.database(), PosixFilePermissions.fromString("rw-r--r--"));
         String text = operator.runs("doctor").out();
         assertTrue(text.contains("WARNING  store file"), text);
@@ -229,7 +229,7 @@ class GeneralTest extends CliTest {
 
     @Test
     void the_doctor_tells_a_locked_pin_and_how_to_unlock_it() {
-        operator.makesToken("demo");
+        operator.hasToken("demo");
         for (int i = 0; i < 3; i++) {
             operator.runs("key", "list", "--pin", "env:WRONG");
         }
@@ -269,7 +269,7 @@ class GeneralTest extends CliTest {
 
     @Test
     void a_missing_seal_key_has_the_exit_code_of_an_unusable_store() throws IOException {
-        operator.makesToken("demo");
+        operator.hasToken("demo");
         Files.delete(folder.resolve("seal.key"));
         Outcome outcome = operator.runs("token", "list");
         assertEquals(13, outcome.code(), outcome.err());

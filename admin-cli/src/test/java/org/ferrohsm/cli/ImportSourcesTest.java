@@ -62,7 +62,7 @@ class ImportSourcesTest extends CliTest {
     void the_key_signs_as_before_and_nothing_is_imported_twice(String arguments, int good, int refused)
             throws IOException {
         operator.environment().put("SOFTHSM2_CONF", source + "/conf");
-        operator.makesToken("t");
+        operator.hasToken("t");
         assertEquals(
                 ExitCode.PIN_INCORRECT.code(),
                 run("import " + arguments + " env:WRONG").code());

@@ -23,7 +23,7 @@ class ImportTest extends CliTest {
 
     @BeforeEach
     void makeToken() throws IOException {
-        operator.makesToken("demo");
+        operator.hasToken("demo");
         openSsl = new OpenSsl(folder);
         Files.writeString(folder.resolve("data"), "what is signed");
         operator.environment().put("PASS", "pass");

@@ -16,7 +16,7 @@ class KeyLifecycleTest extends CliTest {
 
     @Test
     void a_key_goes_from_rotation_to_purge_and_every_step_is_on_record() {
-        operator.makesToken("t");
+        operator.hasToken("t");
         operator.makesKey("ed25519", "k");
         assertEquals(
                 "k@1",
@@ -43,7 +43,7 @@ class KeyLifecycleTest extends CliTest {
 
     @Test
     void the_record_of_a_destruction_names_the_oldest_backup_with_the_key_also_after_a_restore() {
-        operator.makesToken("t");
+        operator.hasToken("t");
         for (String name : List.of("a", "b", "c")) {
             operator.makesKey("aes:256", name);
             operator.succeeds("backup", "create", folder.resolve(name).toString());

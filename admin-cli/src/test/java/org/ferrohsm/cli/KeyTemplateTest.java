@@ -17,7 +17,7 @@ class KeyTemplateTest extends CliTest {
 
     @BeforeEach
     void makeToken() {
-        operator.makesToken("demo");
+        operator.hasToken("demo");
     }
 
     private Outcome template(String text) {

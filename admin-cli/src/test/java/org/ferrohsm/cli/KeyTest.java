@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class KeyTest extends CliTest {
     @BeforeEach
     void makeToken() {
-        operator.makesToken("demo");
+        operator.hasToken("demo");
     }
 
     @ParameterizedTest

@@ -28,7 +28,7 @@ class KeyTrustTest extends CliTest {
 
     @BeforeEach
     void makeToken() {
-        operator.makesToken("demo");
+        operator.hasToken("demo");
     }
 
     private Outcome trusts(String... more) {

@@ -22,6 +22,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.ferrohsm.cli.input.Terminal;
+import org.ferrohsm.core.boot.HsmConfig;
+import org.ferrohsm.core.boot.TestTokens;
 
 /** An operator with a store of their own in a folder, who types what was prepared. */
 final class Operator implements Terminal {
@@ -109,6 +111,12 @@ final class Operator implements Terminal {
             throw new AssertionError(String.join(" ", words) + " ended with " + outcome.code() + ": " + outcome.err());
         }
         return outcome;
+    }
+
+    /** Gives the store a token with the usual PINs, without the command: its logins take no time. */
+    void hasToken(String label) {
+        HsmConfig config = HsmConfig.load(environment);
+        TestTokens.create(config, label, config.tokenProfile(), SO_PIN, PIN);
     }
 
     /** Makes a token with the usual PINs; returns its serial. */

@@ -63,7 +63,7 @@ class PinTextTest extends CliTest {
 
     @Test
     void a_file_in_utf_16_costs_no_try() throws IOException {
-        operator.makesToken("demo");
+        operator.hasToken("demo");
         Path pin = file(Operator.PIN, StandardCharsets.UTF_16);
         operator.environment().put("LOST", "\uFFFD\uFFFD12345");
         for (int i = 0; i < 4; i++) {
@@ -79,7 +79,7 @@ class PinTextTest extends CliTest {
 
     @Test
     void a_pin_with_a_blank_that_a_program_has_set_still_opens_the_token_and_is_remarked_on() throws IOException {
-        operator.makesToken("demo");
+        operator.hasToken("demo");
         Outcome wrong =
                 operator.runs("key", "list", "--pin", "file:" + file(Operator.PIN + " \n", StandardCharsets.UTF_8));
         assertEquals(ExitCode.PIN_INCORRECT.code(), wrong.code());
@@ -97,7 +97,7 @@ class PinTextTest extends CliTest {
 
     @Test
     void a_key_gets_no_label_whose_letters_were_lost_and_one_that_has_it_can_still_be_chosen() {
-        operator.makesToken("demo");
+        operator.hasToken("demo");
         String label = "Schl\uFFFD\uFFFDssel";
         Outcome outcome = operator.runs("key", "generate", "--type", "aes:256", "--label", label, "--pin", "env:PIN");
         assertEquals(ExitCode.USAGE.code(), outcome.code());
@@ -110,7 +110,7 @@ class PinTextTest extends CliTest {
 
     @Test
     void a_second_token_of_one_label_is_remarked_on() {
-        operator.makesToken("twin");
+        operator.hasToken("twin");
         Outcome second =
                 operator.succeeds("token", "init", "--label", "twin", "--so-pin", "env:SO_PIN", "--pin", "env:PIN");
         assertTrue(second.err().contains("Other tokens have the same label"), second.err());

@@ -24,7 +24,7 @@ class SealTest extends CliTest {
 
     @Test
     void a_store_that_is_back_to_its_key_file_has_its_first_entry_again() {
-        operator.makesToken("demo");
+        operator.hasToken("demo");
         byte[] first = entry();
         assertEquals(1, first[0]);
         run(0, "seal add spare --type file");
@@ -51,7 +51,7 @@ class SealTest extends CliTest {
 
     @Test
     void a_backup_opens_with_any_seal_that_the_store_had() throws IOException {
-        operator.makesToken("demo");
+        operator.hasToken("demo");
         operator.environment().putAll(Map.of("OLD", "the first passphrase", "NEW", "the second passphrase"));
         run(2, "seal add words --passphrase env:PIN");
         run(0, "seal add words --passphrase env:OLD");
@@ -90,7 +90,7 @@ class SealTest extends CliTest {
 
     @Test
     void an_interrupted_rotation_is_reported_and_can_be_finished_in_a_copy_or_a_restored_backup() {
-        operator.makesToken("demo");
+        operator.hasToken("demo");
         try (HsmRuntime runtime = HsmRuntime.open(HsmConfig.load(operator.environment()))) {
             runtime.seals().rotation().start(runtime.newApplication("test"), SecretBytes.adopt(new byte[0]));
         }
@@ -129,7 +129,7 @@ class SealTest extends CliTest {
 
     @Test
     void an_approval_allows_exactly_one_change() throws IOException {
-        operator.makesToken("demo");
+        operator.hasToken("demo");
         Files.writeString(folder.resolve("policy"), """
                 {"ferrohsm-policy": 1, "version": 1, "default": "allow",
                  "administration": {"approvals": [{"group": "board", "count": 1}]}}

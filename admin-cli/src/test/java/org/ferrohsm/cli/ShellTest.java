@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 class ShellTest extends CliTest {
     @Test
     void a_pin_is_typed_once_for_many_lines() {
-        operator.makesToken("demo");
+        operator.hasToken("demo");
         Outcome outcome = operator.types(
                         "key generate --type ed25519 --label 'my key'",
                         Operator.PIN,
@@ -32,7 +32,7 @@ class ShellTest extends CliTest {
 
     @Test
     void a_wrong_pin_is_asked_for_again() {
-        operator.makesToken("demo");
+        operator.hasToken("demo");
         Outcome outcome = operator.types("key list", "00000000", "key list", Operator.PIN, "quit")
                 .succeeds("shell");
         assertTrue(outcome.err().contains("PIN"), outcome.err());

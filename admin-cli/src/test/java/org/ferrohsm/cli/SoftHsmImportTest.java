@@ -106,7 +106,7 @@ class SoftHsmImportTest extends CliTest {
 
     @Test
     void another_key_with_the_same_name_is_not_mistaken_for_the_imported_one() {
-        operator.makesToken("new");
+        operator.hasToken("new");
         operator.makesKey("ec:P-256", "ec", "--id", "03");
         assertEquals(OBJECTS - 2, count(imports("--token", "new", "--partial"), "imported"));
     }

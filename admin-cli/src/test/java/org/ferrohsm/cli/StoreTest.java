@@ -32,7 +32,7 @@ class StoreTest {
                 "Created an empty store in format 1.\n",
                 operator.succeeds("store", "migrate").out());
         assertRefused("is empty", operator.runs("store", "copy", copy));
-        operator.makesToken("moved");
+        operator.hasToken("moved");
         operator.makesKey("aes:256", "key");
         try (HsmRuntime running = HsmRuntime.open(HsmConfig.load(operator.environment()))) {
             assertRefused(

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 class UserTest extends CliTest {
     @BeforeEach
     void makeToken() {
-        operator.makesToken("demo");
+        operator.hasToken("demo");
     }
 
     private Outcome adds(String... who) {

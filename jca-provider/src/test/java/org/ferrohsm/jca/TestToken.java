@@ -3,7 +3,6 @@
 package org.ferrohsm.jca;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyStore;
@@ -17,11 +16,11 @@ import org.ferrohsm.core.audit.AuditRecord;
 import org.ferrohsm.core.boot.HsmAudit;
 import org.ferrohsm.core.boot.HsmConfig;
 import org.ferrohsm.core.boot.HsmRuntime;
+import org.ferrohsm.core.boot.TestTokens;
 import org.ferrohsm.core.ck.Ckf;
 import org.ferrohsm.core.ck.Cku;
 import org.ferrohsm.core.policy.Profile;
 import org.ferrohsm.core.secret.SecretBytes;
-import org.ferrohsm.core.session.Application;
 import org.ferrohsm.core.session.Session;
 import org.ferrohsm.core.token.Holder;
 import org.ferrohsm.core.token.Role;
@@ -55,26 +54,13 @@ public final class TestToken {
 
     /** Adds a token. */
     public void addToken(String label, Profile profile) {
-        try (HsmRuntime runtime = HsmRuntime.open(HsmConfig.load(Map.of(), settings()))) {
-            Application application = runtime.newApplication("test");
-            long[] slots = runtime.slots().slotIds(true);
-            long free = slots[slots.length - 1];
-            try (SecretBytes soPin = pin(SO_PIN)) {
-                runtime.slots().initToken(application, free, soPin, label, profile);
-            }
-            Session session = runtime.sessions().open(application, free, Ckf.CKF_SERIAL_SESSION | Ckf.CKF_RW_SESSION);
-            try (SecretBytes soPin = pin(SO_PIN);
-                    SecretBytes userPin = pin(PIN)) {
-                runtime.sessions().login(session, Cku.CKU_SO, soPin);
-                runtime.sessions().initPin(session, userPin);
-            }
-        }
+        TestTokens.create(HsmConfig.load(Map.of(), settings()), label, profile, SO_PIN, PIN);
     }
 
     /** Gives somebody a PIN by name, or another one. */
     public void addUser(String name, String pin) {
         asOfficer((runtime, session) -> {
-            try (SecretBytes theirs = pin(pin)) {
+            try (SecretBytes theirs = TestTokens.pin(pin)) {
                 Holder holder = Holder.named(Role.USER, name);
                 if (runtime.sessions().users(session).containsKey(holder)) {
                     runtime.sessions().removeUser(session, holder);
@@ -87,20 +73,20 @@ public final class TestToken {
     /** Sets the user's PIN. */
     public void setPin(String pin) {
         asOfficer((runtime, session) -> {
-            try (SecretBytes next = pin(pin)) {
+            try (SecretBytes next = TestTokens.pin(pin)) {
                 runtime.sessions().initPin(session, next);
             }
         });
     }
 
     private void asOfficer(BiConsumer<HsmRuntime, Session> work) {
-        try (HsmRuntime runtime = HsmRuntime.open(HsmConfig.load(Map.of(), settings()))) {
+        try (HsmRuntime runtime = HsmRuntime.open(TestTokens.withCheapPins(HsmConfig.load(Map.of(), settings())))) {
             Session session = runtime.sessions()
                     .open(
                             runtime.newApplication("officer"),
                             runtime.slots().slotIds(true)[0],
                             Ckf.CKF_SERIAL_SESSION | Ckf.CKF_RW_SESSION);
-            try (SecretBytes soPin = pin(SO_PIN)) {
+            try (SecretBytes soPin = TestTokens.pin(SO_PIN)) {
                 runtime.sessions().login(session, Cku.CKU_SO, soPin);
             }
             work.accept(runtime, session);
@@ -174,9 +160,5 @@ public final class TestToken {
         KeyStore store = KeyStore.getInstance("FERROHSM", provider);
         store.load(null, PIN.toCharArray());
         return store;
-    }
-
-    private static SecretBytes pin(String text) {
-        return SecretBytes.adopt(text.getBytes(StandardCharsets.UTF_8));
     }
 }

@@ -37,10 +37,12 @@ public final class HsmConfig {
     private static final String IN_FILE = "sqlite:";
 
     private final ConfigValues values;
+    private final @Nullable PinCost fixedPinCost;
     private @Nullable SealProviders seals;
 
-    private HsmConfig(ConfigValues values) {
+    private HsmConfig(ConfigValues values, @Nullable PinCost fixedPinCost) {
         this.values = values;
+        this.fixedPinCost = fixedPinCost;
     }
 
     /**
@@ -59,7 +61,7 @@ public final class HsmConfig {
 
     /** Checks values that have been read already. */
     public static HsmConfig of(ConfigValues values) {
-        HsmConfig config = new HsmConfig(values);
+        HsmConfig config = new HsmConfig(values, null);
         config.check();
         return config;
     }
@@ -172,7 +174,15 @@ public final class HsmConfig {
         return number(ConfigKey.PIN_TRIES, 1, 100);
     }
 
+    /** The same with a cost that may be below the floor. Only tests can choose one: no setting leads here. */
+    HsmConfig withPinCost(PinCost cost) {
+        return new HsmConfig(values, cost);
+    }
+
     public PinCost pinCost() {
+        if (fixedPinCost != null) {
+            return fixedPinCost;
+        }
         return new PinCost(
                         number(ConfigKey.PIN_MEMORY, 1, Integer.MAX_VALUE),
                         number(ConfigKey.PIN_PASSES, 1, Integer.MAX_VALUE),

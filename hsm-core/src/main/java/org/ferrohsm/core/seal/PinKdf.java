@@ -33,7 +33,7 @@ public final class PinKdf {
     /** Wraps at {@code cost}; unwraps at the cost that each blob was wrapped at. */
     public PinKdf(RootKey root, PinCost cost, SecureRandom random) {
         this.root = root;
-        this.cost = cost.chosen();
+        this.cost = cost;
         this.random = random;
     }
 

@@ -36,9 +36,8 @@ public final class MemoryToken implements AutoCloseable {
             throw new UncheckedIOException(e);
         }
         Map<String, String> environment = Map.of("HOME", folder.toString(), "FERROHSM_STORE", "memory:");
-        Map<String, String> cheap =
-                Map.of("pin.argon2.memory-kib", "19456", "pin.argon2.passes", "2", "pin.argon2.lanes", "1");
-        hsm = HsmRuntime.open(HsmConfig.load(environment, cheap), Clock.systemUTC(), System::nanoTime, policies);
+        hsm = HsmRuntime.open(
+                TestTokens.withCheapPins(HsmConfig.load(environment)), Clock.systemUTC(), System::nanoTime, policies);
         program = hsm.newApplication("program");
         hsm.slots().initToken(program, 0, pin(), "target", profile);
         Session session = session();

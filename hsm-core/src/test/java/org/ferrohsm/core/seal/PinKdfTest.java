@@ -140,7 +140,7 @@ class PinKdfTest {
     @ParameterizedTest
     @CsvSource({"19455, 2, 1", "19456, 1, 1", "19456, 2, 0", "1048577, 2, 1", "19456, 11, 1", "19456, 2, 17"})
     void a_chosen_cost_outside_the_limits_is_refused(int memory, int passes, int lanes) {
-        assertFault(Fault.ARGUMENTS_BAD, () -> new PinKdf(root, new PinCost(memory, passes, lanes), RANDOM));
+        assertFault(Fault.ARGUMENTS_BAD, () -> new PinCost(memory, passes, lanes).chosen());
     }
 
     @Test

@@ -2,15 +2,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.service;
 
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Clock;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.function.LongSupplier;
 import org.ferrohsm.core.attribute.Template;
 import org.ferrohsm.core.boot.HsmConfig;
 import org.ferrohsm.core.boot.HsmRuntime;
+import org.ferrohsm.core.boot.TestTokens;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Ckf;
 import org.ferrohsm.core.ck.Ckm;
@@ -40,14 +39,9 @@ final class HsmFixture implements AutoCloseable {
 
     /** With a clock and a count of nanoseconds that a test sets. */
     HsmFixture(Path folder, Map<String, String> settings, Clock clock, LongSupplier nanos) {
-        Map<String, String> all = new HashMap<>(Map.of(
-                "pin.argon2.memory-kib", "19456",
-                "pin.argon2.passes", "2",
-                "pin.argon2.lanes", "1"));
-        all.putAll(settings);
-        String store = all.getOrDefault("store", "sqlite:" + folder.resolve("store.db"));
+        String store = settings.getOrDefault("store", "sqlite:" + folder.resolve("store.db"));
         Map<String, String> environment = Map.of("HOME", folder.toString(), "FERROHSM_STORE", store);
-        hsm = HsmRuntime.open(HsmConfig.load(environment, all), clock, nanos);
+        hsm = HsmRuntime.open(TestTokens.withCheapPins(HsmConfig.load(environment, settings)), clock, nanos);
         application = hsm.newApplication("test");
     }
 
@@ -58,13 +52,7 @@ final class HsmFixture implements AutoCloseable {
 
     /** The same, under another security profile. */
     long newToken(String label, Profile profile) {
-        long slot = hsm.slots().slotIds(false)[hsm.slots().slotIds(false).length - 1];
-        hsm.slots().initToken(application, slot, pin(SO_PIN), label, profile);
-        Session session = open(slot);
-        hsm.sessions().login(session, Cku.CKU_SO, pin(SO_PIN));
-        hsm.sessions().initPin(session, pin(PIN));
-        hsm.sessions().close(session);
-        return slot;
+        return TestTokens.create(hsm, application, label, profile, SO_PIN, PIN);
     }
 
     Session open(long slot) {
@@ -129,7 +117,7 @@ final class HsmFixture implements AutoCloseable {
     }
 
     static SecretBytes pin(String text) {
-        return SecretBytes.adopt(text.getBytes(StandardCharsets.UTF_8));
+        return TestTokens.pin(text);
     }
 
     @Override

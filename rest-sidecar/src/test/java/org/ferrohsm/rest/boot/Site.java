@@ -36,6 +36,7 @@ import org.ferrohsm.core.attribute.Template;
 import org.ferrohsm.core.boot.ConfigValues;
 import org.ferrohsm.core.boot.HsmConfig;
 import org.ferrohsm.core.boot.HsmRuntime;
+import org.ferrohsm.core.boot.TestTokens;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Ckf;
 import org.ferrohsm.core.ck.Ckm;
@@ -76,10 +77,6 @@ final class Site implements AutoCloseable {
         Map<String, String> settings = new HashMap<>(Map.of(
                 "store",
                 "memory:",
-                "pin.argon2.memory-kib",
-                "19456",
-                "pin.argon2.passes",
-                "2",
                 "serve.listen",
                 "http://127.0.0.1:0",
                 "serve.rate",
@@ -94,7 +91,7 @@ final class Site implements AutoCloseable {
                         "FERROHSM_CONF",
                         Files.writeString(folder.resolve("empty.conf"), "").toString()),
                 settings);
-        runtime = HsmRuntime.open(HsmConfig.of(config), clock, passed::get);
+        runtime = HsmRuntime.open(TestTokens.withCheapPins(HsmConfig.of(config)), clock, passed::get);
         Application officer = runtime.newApplication("test");
         admin = new LocalAdministration(runtime, officer).operations();
         admin.tokens().initialize(slot(), pin("officer"), "test", Optional.empty());
