@@ -120,7 +120,7 @@ conformance: dist  ## runs the PKCS#11 conformance cases (*.xml) in CASES agains
 
 sequences:  ## makes random sequences of calls against the security profiles, RUNS times 40,000 (10)
 	@for run in $$(seq $(or $(RUNS),10)); do \
-		$(MVN) -Dspotless.check.skip -pl hsm-core -am test -Dtest=CallSequencesTest -Dsurefire.failIfNoSpecifiedTests=false \
+		$(MVN) -Dspotless.check.skip -pl hsm-core -am test -Dtest=CallSequencesTest -Dtest.jvm.quick= -Dsurefire.failIfNoSpecifiedTests=false \
 		|| exit 1; done
 
 rules:  ## searches deeper for calls that reveal a sensitive key, DEPTH derivations one after the other (3)

@@ -47,7 +47,6 @@
     <test.jvm.memory>-XX:+UseSerialGC -XX:-UsePerfData -XX:+UseTransparentHugePages -Xlog:pagesize=off</test.jvm.memory>
     <!-- For modules whose tests also compute with the JDK's or Bouncy Castle's arithmetic. -->
     <test.jvm.arithmetic>-XX:+UnlockDiagnosticVMOptions -XX:-DisplayVMOutput "-XX:CompilerDirectivesFile=${maven.multiModuleProjectDirectory}/.mvn/optimise-arithmetic.json" ${test.jvm.memory}</test.jvm.arithmetic>
-    <test.jvm.second>${test.jvm.quick}</test.jvm.second>
     <test.jvm.access>-XX:+EnableDynamicAgentLoading --enable-native-access=ALL-UNNAMED</test.jvm.access>
     <!-- How many test classes run at once, each in a JVM of its own: most wait for a disk or another program half of the time. -->
     <test.forks>2</test.forks>
@@ -624,7 +623,7 @@
                 <configuration>
                   <skipTests>${skipTests}</skipTests>
                   <jvm>${second.java.home}/bin/java</jvm>
-                  <argLine>${test.jvm.second} ${test.jvm.access} ${test.jvm.args}</argLine>
+                  <argLine>${test.jvm.quick} ${test.jvm.access} ${test.jvm.args}</argLine>
                   <excludedGroups>one-jdk</excludedGroups>
                   <includes>
                     <include>org/ferrohsm/core/engine/**/*Test.java</include>

@@ -14,8 +14,7 @@
   <description>The token model: the only module that sees key material</description>
 
   <properties>
-    <!-- The second JDK mostly runs vectors here, and big numbers need the optimising compiler. -->
-    <test.jvm.second>${test.jvm.arithmetic}</test.jvm.second>
+    <test.jvm.quick>${test.jvm.arithmetic}</test.jvm.quick>
   </properties>
 
   <dependencies>
@@ -74,30 +73,6 @@
                 <include>org/ferrohsm/core/ChildJvm*</include>
                 <include>org/ferrohsm/core/boot/TestTokens*</include>
               </includes>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <!-- What computes for long has the optimising compiler. -->
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>default-test</id>
-            <configuration>
-              <excludedGroups>cpu-bound</excludedGroups>
-            </configuration>
-          </execution>
-          <execution>
-            <id>cpu-bound</id>
-            <phase>test</phase>
-            <goals>
-              <goal>test</goal>
-            </goals>
-            <configuration>
-              <groups>cpu-bound</groups>
-              <argLine>${test.jvm.memory} ${test.jvm.access} ${test.jvm.args}</argLine>
             </configuration>
           </execution>
         </executions>

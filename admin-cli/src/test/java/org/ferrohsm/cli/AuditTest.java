@@ -33,7 +33,7 @@ class AuditTest extends CliTest {
 
     @Test
     void an_operation_that_there_is_not_is_refused_and_does_not_look_as_if_nothing_had_happened() {
-        operator.hasToken("demo");
+        operator.makesToken("demo");
         Outcome outcome = operator.runs("audit", "show", "--operation", "LOGN");
         assertEquals(ExitCode.USAGE.code(), outcome.code());
         assertTrue(outcome.err().contains("LOGIN"), outcome.err());

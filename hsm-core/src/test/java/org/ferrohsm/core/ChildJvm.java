@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 /** Another process on the classes of the tests, with their JDK; its stderr is that of the tests. */
 public final class ChildJvm {
     private static final String NATIVE = "ferrohsm.native.dir";
+    private static final String DIRECTIVES = "optimise-arithmetic.json";
     /** Java opens every jar to look for services. Jars from the repository stay out, unless the product or JUnit needs them. */
     private static final String OTHER_LIBRARIES =
             "(?!.*/(target|ferrohsm|bouncycastle|cryptools|xerial|postgresql|slf4j|fasterxml|picocli|junit|opentest4j)/).*\\.jar";
@@ -86,5 +87,21 @@ public final class ChildJvm {
         return new ProcessBuilder(command)
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
                 .start();
+    }
+
+    /**
+     * Options for a JVM of the built product that computes for seconds, but ends before optimising anything else would pay off. They are
+     * split at blanks, which the project's path may have, so the directives are copied to {@code folder}.
+     */
+    public static String optimisingOnlyCryptography(Path folder) {
+        try {
+            Path directives = Files.copy(
+                    Path.of(System.getProperty("project.folder"), ".mvn", DIRECTIVES),
+                    folder.resolve(DIRECTIVES),
+                    StandardCopyOption.REPLACE_EXISTING);
+            return "-XX:+UnlockDiagnosticVMOptions -XX:-DisplayVMOutput -XX:CompilerDirectivesFile=" + directives;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 }

@@ -63,7 +63,7 @@ class VectorsIT {
 
     private String failures(@Nullable Random cuts, Predicate<VectorFile.Case> wanted) {
         /* The vectors have keys and parameters that no careful profile takes. */
-        Home home = new Home(folder, "token.profile = compat").with("FERROHSM_JAVA_OPTIONS", "");
+        Home home = new Home(folder, "token.profile = compat").withOptimisingCompiler();
         home.newToken("vectors");
         List<String> failures = new ArrayList<>();
         try (Calls calls = Calls.start(home)) {

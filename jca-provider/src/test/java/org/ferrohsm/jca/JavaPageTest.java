@@ -48,6 +48,7 @@ class JavaPageTest {
                 "FERROHSM_CONF=" + token.configFile(),
                 TestProcess.jdk("java"),
                 "-XX:TieredStopAtLevel=1",
+                "-XX:+UseSerialGC",
                 "-cp",
                 TestProcess.classPath(),
                 PagePrograms.class.getName()));

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import org.ferrohsm.core.ChildJvm;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,11 +34,11 @@ public final class TestDaemon implements AutoCloseable {
     /** Starts the daemon of the configuration in {@code folder} and waits until it serves. */
     public static TestDaemon start(Path folder) throws IOException {
         ProcessBuilder builder = new ProcessBuilder(System.getProperty("dist.folder") + "/bin/ferrohsm", "daemon");
-        // Most daemons serve one short test, so only very hot code is optimised.
         builder.environment()
                 .put(
                         "FERROHSM_JAVA_OPTIONS",
-                        "-Xmx256m -XX:+UseSerialGC -XX:Tier4InvocationThreshold=100000 -XX:Tier4CompileThreshold=200000");
+                        "-Xmx256m -XX:+UseSerialGC -XX:Tier3InvocationThreshold=1000 "
+                                + ChildJvm.optimisingOnlyCryptography(folder));
         builder.environment().put("FERROHSM_CONF", TestToken.configFile(folder).toString());
         builder.environment().keySet().removeAll(List.of("FERROHSM_STORE", "FERROHSM_SOCKET", "FERROHSM_MODE"));
         builder.redirectOutput(ProcessBuilder.Redirect.DISCARD);

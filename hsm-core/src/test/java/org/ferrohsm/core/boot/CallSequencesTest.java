@@ -17,7 +17,6 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.RandomGenerator;
-import net.jqwik.api.Tag;
 import net.jqwik.api.Tuple;
 import net.jqwik.api.lifecycle.AfterProperty;
 import org.ferrohsm.core.ck.Cka;
@@ -27,7 +26,6 @@ import org.ferrohsm.core.policy.Rule;
 import org.ferrohsm.core.policy.Weakened;
 
 /** No sequence of calls takes a sensitive key out, and each rule has its part in that. */
-@Tag("cpu-bound")
 class CallSequencesTest {
     /** Some thousand sequences find a leak where there is one: so many miss it as good as never. */
     private static final int ENOUGH = 1_500_000;

@@ -19,11 +19,9 @@ import org.ferrohsm.core.governance.approval.Verdict;
 import org.ferrohsm.core.governance.approval.Vote;
 import org.ferrohsm.core.seal.EncryptedPkcs8;
 import org.ferrohsm.core.secret.SecretBytes;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("cpu-bound")
 class ApproverKeyTest {
     private final Engines engines = new Engines();
 

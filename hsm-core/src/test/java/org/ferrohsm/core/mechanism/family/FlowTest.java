@@ -27,7 +27,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 /** What a row says of how its output depends on its keys, measured: one byte of a key is changed. */
-@Tag("cpu-bound")
 @Tag("one-jdk")
 class FlowTest {
     @TestFactory

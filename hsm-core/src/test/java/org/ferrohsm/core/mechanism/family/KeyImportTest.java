@@ -24,7 +24,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 /** The vectors of keys that callers bring in: {@code vectors/keys/CKK_NAME.txt}. */
-@Tag("cpu-bound")
 @Tag("one-jdk")
 class KeyImportTest {
     private static final MechanismTable TABLE = Families.table(new Engines());

@@ -19,7 +19,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Every row against OpenSSL 3.0, over random keys and data, but for those that OpenSSL lacks. */
-@Tag("cpu-bound")
 @Tag("one-jdk")
 class OpenSslTest {
     private static final int ROUNDS = 4;

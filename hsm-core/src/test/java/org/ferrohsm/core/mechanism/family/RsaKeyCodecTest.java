@@ -32,12 +32,10 @@ import org.ferrohsm.core.mechanism.NewKey;
 import org.ferrohsm.core.mechanism.parameter.NoParameters;
 import org.ferrohsm.core.object.HsmObject;
 import org.ferrohsm.core.secret.SecretBytes;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@Tag("cpu-bound")
 class RsaKeyCodecTest {
     private static final MechanismTable TABLE = Families.table(new Engines());
     private static final Map<Long, byte[]> KEY = generate();

@@ -25,7 +25,6 @@ import org.ferrohsm.core.mechanism.Verifier;
 import org.ferrohsm.core.object.HsmObject;
 
 /** However the data are cut into parts, empty ones among them, the result is that of one part. */
-@Tag("cpu-bound")
 @Tag("one-jdk")
 class SplitTest {
     private static final MechanismTable TABLE = Families.table(new Engines());

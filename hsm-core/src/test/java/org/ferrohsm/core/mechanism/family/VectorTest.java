@@ -18,7 +18,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
 /** Every vector of every mechanism, with the usual engines and with each kind of engine alone. */
-@Tag("cpu-bound")
 class VectorTest {
     /** Mechanisms whose arithmetic the JDK does not have, as patterns. */
     private static final List<String> NOT_IN_THE_JDK = List.of(
