@@ -161,6 +161,7 @@ bool jvm_options(struct jvm_options *options, const struct java *java, const cha
     add(options, "-XX:-MaxFDLimit");
     add_memory(options);
     add_surroundings(options);
+    add(options, "-XX:CompileCommandFile=%s/compiler-commands", folder);
     add(options, "-Xshare:auto");
     char archive[PATH_MAX];
     if (snprintf(archive, sizeof archive, "%s/java/ferrohsm.jsa", folder) < (int) sizeof archive
