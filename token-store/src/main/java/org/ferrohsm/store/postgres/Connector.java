@@ -141,7 +141,10 @@ final class Connector {
         properties.setProperty("connectTimeout", Long.toString(Timeouts.PROBE.toSeconds()));
         properties.setProperty("socketTimeout", Long.toString(Timeouts.PROBE.toSeconds()));
         properties.setProperty("tcpKeepAlive", "true");
-        properties.setProperty("socketFactory", PollingSockets.class.getName());
+        // With one processor, polling would keep a server on the same machine from answering.
+        if (Runtime.getRuntime().availableProcessors() > 1) {
+            properties.setProperty("socketFactory", PollingSockets.class.getName());
+        }
         properties.setProperty("prepareThreshold", "2");
         properties.setProperty("logServerErrorDetail", "false");
         return properties;

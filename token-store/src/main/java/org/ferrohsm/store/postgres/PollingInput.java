@@ -40,15 +40,14 @@ final class PollingInput extends FilterInputStream {
         return in.read(bytes, offset, length);
     }
 
-    /** The server, or another thread with work to do, may be waiting for this very core. */
-    @SuppressWarnings("ThreadPriorityCheck")
     private boolean arrivesSoon() throws IOException {
         long start = nanos.getAsLong();
         while (in.available() == 0) {
             if (nanos.getAsLong() - start >= POLL_NANOS) {
                 return false;
             }
-            Thread.yield();
+            // Yielding would cost a whole time slice on a busy machine.
+            Thread.onSpinWait();
         }
         return true;
     }
