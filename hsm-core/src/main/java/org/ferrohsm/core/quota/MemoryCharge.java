@@ -19,22 +19,22 @@ public final class MemoryCharge {
     /** Replaces the amount. Does nothing after {@link #release}, which another thread may have called meanwhile. */
     public void set(long now) {
         if (total != null && now != bytes) {
-            change(total, now, false);
+            synchronized (this) {
+                if (!released) {
+                    total.addAndGet(now - bytes);
+                    bytes = now;
+                }
+            }
         }
     }
 
     /** Gives the memory back for good. */
     public void release() {
         if (total != null) {
-            change(total, 0, true);
-        }
-    }
-
-    private synchronized void change(AtomicLong sum, long now, boolean isLast) {
-        if (!released) {
-            sum.addAndGet(now - bytes);
-            bytes = now;
-            released = isLast;
+            synchronized (this) {
+                set(0);
+                released = true;
+            }
         }
     }
 }

@@ -4,7 +4,6 @@ package org.ferrohsm.core.boot;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -17,12 +16,12 @@ import org.ferrohsm.core.ck.Ckf;
 import org.ferrohsm.core.ck.Cku;
 import org.ferrohsm.core.policy.Policy;
 import org.ferrohsm.core.policy.Profile;
-import org.ferrohsm.core.secret.SecretBytes;
 import org.ferrohsm.core.session.Application;
 import org.ferrohsm.core.session.Session;
 
 /** A token in memory under rules that a test gives, and a program that is logged in. */
 public final class MemoryToken implements AutoCloseable {
+    private static final String PIN = "12345678";
     private static final long READ_WRITE = Ckf.CKF_SERIAL_SESSION | Ckf.CKF_RW_SESSION;
 
     private final Path folder;
@@ -39,12 +38,8 @@ public final class MemoryToken implements AutoCloseable {
         hsm = HsmRuntime.open(
                 TestTokens.withCheapPins(HsmConfig.load(environment)), Clock.systemUTC(), System::nanoTime, policies);
         program = hsm.newApplication("program");
-        hsm.slots().initToken(program, 0, pin(), "target", profile);
-        Session session = session();
-        hsm.sessions().login(session, Cku.CKU_SO, pin());
-        hsm.sessions().initPin(session, pin());
-        hsm.sessions().logout(session);
-        hsm.sessions().login(session, Cku.CKU_USER, pin());
+        TestTokens.create(hsm, program, "target", profile, PIN, PIN);
+        hsm.sessions().login(session(), Cku.CKU_USER, TestTokens.pin(PIN));
     }
 
     public HsmRuntime hsm() {
@@ -59,12 +54,8 @@ public final class MemoryToken implements AutoCloseable {
     /** A session of the SO, beside the program. */
     public Session officer() {
         Session session = hsm.sessions().open(hsm.newApplication("officer"), 0, READ_WRITE);
-        hsm.sessions().login(session, Cku.CKU_SO, pin());
+        hsm.sessions().login(session, Cku.CKU_SO, TestTokens.pin(PIN));
         return session;
-    }
-
-    private static SecretBytes pin() {
-        return SecretBytes.adopt("12345678".getBytes(StandardCharsets.UTF_8));
     }
 
     @Override
