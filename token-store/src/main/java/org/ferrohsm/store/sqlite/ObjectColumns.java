@@ -84,8 +84,7 @@ final class ObjectColumns {
         for (Column column : columns) {
             sql.append(" AND ").append(column.sqlName).append(" = ?");
         }
-        // SQLite compiles a statement again for each run if its limit is a bare parameter.
-        return sql.append(" AND position > ? ORDER BY position LIMIT ? + 0").toString();
+        return sql.append(" AND position > ? ORDER BY position LIMIT ?").toString();
     }
 
     static Object[] selectParameters(UUID token, Map<IndexColumn, byte[]> equals, long after, int limit) {

@@ -185,7 +185,9 @@ final class Session implements AutoCloseable {
     private PreparedStatement bind(String sql, @Nullable Object... parameters) throws SQLException {
         PreparedStatement statement = statements.get(sql);
         if (statement == null) {
-            statement = connection.prepareStatement(sql);
+            // A unary plus changes no value, but hides it from the planner. If the planner looks at a parameter,
+            // SQLite compiles the statement again for every run, which takes several times as long as a search.
+            statement = connection.prepareStatement(sql.replace("?", "+?"));
             statements.put(sql, statement);
         }
         for (int i = 0; i < parameters.length; i++) {
