@@ -141,9 +141,11 @@ abstract class PostgresReader implements StoreReader {
                 parameters.add(value);
             }
         }
-        sql.append(equals.isEmpty() ? " AND position > 0" : "").append(" AND position > ? ORDER BY position LIMIT ?");
+        // Callers use only a few limits, and a constant saves the server some work at every run.
+        sql.append(equals.isEmpty() ? " AND position > 0" : "")
+                .append(" AND position > ? ORDER BY position LIMIT ")
+                .append(limit);
         parameters.add(after);
-        parameters.add(limit);
         return all(
                 sql.toString(),
                 row -> new ObjectPosition(

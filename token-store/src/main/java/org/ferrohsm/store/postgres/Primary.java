@@ -5,12 +5,12 @@ package org.ferrohsm.store.postgres;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.time.OffsetDateTime;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
-import java.util.function.LongFunction;
+import java.util.function.Supplier;
 import org.ferrohsm.store.api.Node;
 import org.ferrohsm.store.api.StoreException;
 import org.ferrohsm.store.api.StoreException.Kind;
@@ -28,9 +28,26 @@ final class Primary {
                     + ", (SELECT id FROM recent_commit WHERE slot = ?) FROM state WHERE one";
     private static final String LOCK_STATE = "BEGIN; " + STATE + " FOR UPDATE";
 
-    /** Half the work of {@link #STATE} for the server. The settings are still checked at each commit and heartbeat. */
-    private static final String UNCHANGED =
-            "SELECT " + NOW + " FROM state WHERE one AND last_commit = ? AND commits > 0 AND NOT lost";
+    /**
+     * Sent with every call, so it has nothing but columns: the server compiles each expression again for every run. The settings are
+     * still checked at each commit and heartbeat.
+     */
+    private static final String HEAD = "SELECT commits, last_commit, lost, clock_timestamp() FROM state WHERE one";
+
+    private record Head(long commits, long id, boolean lost, long millis) {
+        static Head of(ResultSet row) throws SQLException {
+            return new Head(
+                    row.getLong(1),
+                    row.getLong(2),
+                    row.getBoolean(3),
+                    row.getObject(4, OffsetDateTime.class).toInstant().toEpochMilli());
+        }
+
+        /** All new stores have the same id, so that proves nothing. */
+        boolean isStill(Commit known) {
+            return commits > 0 && id == known.id() && !lost;
+        }
+    }
 
     /** {@code knownId} is what the server has in the place of the latest commit that this node has seen. */
     private record State(Durability durability, Commit head, int format, boolean lost, long millis, long knownId) {
@@ -89,7 +106,7 @@ final class Primary {
 
     /** Brings the history up to date. */
     void refresh(Session session) {
-        refresh(session, commit -> session.query(Timeouts.PROBE, UNCHANGED, row -> row.getLong(1), commit));
+        refresh(session, () -> session.query(Timeouts.PROBE, HEAD, Head::of));
     }
 
     /** Runs a query, and then brings the history up to date. That is one round trip if no other node has committed. */
@@ -100,27 +117,26 @@ final class Primary {
             Session.RowMapper<T> mapper,
             @Nullable Object... parameters) {
         List<T> rows = new ArrayList<>();
-        refresh(session, commit -> {
-            @Nullable Object[] all = Arrays.copyOf(parameters, parameters.length + 1);
-            all[parameters.length] = commit;
-            List<Long> time = new ArrayList<>();
+        refresh(session, () -> {
+            List<Head> heads = new ArrayList<>(1);
             session.queryEach(
                     timeout,
-                    sql + "; " + UNCHANGED,
-                    result -> row -> result == 0 ? rows.add(mapper.map(row)) : time.add(row.getLong(1)),
-                    all);
-            return time;
+                    sql + "; " + HEAD,
+                    result -> row -> result == 0 ? rows.add(mapper.map(row)) : heads.add(Head.of(row)),
+                    parameters);
+            return heads;
         });
         return rows;
     }
 
-    /** {@code timeIfUnchanged} runs {@link #UNCHANGED}. Anything unexpected leads to the full check, which says what is wrong. */
-    private void refresh(Session session, LongFunction<List<Long>> timeIfUnchanged) {
-        List<Long> time =
-                timeIfUnchanged.apply(Objects.requireNonNull(history.latest()).id());
-        boolean expected =
-                !time.isEmpty() && serves(session) && Math.abs(node.clock().millis() - time.get(0)) <= MAX_SKEW_MILLIS;
-        long millis = expected ? time.get(0) : state(session, Timeouts.PROBE, STATE).millis;
+    /** {@code query} runs {@link #HEAD}. Anything unexpected leads to the full check, which says what is wrong. */
+    private void refresh(Session session, Supplier<List<Head>> query) {
+        Commit known = Objects.requireNonNull(history.latest());
+        List<Head> heads = query.get();
+        Head head = heads.isEmpty() ? null : heads.get(0);
+        long millis = head != null && head.isStill(known) && serves(session) && agreesWithClock(head.millis)
+                ? head.millis
+                : state(session, Timeouts.PROBE, STATE).millis;
         Lease held = lease;
         // The clocks of a suspended virtual machine stand still, but the server's does not.
         if (!isValid(held, session) || Math.abs(millis - held.serverMillis) >= Timeouts.LEASE.toMillis()) {
@@ -136,9 +152,13 @@ final class Primary {
 
     /** Checks the clock again if it has moved far since {@code millis}: a time that is once on record holds for all nodes. */
     void requireClock(Session session, long millis) {
-        if (Math.abs(node.clock().millis() - millis) > MAX_SKEW_MILLIS) {
+        if (!agreesWithClock(millis)) {
             state(session, Timeouts.PROBE, STATE);
         }
+    }
+
+    private boolean agreesWithClock(long millis) {
+        return Math.abs(node.clock().millis() - millis) <= MAX_SKEW_MILLIS;
     }
 
     void requireLease(Session session) {
@@ -192,7 +212,6 @@ final class Primary {
     }
 
     private State state(Session session, Duration timeout, String sql) {
-
         Commit known = history.latest();
         long sent = node.clock().millis();
         State state = session.one(timeout, sql, State::of, known == null ? 0 : known.slot());
