@@ -79,8 +79,8 @@ final class Connector {
 
     private Session connect(String host, Duration silence, Consumer<Session> accept) {
         try {
-            String address =
-                    "jdbc:postgresql://" + host + "/" + URLEncoder.encode(url.database(), StandardCharsets.UTF_8);
+            String address = "jdbc:postgresql://" + PostgresUrl.driverHost(host) + "/"
+                    + URLEncoder.encode(url.database(), StandardCharsets.UTF_8);
             Connection connection = Objects.requireNonNull(new Driver().connect(address, properties(host)));
             try {
                 Session session = new Session(connection, host, examine(connection, host).started);
@@ -141,10 +141,8 @@ final class Connector {
         properties.setProperty("connectTimeout", Long.toString(Timeouts.PROBE.toSeconds()));
         properties.setProperty("socketTimeout", Long.toString(Timeouts.PROBE.toSeconds()));
         properties.setProperty("tcpKeepAlive", "true");
-        // With one processor, polling would keep a server on the same machine from answering.
-        if (Runtime.getRuntime().availableProcessors() > 1) {
-            properties.setProperty("socketFactory", PollingSockets.class.getName());
-        }
+        properties.setProperty("socketFactory", Sockets.class.getName());
+        properties.setProperty(Sockets.HOST, host);
         properties.setProperty("prepareThreshold", "2");
         properties.setProperty("logServerErrorDetail", "false");
         return properties;

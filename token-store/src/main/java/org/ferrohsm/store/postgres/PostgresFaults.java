@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.store.postgres;
 
+import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.sql.SQLException;
 import java.util.Objects;
@@ -41,10 +42,19 @@ final class PostgresFaults {
             default ->
                 kind == Kind.DAMAGED ? "restore the store from a backup" : "check the server and the connection to it";
         };
-        String reason = failure.getCause() instanceof SocketTimeoutException
-                ? "no answer in time"
-                : String.valueOf(failure.getMessage()).replaceFirst("(?s)\\.( Check .*)?$", "");
-        return new StoreException(kind, "Cannot use PostgreSQL at " + host + " (" + reason + "); " + advice, failure);
+        return new StoreException(
+                kind, "Cannot use PostgreSQL at " + host + " (" + reason(host, failure) + "); " + advice, failure);
+    }
+
+    private static String reason(String host, SQLException failure) {
+        if (failure.getCause() instanceof SocketTimeoutException) {
+            return "no answer in time";
+        }
+        // The driver's own message would blame a TCP port.
+        if (PostgresUrl.isUnixSocket(host) && failure.getCause() instanceof SocketException cause) {
+            return String.valueOf(cause.getMessage());
+        }
+        return String.valueOf(failure.getMessage()).replaceFirst("(?s)\\.( Check .*)?$", "");
     }
 
     /** {@code problem} continues a sentence about the server. */

@@ -10,31 +10,34 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * {@code postgres://[USER@]HOST[:PORT][,HOST[:PORT]...]/DATABASE[?OPTION=VALUE&...]}. No refusal quotes its input, which might
  * contain a password.
  *
  * @param user empty for the name of the process's account
+ * @param hosts each {@code HOST[:PORT]}, or the path of a Unix socket
  */
 record PostgresUrl(String text, String user, List<String> hosts, String database, Map<String, String> options) {
     private static final Pattern FORM =
             Pattern.compile("postgres(?:ql)?://(?:([^:@/?\\s]+)@)?([^@/?]+)/([^@/?\\s]+)(?:\\?([^@]*))?");
-    private static final Pattern HOST = Pattern.compile("(?:[\\w.-]+|\\[[0-9a-fA-F:.]+])(?::([1-9][0-9]{0,4}))?");
+    private static final Pattern HOST = Pattern.compile(
+            "(?:[\\w.-]+|\\[[0-9a-fA-F:.]+]|(?<folder>%2[fF][\\w%.~-]*))(?::(?<port>[1-9][0-9]{0,4}))?");
     private static final Pattern LOOPBACK = Pattern.compile("(localhost|127(\\.[0-9]+){3}|\\[::1])(:[0-9]+)?");
     private static final int LAST_PORT = 65_535;
+    private static final String DEFAULT_PORT = "5432";
 
     /** Throws IllegalArgumentException with what to change. */
     static PostgresUrl parse(String text) {
         Matcher parts = FORM.matcher(text);
-        require(parts.matches(), "must look like postgres://USER@HOST1,HOST2:PORT/DATABASE, without a password");
-        List<String> hosts = List.of(parts.group(2).split(",", -1));
-        for (String host : hosts) {
-            Matcher address = HOST.matcher(host);
-            require(
-                    address.matches() && (address.group(1) == null || Integer.parseInt(address.group(1)) <= LAST_PORT),
-                    "has an invalid host or port");
-        }
+        require(
+                parts.matches(),
+                "must look like postgres://USER@HOST1,HOST2:PORT/DATABASE, without a password, or like"
+                        + " postgres://%2Frun%2Fpostgresql/DATABASE for a Unix socket");
+        List<String> hosts = Stream.of(parts.group(2).split(",", -1))
+                .map(PostgresUrl::parseHost)
+                .toList();
         PostgresUrl url = new PostgresUrl(
                 text,
                 decode(Objects.requireNonNullElse(parts.group(1), "")),
@@ -45,6 +48,29 @@ record PostgresUrl(String text, String user, List<String> hosts, String database
                 url.needsStandby() || hosts.size() == 1,
                 "can only have one host with standby=none, because a failover would lose commits");
         return url;
+    }
+
+    /** As in libpq, a host can be a percent-encoded folder, in which the port names the socket. */
+    private static String parseHost(String text) {
+        Matcher host = HOST.matcher(text);
+        require(host.matches(), "has an invalid host or port");
+        String port = Objects.requireNonNullElse(host.group("port"), DEFAULT_PORT);
+        require(Integer.parseInt(port) <= LAST_PORT, "has an invalid host or port");
+        if (host.group("folder") == null) {
+            return text;
+        }
+        String folder = decode(host.group("folder"));
+        require(folder.chars().noneMatch(Character::isISOControl), "has a control character in a socket's folder");
+        return folder.replaceFirst("/$", "") + "/.s.PGSQL." + port;
+    }
+
+    static boolean isUnixSocket(String host) {
+        return host.startsWith("/");
+    }
+
+    /** The driver knows no Unix sockets. Like libpq, it then finds their passwords under "localhost" in {@code ~/.pgpass}. */
+    static String driverHost(String host) {
+        return isUnixSocket(host) ? "localhost:" + host.substring(host.lastIndexOf('.') + 1) : host;
     }
 
     private static Map<String, String> parseOptions(String query) {
@@ -88,6 +114,9 @@ record PostgresUrl(String text, String user, List<String> hosts, String database
     }
 
     String sslMode(String host) {
+        if (isUnixSocket(host)) {
+            return "disable";
+        }
         return options.getOrDefault(
                 "sslmode",
                 LOOPBACK.matcher(host).matches() && !options.containsKey("sslrootcert") ? "prefer" : "verify-full");

@@ -36,6 +36,26 @@ class PostgresUrlTest {
                         .toList());
     }
 
+    @Test
+    void a_percent_encoded_folder_names_a_unix_socket_which_needs_no_tls() {
+        PostgresUrl url = PostgresUrl.parse("postgres://%2Frun%2Fpostgresql,%2fmy%20db%2f:5433,db/hsm?sslmode=require");
+        assertEquals(List.of("/run/postgresql/.s.PGSQL.5432", "/my db/.s.PGSQL.5433", "db"), url.hosts());
+        assertEquals(
+                List.of("disable", "disable", "require"),
+                url.hosts().stream().map(url::sslMode).toList());
+        assertEquals(
+                List.of("localhost:5432", "localhost:5433", "db"),
+                url.hosts().stream().map(PostgresUrl::driverHost).toList());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"/hsm", "me@/hsm?host=/run/postgresql", "/run/postgresql/hsm"})
+    void other_ways_to_name_a_unix_socket_are_refused_with_the_right_one(String rest) {
+        String message = assertThrows(IllegalArgumentException.class, () -> PostgresUrl.parse("postgres://" + rest))
+                .toString();
+        assertTrue(message.contains("postgres://%2Frun%2Fpostgresql/DATABASE"), message);
+    }
+
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -48,6 +68,9 @@ class PostgresUrlTest {
                 "h",
                 "h:65536/d",
                 "h,/d",
+                "%2Fsecret%00/d",
+                "%2Fsecret%2/d",
+                "secret%2Fh/d",
                 "h/secret%",
                 "a,b/d?standby=none",
                 "h/d?schema=a\"b",

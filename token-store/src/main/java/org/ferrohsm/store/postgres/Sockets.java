@@ -7,27 +7,42 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.Socket;
+import java.util.Properties;
 import javax.net.SocketFactory;
 import org.jspecify.annotations.Nullable;
 
-/** Sockets that read through {@link PollingInput}. Public because the driver creates it by name. */
-public final class PollingSockets extends SocketFactory {
-    private static final class PollingSocket extends Socket {
+/** Creates the driver's sockets. Public because the driver instantiates it by name. */
+public final class Sockets extends SocketFactory {
+    /** The connection property with the server's host, as {@link PostgresUrl#hosts} has it. */
+    static final String HOST = "socketFactoryArg";
+
+    private static final class TcpSocket extends Socket {
         private @Nullable InputStream input;
 
         /** Buffered, because TLS reads the header and the body of each record separately. */
         @Override
         public synchronized InputStream getInputStream() throws IOException {
             if (input == null) {
-                input = new BufferedInputStream(new PollingInput(super.getInputStream(), System::nanoTime));
+                input = new BufferedInputStream(polling(super.getInputStream()));
             }
             return input;
         }
     }
 
+    private final String host;
+
+    public Sockets(Properties connection) {
+        host = connection.getProperty(HOST);
+    }
+
     @Override
-    public Socket createSocket() {
-        return new PollingSocket();
+    public Socket createSocket() throws IOException {
+        return PostgresUrl.isUnixSocket(host) ? new UnixSocket(host, Sockets::polling) : new TcpSocket();
+    }
+
+    /** With one processor, polling would keep a server on the same machine from answering. */
+    private static InputStream polling(InputStream in) {
+        return Runtime.getRuntime().availableProcessors() > 1 ? new PollingInput(in, System::nanoTime) : in;
     }
 
     @Override
