@@ -2,7 +2,6 @@
 # SPDX-License-Identifier: Apache-2.0
 """Measures how the costs of a token grow with its keys, on both stores, and draws them. `make many-keys` runs it."""
 import argparse
-import os
 import re
 import subprocess
 import tempfile
@@ -22,15 +21,15 @@ PANELS = (("the first search after the login", "First search after login (ms; go
 
 
 def run(part, folder, count, url):
-    """The last figure of each name that ManyObjects prints."""
+    """The figures that ManyObjects prints, by name."""
     lines = subprocess.run(["java", "-Xmx512m", "-cp", CLASS_PATH, "org.ferrohsm.benchmarks.ManyObjects", part, folder, str(count), url],
                            check=True, stdout=subprocess.PIPE, text=True, timeout=7200).stdout
     print(lines, end="", flush=True)
     return {name: float(value.replace(",", "")) for name, value, _ in (line.rsplit(None, 2) for line in lines.splitlines())}
 
 
-def round_trip(database):
-    report = database.sh(f"pgbench -n -M prepared -T 3 -f - -p {database.primary} postgres", "SELECT 1")
+def round_trip(database, host):
+    report = database.sh(f"pgbench -h {host} -n -M prepared -T 3 -f - -p {database.primary} postgres", "SELECT 1")
     print(f"SELECT 1 in pgbench: {float(re.search(r'latency average = ([0-9.]+)', report)[1]) * 1000:.0f} us", flush=True)
 
 
@@ -61,21 +60,19 @@ def main():
     counts = [10 ** power for power in range(3, len(str(parser.parse_args().many)))]
     results = {"SQLite": [], "PostgreSQL": []}
     with Database() as database, tempfile.TemporaryDirectory() as folder:
-        database.create()
+        # "Warm" means that the keys are in the server's cache, which holds only 128 MB by default.
+        database.create("shared_buffers = 2GB")
         for count in counts:
-            for store, url in zip(results, (f"sqlite:{folder}/{count}.db", database.url("owner", schema=f"keys{count}"))):
+            for store, url in zip(results, (f"sqlite:{folder}/{count}.db", database.socket_url("owner", f"keys{count}"))):
                 print(f"{store}, {count:,} keys", flush=True)
                 run("fill", folder, count, url)
                 # Otherwise the server would do this during the measurement.
                 database.sql("VACUUM ANALYZE; CHECKPOINT")
                 results[store].append(run("ask", folder, count, url))
-        round_trip(database)
-        # In a virtual machine, waking an idle core takes longer than the query.
-        print("PostgreSQL again, with the node and the server on one core", flush=True)
-        for process in 0, database.server(database.primary):
-            os.sched_setaffinity(process, [min(os.sched_getaffinity(0))])
-        run("ask", folder, count, url)
-        round_trip(database)
+        round_trip(database, database.folder)
+        print("PostgreSQL again, over TCP and TLS", flush=True)
+        run("ask", folder, count, database.url("owner", schema=f"keys{count}"))
+        round_trip(database, "127.0.0.1")
     draw(counts, results, PROJECT / "target/many-keys.svg")
 
 

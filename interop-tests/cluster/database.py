@@ -8,6 +8,7 @@ import socket
 import subprocess
 import tempfile
 import threading
+import urllib.parse
 from pathlib import Path
 
 from machine import free_port, until
@@ -29,15 +30,16 @@ class Database(contextlib.ExitStack):
         for port in self.ports:
             self.callback(self.stop, port)
 
-    def create(self):
+    def create(self, settings=""):
+        """`settings` are lines for postgresql.conf."""
         if ACCOUNT:
             os.chown(self.folder, ACCOUNT["user"], ACCOUNT["group"])
         self.sh(f"""echo "$PGPASSWORD" >password
             initdb -N -U owner -A scram-sha-256 --pwfile password --no-locale -E UTF8 {self.primary}
             openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=database -addext subjectAltName=IP:127.0.0.1 \
                 -keyout {self.primary}/server.key -out server.crt
-            echo "synchronous_standby_names = '*'" >>{self.primary}/postgresql.conf
-            cp server.crt {self.primary}""")
+            cat >>{self.primary}/postgresql.conf
+            cp server.crt {self.primary}""", f"synchronous_standby_names = '*'\n{settings}\n")
         self.start(self.primary)
         self.rebuild_standby()
         self.sql(f"CREATE ROLE node LOGIN PASSWORD '{self.password}'")
@@ -53,7 +55,7 @@ class Database(contextlib.ExitStack):
         return self.sh(f"psql -XAt -v ON_ERROR_STOP=1 -p {self.primary} postgres", statement)
 
     def start(self, port):
-        self.sh(f"""pg_ctl start -D {port} -l {port}.log -o "-h 127.0.0.1 -p {port} -k '' -c ssl=on" """)
+        self.sh(f"""pg_ctl start -D {port} -l {port}.log -o "-h 127.0.0.1 -p {port} -k {self.folder} -c ssl=on" """)
 
     def stop(self, port):
         self.sh(f"[ ! -e {port}/postmaster.pid ] || pg_ctl stop -D {port} -m immediate")
@@ -86,6 +88,10 @@ class Database(contextlib.ExitStack):
     def url(self, user="node", ports=None, schema="ferrohsm"):
         hosts = ",".join(f"127.0.0.1:{port}" for port in ports or self.ports)
         return f"postgres://{user}@{hosts}/postgres?password-file={self.folder}/password&sslrootcert={self.folder}/server.crt&schema={schema}"
+
+    def socket_url(self, user, schema):
+        """The same over the servers' Unix sockets."""
+        return self.url(user, schema=schema).replace("127.0.0.1", urllib.parse.quote(str(self.folder), safe=""))
 
     @contextlib.contextmanager
     def pooler(self):

@@ -3,8 +3,6 @@
 package org.ferrohsm.benchmarks;
 
 import java.io.IOException;
-import java.lang.management.ManagementFactory;
-import java.lang.management.ThreadMXBean;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,7 +32,8 @@ import org.ferrohsm.core.token.TokenAccess;
 public final class ManyObjects {
     private static final int BATCH = 1000;
     private static final int QUESTIONS = 20_000;
-    private static final int PASSES = 8;
+    private static final int WARM_UP_PASSES = 5;
+    private static final int PASSES = 9;
     private static final double MICROS = 1e3;
     private static final double MILLIS = 1e6;
 
@@ -107,13 +106,10 @@ public final class ManyObjects {
             find(token, count / 2);
             print("the first search after the login", System.nanoTime() - start, MILLIS, "ms");
             Random random = new Random(1);
-            for (int pass = 0; pass < PASSES; pass++) {
-                each(token.hsm, "a search by CKA_ID", () -> find(token, random.nextInt(count)));
-            }
-            each(
-                    token.hsm,
-                    "a search and an attribute of what it finds",
-                    () -> token.hsm.objects().read(token.session, find(token, random.nextInt(count)), Cka.CKA_LABEL));
+            each(token.hsm, "a search by CKA_ID", () -> find(token, random.nextInt(count)));
+            Runnable read =
+                    () -> token.hsm.objects().read(token.session, find(token, random.nextInt(count)), Cka.CKA_LABEL);
+            print("a search and an attribute of what it finds", meanNanos(token.hsm, read), MICROS, "us");
             memory("memory of the process at most");
             start = System.nanoTime();
             int listed = token.hsm.objects().search(token.session, Template.EMPTY).length;
@@ -136,24 +132,24 @@ public final class ManyObjects {
         }
     }
 
-    /** By the clock, and by what the thread took of a processor: others may want it too. */
+    /** Prints the median pass, because a virtual machine's speed changes from one second to the next. */
     private static void each(HsmRuntime hsm, String what, Runnable question) {
-        ThreadMXBean threads = ManagementFactory.getThreadMXBean();
+        long[] means = new long[WARM_UP_PASSES + PASSES];
+        Arrays.setAll(means, pass -> meanNanos(hsm, question));
+        long[] warm = Arrays.stream(means).skip(WARM_UP_PASSES).sorted().toArray();
+        print(what, warm[PASSES / 2], MICROS, "us");
+        print("    in the fastest pass", warm[0], MICROS, "us");
+        print("    in the slowest pass", warm[PASSES - 1], MICROS, "us");
+    }
+
+    private static long meanNanos(HsmRuntime hsm, Runnable question) {
         long start = System.nanoTime();
-        long processor = threads.getCurrentThreadCpuTime();
-        long[] times = new long[QUESTIONS];
         for (int i = 0; i < QUESTIONS; i++) {
-            long began = System.nanoTime();
             hsm.beginCall();
             question.run();
             hsm.endCall();
-            times[i] = System.nanoTime() - began;
         }
-        long busy = threads.getCurrentThreadCpuTime() - processor;
-        print(what, (System.nanoTime() - start) / QUESTIONS, MICROS, "us");
-        Arrays.sort(times);
-        print(what + ", median", times[QUESTIONS / 2], MICROS, "us");
-        print("    its processor time", busy / QUESTIONS, MICROS, "us");
+        return (System.nanoTime() - start) / QUESTIONS;
     }
 
     private static long find(OpenToken token, int number) {
