@@ -2,18 +2,21 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.token;
 
-import java.util.Map;
 import java.util.UUID;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.StampedLock;
 import org.jspecify.annotations.Nullable;
 
 /** The handles by which one application knows one token's objects; no other application's handle is among them. */
 final class Handles {
+    /** Two rows, in tables that are a quarter full. */
     private static final int BYTES_EACH = 192;
 
     private final HandleSource source;
-    private final Map<Long, ObjectRef> objects = new ConcurrentHashMap<>();
-    private final Map<UUID, Long> handles = new ConcurrentHashMap<>();
+    private final HandleTable objects = new HandleTable(HandleTable.Key.HANDLE);
+    private final HandleTable handles = new HandleTable(HandleTable.Key.OBJECT);
+
+    /** Lookups only take it if they overlapped with a change. */
+    private final StampedLock lock = new StampedLock();
 
     Handles(HandleSource source) {
         this.source = source;
@@ -21,19 +24,39 @@ final class Handles {
 
     /** The object's handle, the same as long as it is known here. */
     long of(ObjectRef object) {
-        Long known = handles.get(object.id());
-        return known != null
-                ? known
-                : handles.computeIfAbsent(object.id(), id -> {
-                    long handle = source.next();
-                    objects.put(handle, object);
-                    return handle;
-                });
+        long stamp = lock.tryOptimisticRead();
+        long handle = handles.handle(object.id());
+        return lock.validate(stamp) && handle != HandleTable.NONE ? handle : assign(object);
+    }
+
+    private long assign(ObjectRef object) {
+        long stamp = lock.writeLock();
+        try {
+            long handle = handles.handle(object.id());
+            if (handle == HandleTable.NONE) {
+                handle = source.next();
+                objects.add(handle, object);
+                handles.add(handle, object);
+            }
+            return handle;
+        } finally {
+            lock.unlockWrite(stamp);
+        }
     }
 
     @Nullable
     ObjectRef object(long handle) {
-        return objects.get(handle);
+        long stamp = lock.tryOptimisticRead();
+        ObjectRef object = objects.object(handle);
+        if (lock.validate(stamp)) {
+            return object;
+        }
+        stamp = lock.readLock();
+        try {
+            return objects.object(handle);
+        } finally {
+            lock.unlockRead(stamp);
+        }
     }
 
     /** Roughly the bytes that they occupy. */
@@ -42,18 +65,28 @@ final class Handles {
     }
 
     void forget(UUID object) {
-        Long handle = handles.remove(object);
-        if (handle != null) {
-            objects.remove(handle);
-        }
+        change(() -> remove(object));
     }
 
     /** A logout ends the handles of private objects for good (PKCS#11 3.2 section 5.6.9). */
     void forgetPrivate() {
-        objects.values().stream()
-                .filter(ObjectRef::isPrivate)
-                .map(ObjectRef::id)
-                .toList()
-                .forEach(this::forget);
+        change(() -> objects.privateObjects().forEach(this::remove));
+    }
+
+    private void remove(UUID object) {
+        long handle = handles.handle(object);
+        if (handle != HandleTable.NONE) {
+            objects.remove(handle, object);
+            handles.remove(handle, object);
+        }
+    }
+
+    private void change(Runnable work) {
+        long stamp = lock.writeLock();
+        try {
+            work.run();
+        } finally {
+            lock.unlockWrite(stamp);
+        }
     }
 }
