@@ -29,7 +29,7 @@ final class Primary {
     private static final String LOCK_STATE = "BEGIN; " + STATE + " FOR UPDATE";
 
     /**
-     * Sent with every call, so it has nothing but columns: the server compiles each expression again for every run. The settings are
+     * Sent with every call, so it leaves all comparing to the node: the server compiles each expression again for every run. The settings are
      * still checked at each commit and heartbeat.
      */
     private static final String HEAD = "SELECT commits, last_commit, lost, clock_timestamp() FROM state WHERE one";
