@@ -8,6 +8,7 @@
 
 #include <errno.h>
 #include <pthread.h>
+#include <stdatomic.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/socket.h>
@@ -40,13 +41,15 @@ struct link {
     struct spin_state spin;
 };
 
+/* Atomic, because a call that began before C_Finalize may still be connecting during the next C_Initialize. */
+static _Atomic daemon_connector connect_daemon;
+
 static pthread_mutex_t lock = PTHREAD_MUTEX_INITIALIZER;
 static pthread_cond_t given_back = PTHREAD_COND_INITIALIZER;
 /* The lock guards this and the following variables. Descriptor 0 means unused, since we avoid the standard descriptors. */
 static struct link links[MOST_LINKS];
 /* Incremented when the application ends, which invalidates existing links. */
 static unsigned long epoch;
-static daemon_connector connect_daemon;
 /* The application's C_Initialize message. */
 static unsigned char *introduction;
 static size_t introduction_length;
@@ -123,7 +126,8 @@ struct new_connection {
 static void make_connection(void *argument)
 {
     struct new_connection *made = argument;
-    made->rv = connect_daemon(&made->fd);
+    daemon_connector connector = atomic_load(&connect_daemon);
+    made->rv = connector(&made->fd);
 }
 
 static CK_RV connect_link(struct link *link)
@@ -268,7 +272,7 @@ CK_RV daemon_open(daemon_connector connector)
 {
     struct link *link;
     daemon_close();
-    connect_daemon = connector;
+    atomic_store(&connect_daemon, connector);
     CK_RV rv = take(&link);
     if (rv == CKR_OK) {
         give_back(link, true);

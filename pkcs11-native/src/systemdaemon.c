@@ -3,7 +3,9 @@
 #include "systemdaemon.h"
 
 #include <errno.h>
+#include <pthread.h>
 #include <stdio.h>
+#include <string.h>
 #include <time.h>
 #include <unistd.h>
 
@@ -18,10 +20,22 @@
 #define MOST_PAUSES 50
 #define PAUSE_NANOSECONDS 100000000L
 
-/* Where the daemon was found. Only C_Initialize changes it. */
+/* Guards the next two variables: a call that began before C_Finalize may still be connecting during the next C_Initialize. */
+static pthread_mutex_t lock = PTHREAD_MUTEX_INITIALIZER;
+/* Where the daemon was found. */
 static char socket_path[PATH_MAX];
 /* The connection that found the daemon, until it is first used; then -1. */
 static int first = -1;
+
+static void in_child(void)
+{
+    pthread_mutex_init(&lock, NULL);
+}
+
+__attribute__((constructor)) static void watch_forks(void)
+{
+    pthread_atfork(NULL, NULL, in_child);
+}
 
 static enum system_daemon meaning_of(int reason)
 {
@@ -37,13 +51,13 @@ static enum system_daemon meaning_of(int reason)
     }
 }
 
-static enum system_daemon reach(int *fd)
+static enum system_daemon reach(const char *path, int *fd)
 {
-    int reason = unix_connect(socket_path, fd);
+    int reason = unix_connect(path, fd);
     for (int i = 0; reason == ECONNREFUSED && i < MOST_PAUSES; i++) {
         struct timespec pause = {.tv_nsec = PAUSE_NANOSECONDS};
         nanosleep(&pause, NULL);
-        reason = unix_connect(socket_path, fd);
+        reason = unix_connect(path, fd);
     }
     if (reason != 0) {
         return meaning_of(reason);
@@ -60,12 +74,16 @@ static enum system_daemon reach(int *fd)
 /* Does not wait: a running program learns at once that the daemon is gone. */
 static CK_RV connect_once(int *fd)
 {
-    if (first >= 0) {
-        *fd = first;
-        first = -1;
+    char path[sizeof socket_path];
+    pthread_mutex_lock(&lock);
+    memcpy(path, socket_path, sizeof path);
+    *fd = first;
+    first = -1;
+    pthread_mutex_unlock(&lock);
+    if (*fd >= 0) {
         return CKR_OK;
     }
-    if (unix_connect(socket_path, fd) != 0) {
+    if (unix_connect(path, fd) != 0) {
         return CKR_DEVICE_REMOVED;
     }
     if (protocol_offer(*fd) && protocol_greeted(*fd, GREETING_SECONDS) == GREETING_OK) {
@@ -79,13 +97,18 @@ enum system_daemon system_daemon_open(const struct settings *settings)
 {
     enum system_daemon last = SYSTEM_DAEMON_ABSENT;
     for (int i = 0; i < settings->socket_count; i++) {
-        snprintf(socket_path, sizeof socket_path, "%s", settings->sockets[i]);
-        enum system_daemon found = reach(&first);
+        const char *path = settings->sockets[i];
+        int fd;
+        enum system_daemon found = reach(path, &fd);
         if (found == SYSTEM_DAEMON_SERVES) {
+            pthread_mutex_lock(&lock);
+            snprintf(socket_path, sizeof socket_path, "%s", path);
+            first = fd;
+            pthread_mutex_unlock(&lock);
             return daemon_open(connect_once) == CKR_OK ? SYSTEM_DAEMON_SERVES : SYSTEM_DAEMON_SILENT;
         }
         if (found == SYSTEM_DAEMON_SILENT) {
-            debug("the daemon at %s does not respond: restart it, or remove the socket if you no longer use it", socket_path);
+            debug("the daemon at %s does not respond: restart it, or remove the socket if you no longer use it", path);
             return SYSTEM_DAEMON_SILENT;
         }
         last = found;
