@@ -6,9 +6,9 @@
 # engines with JMH. Ratios hold where the machine's speed drifts; absolute figures do not.
 #
 #   benchmarks/run.sh [p11|modes|daemon|start|programs|jmh|sign|jca|audit|many]
-#   benchmarks/run.sh builds DIST...
+#   benchmarks/run.sh builds [--help] DIST...
 #
-# SECONDS_EACH, THREADS, OBJECTS and P11BENCH_OPTIONS change what p11, modes, daemon and builds do, MANY how many objects a large token has.
+# SECONDS_EACH, THREADS, OBJECTS and P11BENCH_OPTIONS change what p11, modes and daemon do, MANY how many objects a large token has.
 set -eu
 
 here=$(cd "$(dirname "$0")" && pwd)
@@ -169,29 +169,8 @@ modes() {
         }' "$work/embedded" "$work/auto"
 }
 
-# builds DIST...: embedded ratios of several builds. A process can hold only one, so they take turns in ROUNDS (5) runs each.
-builds() {
-    results=$work/ratios
-    for round in $(seq "${ROUNDS:-5}"); do
-        for dist in "$@"; do
-            ours=$(realpath "$dist")/lib/libferrohsm-pkcs11.so
-            (prepare >/dev/null 2>&1 && compare "$ours" "$softhsm") >"$work/round"
-            awk -v dist="$dist" '$(NF - 1) == "ratio" { print $NF, $1, $2, dist }' "$work/round" >>"$results"
-        done
-        echo "finished round $round" >&2
-    done
-    sort -n "$results" | awk '
-        { row = substr($0, length($1) + 2); ratios[row, ++count[row]] = $1 }
-        END {
-            for (row in count) {
-                n = count[row]
-                printf "%s: median %s, from %s to %s\n", row, ratios[row, int((n + 1) / 2)], ratios[row, 1], ratios[row, n]
-            }
-        }' | sort
-}
-
 case $what in
-    builds) shift && builds "$@" ;;
+    builds) shift && python3 -B "$here/builds.py" "$@" ;;
     p11) (p11) ;;
     modes) (modes) ;;
     daemon) (daemon) ;;

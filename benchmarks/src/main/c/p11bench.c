@@ -7,10 +7,13 @@
  * ratio A/B holds when the machine's speed drifts. A value above 1.00 means that A is the faster one.
  *
  *   build: cc -O2 -pthread -I/usr/include/p11-kit-1 p11bench.c -o p11bench -ldl      (Debian: libp11-kit-dev)
- *   run:   p11bench [-c] [-s SECONDS] [-t THREADS] [-o OP[,OP...]] [-n OBJECTS] A.so:SLOTLABEL:PIN [B.so:SLOTLABEL:PIN]
+ *   run:   p11bench [-c] [-i] [-s SECONDS] [-t THREADS] [-o OP[,OP...]] [-n OBJECTS] A.so:SLOTLABEL:PIN [B.so:SLOTLABEL:PIN]
  *
  * -c counts seconds of the process's processor time, all threads of a module included: for machines that others use too, and
  * for modules that work in this process.
+ *
+ * -i takes one module and reads lines "OP SECONDS" from standard input. It answers each with the rate, so that builds.py can
+ * give turns to modules that cannot share a process.
  *
  * Output: one line per operation: name, A ops/s, B ops/s, ratio. An operation a module refuses prints its CKR code.
  */
@@ -210,10 +213,28 @@ static void compare(const char *name, op f, module *m, ctx **cs, int nm, int th)
     if (nm == 2 && !rv[0] && !rv[1]) { qsort(ratio, rounds, sizeof(double), cmp); printf("  ratio %.2f", ratio[rounds / 2]); }
     printf("\n"); fflush(stdout); (void)m;
 }
+static ck_rv_t o_create_ses(ctx *c) { static int next; return create(c->m, 100000000 + next++, 0); }
+static ck_rv_t o_create_tok(ctx *c) { static int next; return create(c->m, next++, 1); }
+static op named(const char *name) {
+    for (size_t i = 0; i < sizeof ops / sizeof *ops; i++) if (!strcmp(ops[i].name, name)) return ops[i].f;
+    if (!strcmp(name, "create_session")) return o_create_ses;
+    if (!strcmp(name, "create_token")) return o_create_tok;
+    if (!strcmp(name, "find_by_id")) return o_find;
+    fprintf(stderr, "unknown operation '%s'\n", name); exit(2);
+}
+static void take_turns(ctx *c) {
+    char name[32]; double secs; ck_rv_t rv; int filled = 0;
+    while (scanf("%31s %lf", name, &secs) == 2) {
+        op f = named(name);
+        for (; f == o_find && filled < objects; filled++) if ((rv = o_create_tok(c))) die("create", rv);
+        double rate = slice(c, f, secs, 1, &rv); if (rv) die(name, rv);
+        printf("%f\n", rate); fflush(stdout);
+    }
+}
 int main(int argc, char **argv) {
-    const char *list = NULL; int o;
-    while ((o = getopt(argc, argv, "s:t:o:n:c")) != -1)
-        switch (o) { case 's': seconds = atof(optarg); break; case 't': threads = atoi(optarg); break; case 'o': list = optarg; break; case 'n': objects = atoi(optarg); break; case 'c': watch = CLOCK_PROCESS_CPUTIME_ID; break; default: return 2; }
+    const char *list = NULL; int o, interactive = 0;
+    while ((o = getopt(argc, argv, "s:t:o:n:ci")) != -1)
+        switch (o) { case 'i': interactive = 1; break; case 's': seconds = atof(optarg); break; case 't': threads = atoi(optarg); break; case 'o': list = optarg; break; case 'n': objects = atoi(optarg); break; case 'c': watch = CLOCK_PROCESS_CPUTIME_ID; break; default: return 2; }
     int nm = argc - optind; if (nm < 1 || nm > 2 || threads < 1 || threads > 64) { fprintf(stderr, "usage: p11bench [-s S] [-t N] [-o OPS] [-n OBJECTS] A.so:LABEL:PIN [B.so:LABEL:PIN]\n"); return 2; }
     static module m[2]; ctx *cs[2];
     for (int k = 0; k < nm; k++) {
@@ -222,6 +243,7 @@ int main(int argc, char **argv) {
         open_module(&m[k]); cs[k] = calloc(threads, sizeof(ctx));
         for (int i = 0; i < threads; i++) { cs[k][i].m = &m[k]; cs[k][i].iv[0] = (unsigned char)(i + 1); if (m[k].f->C_OpenSession(m[k].slot, CKF_SERIAL_SESSION | CKF_RW_SESSION, NULL, NULL, &cs[k][i].s)) die("C_OpenSession", 1); }
     }
+    if (interactive) { take_turns(cs[0]); return m[0].f->C_Finalize(NULL) != CKR_OK; }
     for (int k = 0; k < nm; k++) printf("%c = %s  C_Initialize %.1f ms  C_Login %.1f ms\n", 'A' + k, m[k].path, m[k].init_ms, m[k].login_ms);
     for (size_t i = 0; i < sizeof ops / sizeof *ops; i++) if (wanted(list, ops[i].name)) {
         compare(ops[i].name, ops[i].f, m, cs, nm, 1);
