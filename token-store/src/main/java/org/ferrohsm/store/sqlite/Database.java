@@ -114,9 +114,8 @@ final class Database {
         config.setBusyTimeout(busyTimeoutMillis);
         config.resetOpenMode(SQLiteOpenMode.CREATE);
         Properties properties = config.toProperties();
-        // Else the driver asks for the last row's number after each INSERT, in a statement that it prepares anew. By
-        // its
-        // name, because an application's older driver has no method for it.
+        // Otherwise the driver prepares and runs a query for the last row's number after each INSERT.
+        // It is set by name, because an application's older driver has no method for it.
         properties.setProperty("jdbc.get_generated_keys", "false");
         properties.setProperty(
                 SQLiteConfig.Pragma.OPEN_MODE.pragmaName, Integer.toString(config.getOpenModeFlags() | NO_MUTEX));
@@ -129,6 +128,7 @@ final class Database {
             throw SqliteFaults.of(file, e);
         }
         try {
+            session.disableAutoCommit();
             session.update("PRAGMA trusted_schema = OFF");
             session.update("PRAGMA synchronous = FULL");
             for (String pragma : pragmas) {

@@ -97,6 +97,20 @@ final class Session implements AutoCloseable {
         return conflict;
     }
 
+    /**
+     * In auto-commit mode the driver tries a BEGIN of its own after every statement, to find out whether a transaction is open.
+     * Ours are written in SQL, and SQLite itself still commits a statement that is outside one.
+     */
+    void disableAutoCommit() {
+        try {
+            connection.setAutoCommit(false);
+        } catch (SQLException e) {
+            throw SqliteFaults.of(file, e);
+        }
+        // The driver has started an empty transaction.
+        update("ROLLBACK");
+    }
+
     void begin(String sql) {
         update(sql);
         inTransaction = true;
