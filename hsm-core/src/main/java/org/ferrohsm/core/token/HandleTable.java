@@ -71,9 +71,10 @@ final class HandleTable {
 
     /** Both must be new. */
     void add(long handle, ObjectRef object) {
-        if (++size > capacity(rows) / 4 * 3) {
+        if (size >= capacity(rows) / 4 * 3) {
             resize(2 * capacity(rows));
         }
+        size++;
         long flags = (object.onToken() ? ON_TOKEN : 0) | (object.isPrivate() ? PRIVATE : 0);
         put(
                 rows,
