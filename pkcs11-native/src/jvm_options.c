@@ -161,6 +161,8 @@ bool jvm_options(struct jvm_options *options, const struct java *java, const cha
     add(options, "-XX:-MaxFDLimit");
     add_memory(options);
     add_surroundings(options);
+    /* Less inlining of code that is already compiled: see lib/compiler-commands. */
+    add(options, "-XX:InlineSmallCode=1000");
     add(options, "-XX:CompileCommandFile=%s/compiler-commands", folder);
     add(options, "-Xshare:auto");
     char archive[PATH_MAX];

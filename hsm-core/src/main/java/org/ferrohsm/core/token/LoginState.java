@@ -113,9 +113,13 @@ final class LoginState {
     void notice() {
         long revision = store.revision();
         Noticed last = noticed;
-        if (last.revision == revision && last.login == login) {
-            return;
+        if (last.revision != revision || last.login != login) {
+            refresh(revision);
         }
+    }
+
+    @SuppressWarnings("ReferenceEquality")
+    private void refresh(long revision) {
         Initialisation present = slots.initialisation(token);
         if (!agree(present)) {
             synchronized (renewal) {
