@@ -182,9 +182,11 @@ public final class WireWriter {
     private void header(Call which, String parts) {
         u32(which.id());
         u32(parts.length());
+        need(parts.length());
         for (int i = 0; i < parts.length(); i++) {
-            octet(parts.charAt(i));
+            target.put(at + i, (byte) parts.charAt(i));
         }
+        at += parts.length();
     }
 
     private void need(int bytes) {

@@ -2,7 +2,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.audit;
 
+import java.util.Objects;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What one usage lease covers.
@@ -27,6 +29,19 @@ public record LeaseKey(
                 ^ (mechanism << 8)
                 ^ operation.hashCode();
         return Long.hashCode(bits * 0xBF58476D1CE4E5B9L);
+    }
+
+    /** Written out, because a record's own equals is slow until Java has compiled it. */
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof LeaseKey that
+                && session == that.session
+                && objectVersion == that.objectVersion
+                && mechanism == that.mechanism
+                && operation == that.operation
+                && object.equals(that.object)
+                && token.equals(that.token)
+                && Objects.equals(actor, that.actor);
     }
 
     /** An event about what this covers. */

@@ -94,10 +94,7 @@ public final class HsmObject implements OpenedKey, AutoCloseable {
     /** Roughly the bytes that it occupies in memory. */
     public long footprint() {
         if (size == 0) {
-            long bytes = OVERHEAD;
-            for (AttributeValue value : attributes.asMap().values()) {
-                bytes += value.footprint();
-            }
+            long bytes = OVERHEAD + attributes.footprint();
             for (long type : secrets.types()) {
                 bytes += secret(type).length();
             }

@@ -21,6 +21,8 @@ public enum KeyRole {
     DERIVATION(Cka.CKA_DERIVE),
     ENCAPSULATION(Cka.CKA_ENCAPSULATE, Cka.CKA_DECAPSULATE);
 
+    private static final KeyRole[] ALL = values();
+
     /** Secret keys that encrypt; others sign first. */
     private static final Set<Long> ENCRYPTING = Set.of(
             Ckk.CKK_AES,
@@ -45,7 +47,7 @@ public enum KeyRole {
     /** The roles that a key has. */
     public static Set<KeyRole> of(AttributeSet key) {
         Set<KeyRole> roles = EnumSet.noneOf(KeyRole.class);
-        for (KeyRole role : values()) {
+        for (KeyRole role : ALL) {
             for (long use : role.uses) {
                 if (key.flag(use)) {
                     roles.add(role);
@@ -57,7 +59,7 @@ public enum KeyRole {
 
     /** The role of a CKA_*, or null if it permits no use. */
     static @Nullable KeyRole of(long attribute) {
-        for (KeyRole role : values()) {
+        for (KeyRole role : ALL) {
             for (long use : role.uses) {
                 if (use == attribute) {
                     return role;
@@ -70,7 +72,7 @@ public enum KeyRole {
     /** The roles that a template asks for. */
     static Set<KeyRole> asked(Template template) {
         Set<KeyRole> asked = EnumSet.noneOf(KeyRole.class);
-        for (KeyRole role : values()) {
+        for (KeyRole role : ALL) {
             for (long use : role.uses) {
                 if (isTrue(template.get(use))) {
                     asked.add(role);

@@ -71,6 +71,9 @@ public final class Slots {
     private final Map<UUID, Seen> seen = new ConcurrentHashMap<>();
     private volatile @Nullable Listing listing;
 
+    /** The last answer of {@link #token}: many programs open a session for each operation, always with the same token. */
+    private volatile @Nullable Seen lastAsked;
+
     public Slots(Transactions store, RootKey root, SecureRandom random) {
         this.store = store;
         this.root = root;
@@ -91,6 +94,10 @@ public final class Slots {
      * @throws HsmException SLOT_ID_INVALID; DEVICE_ERROR if the token's row has been changed or damaged
      */
     public Optional<TokenDescription> token(long slot) {
+        Seen last = lastAsked;
+        if (last != null && last.slot.row.slot() == slot && last.revision == store.revision()) {
+            return Optional.of(last.slot.sound());
+        }
         Listing now = list();
         if (slot == now.free()) {
             return Optional.empty();
@@ -102,6 +109,7 @@ public final class Slots {
         if (found == null) {
             throw Fault.SLOT_ID_INVALID.because("there is no slot " + slot);
         }
+        lastAsked = found;
         return Optional.of(found.slot.sound());
     }
 
@@ -170,9 +178,10 @@ public final class Slots {
     private @Nullable Seen look(UUID token) {
         long revision = store.revision();
         Seen last = seen.get(token);
-        if (last != null && last.revision == revision) {
-            return last;
-        }
+        return last != null && last.revision == revision ? last : read(token, revision);
+    }
+
+    private @Nullable Seen read(UUID token, long revision) {
         Seen now = store.lookup(reader -> reader.token(token)
                         .map(row -> new Seen(
                                 revision,

@@ -38,6 +38,18 @@ class AttributeSetTest {
         }
     }
 
+    @Property(seed = "1")
+    void a_number_is_read_back_unchanged(@ForAll long number) {
+        assertEquals(number, AttributeSet.builder().put(1, number).build().number(1, ~number));
+    }
+
+    @Test
+    void the_footprint_is_the_sum_of_its_values() {
+        AttributeValue large = AttributeValue.of(new byte[1000]);
+        AttributeSet set = AttributeSet.builder().put(1, large).put(2, true).build();
+        assertEquals(large.footprint() + AttributeValue.of(true).footprint(), set.footprint());
+    }
+
     @Test
     void what_a_builder_does_later_changes_no_set_that_it_has_built() {
         AttributeSet.Builder builder = AttributeSet.builder().put(2, 20);

@@ -128,6 +128,7 @@ class UsageLeasesTest {
                 new LeaseKey(key.actor(), 1, key.token(), key.object(), 2, AuditAction.SIGN, 0x40),
                 new LeaseKey(key.actor(), 1, key.token(), key.object(), 1, AuditAction.DECRYPT, 0x40),
                 new LeaseKey(key.actor(), 1, key.token(), key.object(), 1, AuditAction.SIGN, 0x41));
+        assertEquals(1, keys.stream().filter(leaseKey(1)::equals).count());
         keys.forEach(leases::acquire);
         keys.forEach(leases::acquire);
         assertEquals(keys.size(), events(AuditAction.KEY_USE_OPEN).size());

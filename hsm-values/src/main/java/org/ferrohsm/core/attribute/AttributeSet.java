@@ -82,6 +82,15 @@ public final class AttributeSet {
         return Collections.unmodifiableMap(map);
     }
 
+    /** Roughly the bytes that the values occupy in memory. */
+    public long footprint() {
+        long bytes = 0;
+        for (int i = 0; i < size; i++) {
+            bytes += values[i].footprint();
+        }
+        return bytes;
+    }
+
     /** Where a type stands among the first {@code size}; else minus the place where it would, less one. */
     private static int find(long[] types, int size, long type) {
         int low = 0;

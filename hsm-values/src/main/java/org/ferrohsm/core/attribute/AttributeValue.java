@@ -35,7 +35,7 @@ public final class AttributeValue {
 
     /** The bytes are copied. */
     public static AttributeValue of(byte[] value) {
-        return value.length == 0 ? EMPTY : new AttributeValue(value.clone(), null);
+        return value.length == 0 ? EMPTY : new AttributeValue(copy(value), null);
     }
 
     public static AttributeValue of(String text) {
@@ -81,12 +81,21 @@ public final class AttributeValue {
             throw Fault.ATTRIBUTE_VALUE_INVALID.because(
                     "invalid length for a CK_ULONG attribute: " + bytes.length + " bytes");
         }
-        return ByteBuffer.wrap(bytes).getLong();
+        long number = 0;
+        for (byte next : bytes) {
+            number = number << Byte.SIZE | Byte.toUnsignedLong(next);
+        }
+        return number;
     }
 
     /** A copy of the canonical bytes. */
     public byte[] asBytes() {
-        return bytes.clone();
+        return copy(bytes);
+    }
+
+    /** Until Java has fully optimised the caller, clone() is a call into the JVM, and much slower. */
+    private static byte[] copy(byte[] bytes) {
+        return Arrays.copyOf(bytes, bytes.length);
     }
 
     public String asText() {

@@ -161,7 +161,8 @@ public final class LayeredStore implements TokenStore {
         try {
             return work.apply(tx);
         } finally {
-            transaction.remove();
+            // After remove(), the next get() would allocate.
+            transaction.set(null);
         }
     }
 
