@@ -32,8 +32,9 @@ public final class HsmObject implements OpenedKey, AutoCloseable {
     private final SecretAttributes secrets;
     private final FirstUse firstUse;
     private final Map<Class<?>, Object> prepared = new ConcurrentHashMap<>();
-    // Every use of a key asks for these three. They are read lazily, because a decoded object may not be valid.
+    // Every use of a key asks for these. They are read lazily, because a decoded object may not be valid.
     private @Nullable KeyPurpose purpose;
+    private @Nullable Long objectClass;
     private @Nullable Long keyType;
     private @Nullable KeyStatus status;
     private volatile long size;
@@ -105,7 +106,12 @@ public final class HsmObject implements OpenedKey, AutoCloseable {
 
     /** CKA_CLASS. */
     public long objectClass() {
-        return attributes.number(Cka.CKA_CLASS, -1);
+        Long known = objectClass;
+        if (known == null) {
+            known = attributes.number(Cka.CKA_CLASS, -1);
+            objectClass = known;
+        }
+        return known;
     }
 
     /** CKA_KEY_TYPE, or -1 if this is not a key. */

@@ -48,14 +48,19 @@ public final class KeyStates {
         long revision = store.revision();
         Seen known = seen.get(token);
         if (known == null || known.revision != revision) {
-            known = new Seen(
-                    revision,
-                    store.lookup(tx -> tx.entry(token, STAMP))
-                            .map(bytes -> new BigInteger(1, bytes).longValue())
-                            .orElse(NEVER_CHANGED));
+            long stamp = known != null && store.isKnownUnchanged(known.revision, revision, STAMP)
+                    ? known.stamp
+                    : readStamp(token);
+            known = new Seen(revision, stamp);
             seen.put(token, known);
         }
         return known.stamp;
+    }
+
+    private long readStamp(UUID token) {
+        return store.lookup(tx -> tx.entry(token, STAMP))
+                .map(bytes -> new BigInteger(1, bytes).longValue())
+                .orElse(NEVER_CHANGED);
     }
 
     /** The key's status, ignoring its dates. */

@@ -29,7 +29,7 @@ final class LoginMark {
         tx.putEntry(token, name(holder), next);
     }
 
-    private static String name(Holder holder) {
+    static String name(Holder holder) {
         return "login/" + holder.role().name().toLowerCase(Locale.ROOT) + "/" + holder.name();
     }
 }

@@ -114,12 +114,12 @@ final class LoginState {
         long revision = store.revision();
         Noticed last = noticed;
         if (last.revision != revision || last.login != login) {
-            refresh(revision);
+            refresh(last, revision);
         }
     }
 
     @SuppressWarnings("ReferenceEquality")
-    private void refresh(long revision) {
+    private void refresh(Noticed last, long revision) {
         Initialisation present = slots.initialisation(token);
         if (!agree(present)) {
             synchronized (renewal) {
@@ -127,7 +127,7 @@ final class LoginState {
             }
         }
         Login now = login;
-        if (now != null && !Arrays.equals(store.lookup(tx -> LoginMark.of(tx, token, now.holder)), now.mark)) {
+        if (now != null && !isValid(now, last, revision)) {
             synchronized (renewal) {
                 if (login == now) {
                     logout();
@@ -135,6 +135,12 @@ final class LoginState {
             }
         }
         noticed = new Noticed(revision, login == now ? now : null);
+    }
+
+    @SuppressWarnings("ReferenceEquality")
+    private boolean isValid(Login now, Noticed last, long revision) {
+        return (last.login == now && store.isKnownUnchanged(last.revision, revision, LoginMark.name(now.holder)))
+                || Arrays.equals(store.lookup(tx -> LoginMark.of(tx, token, now.holder)), now.mark);
     }
 
     private boolean agree(Initialisation present) {

@@ -178,16 +178,13 @@ public final class Slots {
     private @Nullable Seen look(UUID token) {
         long revision = store.revision();
         Seen last = seen.get(token);
-        return last != null && last.revision == revision ? last : read(token, revision);
+        return last != null && last.revision == revision ? last : refresh(token, last, revision);
     }
 
-    private @Nullable Seen read(UUID token, long revision) {
-        Seen now = store.lookup(reader -> reader.token(token)
-                        .map(row -> new Seen(
-                                revision,
-                                open(row),
-                                reader.entry(token, GOVERNANCE).orElse(null))))
-                .orElse(null);
+    private @Nullable Seen refresh(UUID token, @Nullable Seen last, long revision) {
+        Seen now = last != null && store.isKnownUnchanged(last.revision, revision, GOVERNANCE)
+                ? new Seen(revision, last.slot, last.governance)
+                : read(token, revision);
         if (now != null) {
             seen.put(token, now);
         } else {
@@ -195,6 +192,15 @@ public final class Slots {
             listing = null;
         }
         return now;
+    }
+
+    private @Nullable Seen read(UUID token, long revision) {
+        return store.lookup(reader -> reader.token(token)
+                        .map(row -> new Seen(
+                                revision,
+                                open(row),
+                                reader.entry(token, GOVERNANCE).orElse(null))))
+                .orElse(null);
     }
 
     private Listing list() {

@@ -46,6 +46,11 @@ public final class Transactions {
         return store.recentRevision();
     }
 
+    /** See {@link TokenStore#isKnownUnchanged}. */
+    boolean isKnownUnchanged(long from, long to, String entry) {
+        return store.isKnownUnchanged(from, to, entry);
+    }
+
     /**
      * See {@link TokenStore#lookup}.
      *

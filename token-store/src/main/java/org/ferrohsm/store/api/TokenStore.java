@@ -36,6 +36,14 @@ public interface TokenStore extends AutoCloseable {
     }
 
     /**
+     * Whether the store knows, without reading, that no token's row and no entry with this name changed between two answers of
+     * {@link #revision}. It saves reading them again after each of this process's own commits. False is always a valid answer.
+     */
+    default boolean isKnownUnchanged(long from, long to, String entry) {
+        return false;
+    }
+
+    /**
      * Says that this thread starts to serve a client's call. Until {@link #endCall}, {@link #revision} may be late for commits
      * that other nodes make during the call, so a remote store only has to ask once.
      */

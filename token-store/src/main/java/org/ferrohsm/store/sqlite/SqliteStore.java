@@ -27,6 +27,8 @@ import org.jspecify.annotations.Nullable;
 public final class SqliteStore implements TokenStore {
     private static final int READERS = Math.max(8, 2 * Runtime.getRuntime().availableProcessors());
 
+    private record Commit(long revision, WrittenRows rows) {}
+
     private final Database database;
     private final RevisionBell bell;
     private final SessionPool readers;
@@ -34,6 +36,11 @@ public final class SqliteStore implements TokenStore {
 
     private final ReentrantLock writerLock = new ReentrantLock(true);
     private @Nullable Session writer;
+
+    /** Since the last commit. Writes that were undone count too, because their thread may have read them and kept the result. */
+    private WrittenRows written = new WrittenRows();
+
+    private volatile @Nullable Commit lastCommit;
 
     private final OpenFile file;
 
@@ -117,6 +124,12 @@ public final class SqliteStore implements TokenStore {
     }
 
     @Override
+    public boolean isKnownUnchanged(long from, long to, String entry) {
+        Commit last = lastCommit;
+        return last != null && last.revision == to && from == to - 1 && !last.rows.mayIncludeTokenOr(entry);
+    }
+
+    @Override
     public <T> T read(Function<? super StoreReader, T> work) {
         StoreReader outer = transaction.current();
         if (outer != null) {
@@ -152,7 +165,7 @@ public final class SqliteStore implements TokenStore {
             Session session = writer();
             session.begin("BEGIN IMMEDIATE");
             boolean ended = false;
-            SqliteWriter changes = new SqliteWriter(session);
+            SqliteWriter changes = new SqliteWriter(session, written);
             try {
                 T result = transaction.run(changes, work);
                 changes.end();
@@ -228,6 +241,8 @@ public final class SqliteStore implements TokenStore {
             bell.abandon();
             throw e;
         }
+        lastCommit = new Commit(revision, written);
+        written = new WrittenRows();
         bell.settle();
     }
 

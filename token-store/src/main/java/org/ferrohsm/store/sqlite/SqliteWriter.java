@@ -21,10 +21,12 @@ final class SqliteWriter extends SqliteReader implements StoreWriter {
             + ObjectColumns.NAMES + ") = (" + ObjectColumns.placeholders(7)
             + ") WHERE token = (SELECT number FROM token WHERE id = ?4) AND id = ?5 AND version = ?6";
 
+    private final WrittenRows written;
     private boolean changed;
 
-    SqliteWriter(Session session) {
+    SqliteWriter(Session session, WrittenRows written) {
         super(session);
+        this.written = written;
     }
 
     /** Whether there is anything to commit. */
@@ -34,6 +36,7 @@ final class SqliteWriter extends SqliteReader implements StoreWriter {
 
     @Override
     public void putEntry(UUID scope, String name, byte[] value) {
+        written.addEntry(name);
         update("""
                 INSERT INTO entry (scope, name, value) VALUES (?, ?, ?)
                 ON CONFLICT (scope, name) DO UPDATE SET value = excluded.value""", scope, name, value);
@@ -41,11 +44,13 @@ final class SqliteWriter extends SqliteReader implements StoreWriter {
 
     @Override
     public void removeEntry(UUID scope, String name) {
+        written.addEntry(name);
         update("DELETE FROM entry WHERE scope = ? AND name = ?", scope, name);
     }
 
     @Override
     public void insertToken(TokenRow row) {
+        written.addToken();
         Rows.check(row);
         insert(
                 "The id of token " + row.id() + " or its slot " + row.slot() + " is taken.",
@@ -57,6 +62,7 @@ final class SqliteWriter extends SqliteReader implements StoreWriter {
 
     @Override
     public void updateToken(TokenRow row) {
+        written.addToken();
         Rows.check(row);
         if (update("UPDATE token SET sealed = ? WHERE id = ? AND slot = ?", row.sealed(), row.id(), row.slot()) == 0) {
             throw conflict("There is no token " + row.id() + " in slot " + row.slot() + ".");
@@ -65,6 +71,7 @@ final class SqliteWriter extends SqliteReader implements StoreWriter {
 
     @Override
     public void deleteToken(UUID token) {
+        written.addToken();
         update("DELETE FROM entry WHERE scope = (SELECT id FROM token WHERE id = ?)", token);
         update("DELETE FROM token WHERE id = ?", token);
     }

@@ -34,7 +34,7 @@ class SqliteStatementsTest {
                 config.createConnection("jdbc:sqlite:" + file).unwrap(SQLiteConnection.class);
         try (Session session = new Session(file, connection)) {
             session.begin("BEGIN");
-            SqliteWriter writer = new SqliteWriter(session);
+            SqliteWriter writer = new SqliteWriter(session, new WrittenRows());
             useEveryTable(writer, 0);
 
             // From here on, compiling any statement fails.

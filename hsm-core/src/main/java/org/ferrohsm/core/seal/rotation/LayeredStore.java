@@ -177,6 +177,11 @@ public final class LayeredStore implements TokenStore {
     }
 
     @Override
+    public boolean isKnownUnchanged(long from, long to, String entry) {
+        return raw.isKnownUnchanged(from, to, entry);
+    }
+
+    @Override
     public void beginCall() {
         raw.beginCall();
     }
