@@ -627,6 +627,7 @@
                   <excludedGroups>one-jdk</excludedGroups>
                   <includes>
                     <include>org/ferrohsm/core/engine/**/*Test.java</include>
+                    <include>org/ferrohsm/core/primitive/**/*Test.java</include>
                     <include>org/ferrohsm/core/seal/**/*Test.java</include>
                     <include>org/ferrohsm/core/**/VectorTest.java</include>
                     <include>org/ferrohsm/core/**/JdkLatticeTest.java</include>

@@ -211,12 +211,14 @@ class ArchitectureTest {
                 "org.ferrohsm.core.anchor..",
                 "org.ferrohsm.core.engine..",
                 "org.ferrohsm.core.seal..",
+                "org.ferrohsm.core.primitive..",
                 "org.ferrohsm.cli.pki..");
         confine(
                 "javax.crypto..",
                 FAMILY + "..",
                 "org.ferrohsm.core.engine..",
                 "org.ferrohsm.core.seal..",
+                "org.ferrohsm.core.primitive..",
                 "org.ferrohsm.cli.softhsm..",
                 "org.ferrohsm.cli.nss..",
                 "org.ferrohsm.cli.pkcs11..",
@@ -281,6 +283,7 @@ class ArchitectureTest {
                 .that(are(not(resideInAnyPackage(
                         FAMILY + "..",
                         "org.ferrohsm.core.seal..",
+                        "org.ferrohsm.core.primitive..",
                         "org.ferrohsm.core.secret..",
                         "org.ferrohsm.cli.softhsm..",
                         "org.ferrohsm.cli.nss..",

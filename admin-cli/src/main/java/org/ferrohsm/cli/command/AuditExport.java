@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.Iterator;
 import java.util.Map;
 import org.ferrohsm.cli.output.ExitCode;
-import org.ferrohsm.core.service.AuditService;
+import org.ferrohsm.core.maintenance.AuditService;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;

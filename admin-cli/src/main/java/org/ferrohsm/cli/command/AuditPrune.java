@@ -11,8 +11,8 @@ import org.ferrohsm.core.admin.AuditOperations;
 import org.ferrohsm.core.audit.Pruning;
 import org.ferrohsm.core.audit.VerifyReport;
 import org.ferrohsm.core.boot.PagedLog;
+import org.ferrohsm.core.maintenance.AuditService;
 import org.ferrohsm.core.service.AuditEvidence;
-import org.ferrohsm.core.service.AuditService;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 

@@ -17,7 +17,7 @@ import org.ferrohsm.cli.output.ExitCode;
 import org.ferrohsm.cli.output.TextOutput;
 import org.ferrohsm.core.audit.AuditRecord;
 import org.ferrohsm.core.ck.Ckm;
-import org.ferrohsm.core.service.AuditService;
+import org.ferrohsm.core.maintenance.AuditService;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;

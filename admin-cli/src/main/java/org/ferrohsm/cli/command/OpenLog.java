@@ -4,7 +4,7 @@ package org.ferrohsm.cli.command;
 
 import org.ferrohsm.core.boot.HsmAudit;
 import org.ferrohsm.core.boot.PagedLog;
-import org.ferrohsm.core.service.AuditService;
+import org.ferrohsm.core.maintenance.AuditService;
 import org.jspecify.annotations.Nullable;
 
 /**

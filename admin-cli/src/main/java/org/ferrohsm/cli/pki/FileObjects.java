@@ -29,7 +29,7 @@ import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.mechanism.MechanismTable;
 import org.ferrohsm.core.mechanism.family.Families;
 import org.ferrohsm.core.object.CertificateTemplate;
-import org.ferrohsm.core.seal.HostJce;
+import org.ferrohsm.core.primitive.HostJce;
 import org.ferrohsm.core.secret.SecretBytes;
 import org.ferrohsm.core.service.KeyImport;
 import org.ferrohsm.core.text.SmallText;

@@ -7,10 +7,10 @@ import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.HexFormat;
 import org.ferrohsm.core.fault.Fault;
-import org.ferrohsm.core.seal.Binding;
-import org.ferrohsm.core.seal.Envelope;
-import org.ferrohsm.core.seal.Hkdf;
-import org.ferrohsm.core.seal.HmacSha256;
+import org.ferrohsm.core.primitive.Binding;
+import org.ferrohsm.core.primitive.Envelope;
+import org.ferrohsm.core.primitive.Hkdf;
+import org.ferrohsm.core.primitive.HmacSha256;
 import org.ferrohsm.core.secret.SecretBytes;
 import org.ferrohsm.core.token.TokenKeys;
 

@@ -12,8 +12,8 @@ import java.util.Map;
 import org.ferrohsm.core.audit.Anchor;
 import org.ferrohsm.core.audit.AnchorException;
 import org.ferrohsm.core.engine.Engines;
+import org.ferrohsm.core.primitive.HostJce;
 import org.ferrohsm.core.remote.HttpAnswer;
-import org.ferrohsm.core.seal.HostJce;
 
 /**
  * A time-stamp authority (RFC 3161 over HTTP, section 3.4): what it signs shows that the checkpoint existed at that time.

@@ -12,7 +12,7 @@ import java.util.UUID;
 import org.ferrohsm.core.audit.cbor.CborException;
 import org.ferrohsm.core.audit.cbor.CborWriter;
 import org.ferrohsm.core.fault.Fault;
-import org.ferrohsm.core.seal.Envelope;
+import org.ferrohsm.core.primitive.Envelope;
 import org.ferrohsm.core.secret.SecretBytes;
 import org.ferrohsm.core.tlog.TreeHash;
 import org.ferrohsm.store.api.Scopes;

@@ -14,7 +14,7 @@ import java.util.UUID;
 import org.ferrohsm.core.engine.Engines;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
-import org.ferrohsm.core.seal.HostJce;
+import org.ferrohsm.core.primitive.HostJce;
 import org.ferrohsm.core.secret.SecretBytes;
 import org.ferrohsm.core.tlog.Checkpoint;
 import org.ferrohsm.core.tlog.NoteAlgorithm;

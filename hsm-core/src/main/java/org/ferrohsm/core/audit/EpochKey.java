@@ -6,7 +6,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import java.nio.ByteBuffer;
 import java.util.UUID;
-import org.ferrohsm.core.seal.HmacSha256;
+import org.ferrohsm.core.primitive.HmacSha256;
 import org.ferrohsm.core.secret.SecretBytes;
 
 /**

@@ -11,7 +11,7 @@ import java.util.UUID;
 import org.ferrohsm.core.audit.cbor.CborException;
 import org.ferrohsm.core.audit.cbor.CborWriter;
 import org.ferrohsm.core.fault.Fault;
-import org.ferrohsm.core.seal.Envelope;
+import org.ferrohsm.core.primitive.Envelope;
 import org.ferrohsm.core.secret.SecretBytes;
 import org.ferrohsm.store.api.Scopes;
 import org.ferrohsm.store.api.StoreReader;

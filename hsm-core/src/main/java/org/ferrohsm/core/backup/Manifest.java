@@ -23,7 +23,7 @@ import org.ferrohsm.core.audit.Checkpoints;
 import org.ferrohsm.core.audit.cbor.CborException;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
-import org.ferrohsm.core.seal.HostJce;
+import org.ferrohsm.core.primitive.HostJce;
 import org.ferrohsm.core.tlog.Checkpoint;
 import org.ferrohsm.core.tlog.InclusionProof;
 import org.ferrohsm.core.tlog.NoteException;

@@ -6,7 +6,7 @@ import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import org.ferrohsm.core.fault.Fault;
-import org.ferrohsm.core.seal.Envelope;
+import org.ferrohsm.core.primitive.Envelope;
 import org.ferrohsm.core.secret.SecretBytes;
 
 /** Reads what {@link SealedOutput} wrote, and gives nothing of a segment that is not as it was written. */

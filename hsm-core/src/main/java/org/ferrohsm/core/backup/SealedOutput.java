@@ -7,8 +7,8 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.security.SecureRandom;
 import java.util.Arrays;
-import org.ferrohsm.core.seal.Binding;
-import org.ferrohsm.core.seal.Envelope;
+import org.ferrohsm.core.primitive.Binding;
+import org.ferrohsm.core.primitive.Envelope;
 import org.ferrohsm.core.secret.SecretBytes;
 
 /**

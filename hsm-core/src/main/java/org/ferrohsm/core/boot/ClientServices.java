@@ -28,8 +28,8 @@ import org.ferrohsm.core.keyring.KeyUses;
 import org.ferrohsm.core.keyring.RingCalls;
 import org.ferrohsm.core.keyring.VersionReceipts;
 import org.ferrohsm.core.lifecycle.ClientChanges;
+import org.ferrohsm.core.maintenance.StoredLog;
 import org.ferrohsm.core.service.Gate;
-import org.ferrohsm.core.service.StoredLog;
 import org.ferrohsm.core.token.ObjectSealer;
 import org.ferrohsm.core.token.Slots;
 

@@ -19,7 +19,7 @@ import org.ferrohsm.core.engine.Engines;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.policy.GcmIv;
 import org.ferrohsm.core.policy.Profile;
-import org.ferrohsm.core.seal.PinCost;
+import org.ferrohsm.core.primitive.PinCost;
 import org.ferrohsm.core.seal.RootKey;
 import org.ferrohsm.core.seal.RootLabel;
 import org.ferrohsm.core.seal.SealKeySource;

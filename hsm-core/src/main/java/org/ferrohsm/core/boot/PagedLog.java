@@ -13,7 +13,7 @@ import java.util.Queue;
 import java.util.UUID;
 import org.ferrohsm.core.admin.AuditOperations;
 import org.ferrohsm.core.audit.AuditSource;
-import org.ferrohsm.core.service.LogAccess;
+import org.ferrohsm.core.maintenance.LogAccess;
 import org.ferrohsm.store.api.AuditRow;
 import org.jspecify.annotations.Nullable;
 

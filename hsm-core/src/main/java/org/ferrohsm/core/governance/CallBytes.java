@@ -12,7 +12,7 @@ import org.ferrohsm.core.governance.approval.Digests;
 import org.ferrohsm.core.mechanism.parameter.MechanismParameters;
 import org.ferrohsm.core.mechanism.parameter.NoParameters;
 import org.ferrohsm.core.object.HsmObject;
-import org.ferrohsm.core.seal.Binding;
+import org.ferrohsm.core.primitive.Binding;
 import org.jspecify.annotations.Nullable;
 
 /** What a call says beside its data, as bytes that are the same for the same call of any program (docs/spec/approval.md). */

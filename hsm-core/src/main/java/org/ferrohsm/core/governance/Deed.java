@@ -21,7 +21,7 @@ import org.ferrohsm.core.object.HsmObject;
 import org.ferrohsm.core.object.KeyState;
 import org.ferrohsm.core.object.PolicyTags;
 import org.ferrohsm.core.object.VersionId;
-import org.ferrohsm.core.seal.Binding;
+import org.ferrohsm.core.primitive.Binding;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -17,7 +17,7 @@ import org.ferrohsm.core.audit.RecordFields;
 import org.ferrohsm.core.engine.Engines;
 import org.ferrohsm.core.engine.WebSignature;
 import org.ferrohsm.core.governance.ledger.GovernanceTime.Mark;
-import org.ferrohsm.core.seal.HostJce;
+import org.ferrohsm.core.primitive.HostJce;
 import org.ferrohsm.core.text.Jwk;
 
 /**

@@ -22,7 +22,7 @@ import org.ferrohsm.core.engine.WebSignature;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.governance.Registry;
 import org.ferrohsm.core.governance.ledger.GovernanceTime.Mark;
-import org.ferrohsm.core.seal.HostJce;
+import org.ferrohsm.core.primitive.HostJce;
 import org.ferrohsm.core.service.Gate;
 import org.ferrohsm.core.session.Session;
 

@@ -21,7 +21,7 @@ import org.ferrohsm.core.engine.Engines;
 import org.ferrohsm.core.engine.WebSignature;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.mechanism.family.EcdsaSignature;
-import org.ferrohsm.core.seal.HmacSha256;
+import org.ferrohsm.core.primitive.HmacSha256;
 import org.ferrohsm.core.secret.SecretBytes;
 
 /** Verifies the JWTs of a token's issuers, and counts checked JWTs in the audit log for {@code issuer report}. */

@@ -20,7 +20,7 @@ import org.ferrohsm.core.governance.InForce;
 import org.ferrohsm.core.governance.policy.GovernedOperation;
 import org.ferrohsm.core.object.HsmObject;
 import org.ferrohsm.core.object.PolicyTags;
-import org.ferrohsm.core.seal.Binding;
+import org.ferrohsm.core.primitive.Binding;
 import org.ferrohsm.core.service.Gate;
 import org.ferrohsm.core.session.Session;
 import org.ferrohsm.core.token.KeyStates;

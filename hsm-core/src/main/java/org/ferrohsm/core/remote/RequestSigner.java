@@ -14,8 +14,8 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import org.ferrohsm.core.seal.HmacSha256;
-import org.ferrohsm.core.seal.HostJce;
+import org.ferrohsm.core.primitive.HmacSha256;
+import org.ferrohsm.core.primitive.HostJce;
 import org.ferrohsm.core.secret.SecretBytes;
 
 /** AWS signature version 4 for requests without a query. */

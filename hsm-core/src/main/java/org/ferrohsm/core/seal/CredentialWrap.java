@@ -5,6 +5,9 @@ package org.ferrohsm.core.seal;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.util.UUID;
+import org.ferrohsm.core.primitive.Binding;
+import org.ferrohsm.core.primitive.Envelope;
+import org.ferrohsm.core.primitive.Hkdf;
 import org.ferrohsm.core.secret.SecretBytes;
 
 /** Wraps a token key under the secret of a client's credential. */

@@ -7,6 +7,10 @@ import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.util.Arrays;
 import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.core.primitive.Argon2id;
+import org.ferrohsm.core.primitive.Binding;
+import org.ferrohsm.core.primitive.Envelope;
+import org.ferrohsm.core.primitive.PinCost;
 import org.ferrohsm.core.secret.SecretBytes;
 
 /** Wraps the seal key under Argon2id of a passphrase, which stays the caller's. {@code cost} applies to new seals. */

@@ -8,6 +8,11 @@ import java.util.Arrays;
 import java.util.concurrent.Semaphore;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.core.primitive.Argon2id;
+import org.ferrohsm.core.primitive.Binding;
+import org.ferrohsm.core.primitive.Envelope;
+import org.ferrohsm.core.primitive.Hkdf;
+import org.ferrohsm.core.primitive.PinCost;
 import org.ferrohsm.core.secret.SecretBytes;
 
 /**

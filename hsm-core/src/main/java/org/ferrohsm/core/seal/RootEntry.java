@@ -11,6 +11,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.core.primitive.Binding;
+import org.ferrohsm.core.primitive.HmacSha256;
 import org.ferrohsm.store.api.Scopes;
 import org.ferrohsm.store.api.StoreWriter;
 import org.jspecify.annotations.Nullable;

@@ -9,6 +9,8 @@ import java.util.Optional;
 import java.util.UUID;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.core.primitive.Binding;
+import org.ferrohsm.core.primitive.Hkdf;
 import org.ferrohsm.core.secret.SecretBytes;
 import org.ferrohsm.store.api.Scopes;
 import org.ferrohsm.store.api.StoreReader;

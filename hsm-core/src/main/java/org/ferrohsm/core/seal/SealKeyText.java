@@ -8,6 +8,7 @@ import java.util.Arrays;
 import java.util.Base64;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.core.primitive.HmacSha256;
 import org.ferrohsm.core.secret.SecretBytes;
 
 /**

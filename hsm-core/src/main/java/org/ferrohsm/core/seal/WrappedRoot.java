@@ -9,6 +9,9 @@ import java.util.HexFormat;
 import java.util.UUID;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.core.primitive.Binding;
+import org.ferrohsm.core.primitive.Envelope;
+import org.ferrohsm.core.primitive.Hkdf;
 import org.ferrohsm.core.secret.SecretBytes;
 
 /**

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: The FerroHSM authors
 // SPDX-License-Identifier: Apache-2.0
-/** Key hierarchy, envelopes and PIN key derivation: how keys rest. */
+/** The root key, the stored form of its seals, and the keys that PINs derive. */
 @NullMarked
 package org.ferrohsm.core.seal;
 

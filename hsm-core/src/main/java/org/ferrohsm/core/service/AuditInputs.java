@@ -31,7 +31,7 @@ public record AuditInputs(@Nullable Input key, List<NoteKey> checkpointKeys, Lis
     public record Input(String name, InputStream bytes) {}
 
     /** The exports, followed by {@code rest}, as one log. */
-    AuditSource log(List<AuditSource> rest) {
+    public AuditSource log(List<AuditSource> rest) {
         List<AuditSource> pieces = new ArrayList<>();
         for (Input input : exports) {
             try {
@@ -49,7 +49,7 @@ public record AuditInputs(@Nullable Input key, List<NoteKey> checkpointKeys, Lis
         return new JoinedSource(pieces);
     }
 
-    Evidence evidence() {
+    public Evidence evidence() {
         List<CheckpointFile> files = new ArrayList<>();
         for (Input anchor : anchors) {
             try {

@@ -11,7 +11,7 @@ import java.util.function.Function;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.object.HsmObject;
 import org.ferrohsm.core.policy.UsedNonces;
-import org.ferrohsm.core.seal.SipHash;
+import org.ferrohsm.core.primitive.SipHash;
 import org.ferrohsm.core.secret.SecretBytes;
 import org.ferrohsm.core.token.Transactions;
 import org.jspecify.annotations.Nullable;

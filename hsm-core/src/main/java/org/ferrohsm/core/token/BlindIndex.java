@@ -11,8 +11,8 @@ import org.ferrohsm.core.attribute.AttributeValue;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.object.KeyStatus;
 import org.ferrohsm.core.object.VersionId;
-import org.ferrohsm.core.seal.Binding;
-import org.ferrohsm.core.seal.HmacSha256;
+import org.ferrohsm.core.primitive.Binding;
+import org.ferrohsm.core.primitive.HmacSha256;
 import org.ferrohsm.store.api.IndexColumn;
 import org.jspecify.annotations.Nullable;
 

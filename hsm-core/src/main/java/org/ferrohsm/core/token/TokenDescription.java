@@ -8,8 +8,8 @@ import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.UUID;
 import org.ferrohsm.core.policy.Profile;
-import org.ferrohsm.core.seal.Binding;
-import org.ferrohsm.core.seal.Envelope;
+import org.ferrohsm.core.primitive.Binding;
+import org.ferrohsm.core.primitive.Envelope;
 import org.ferrohsm.core.secret.SecretBytes;
 import org.ferrohsm.store.api.TokenRow;
 

@@ -17,6 +17,8 @@ import java.util.HexFormat;
 import org.bouncycastle.crypto.generators.Argon2BytesGenerator;
 import org.bouncycastle.crypto.params.Argon2Parameters;
 import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.core.primitive.Argon2id;
+import org.ferrohsm.core.primitive.PinCost;
 import org.ferrohsm.core.secret.SecretBytes;
 import org.ferrohsm.store.Stores;
 import org.ferrohsm.store.api.TokenStore;

@@ -38,6 +38,8 @@ import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.governance.approval.Dossier;
 import org.ferrohsm.core.governance.approval.RequestState;
 import org.ferrohsm.core.governance.policy.GovernedOperation;
+import org.ferrohsm.core.maintenance.AuditService;
+import org.ferrohsm.core.maintenance.BackupService;
 import org.ferrohsm.core.mechanism.MechanismCall;
 import org.ferrohsm.core.seal.SealKeyFile;
 import org.ferrohsm.core.session.Session;

@@ -22,6 +22,7 @@ import org.ferrohsm.core.ck.Ckm;
 import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.ck.Cku;
 import org.ferrohsm.core.governance.approval.RequestState;
+import org.ferrohsm.core.maintenance.AuditService;
 import org.ferrohsm.core.mechanism.MechanismCall;
 import org.ferrohsm.core.object.PolicyTags;
 import org.ferrohsm.core.operation.Output;

@@ -23,6 +23,7 @@ import org.ferrohsm.core.audit.Pruning;
 import org.ferrohsm.core.audit.VerifyReport;
 import org.ferrohsm.core.boot.HsmRuntime;
 import org.ferrohsm.core.ck.Cko;
+import org.ferrohsm.core.maintenance.AuditService;
 import org.ferrohsm.core.session.Session;
 import org.ferrohsm.core.token.ManyTokens;
 import org.ferrohsm.store.api.StoreReader;

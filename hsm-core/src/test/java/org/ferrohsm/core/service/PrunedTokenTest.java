@@ -20,6 +20,7 @@ import org.ferrohsm.core.audit.VerifyReport;
 import org.ferrohsm.core.boot.HsmRuntime;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.core.maintenance.AuditService;
 import org.ferrohsm.core.session.Session;
 import org.ferrohsm.store.api.StoreWriter;
 import org.junit.jupiter.api.AfterEach;

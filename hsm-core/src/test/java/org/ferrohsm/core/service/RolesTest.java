@@ -27,6 +27,7 @@ import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.governance.Voter;
 import org.ferrohsm.core.governance.approval.Verdict;
+import org.ferrohsm.core.maintenance.AuditService;
 import org.ferrohsm.core.session.Session;
 import org.ferrohsm.core.token.Holder;
 import org.ferrohsm.core.token.Role;

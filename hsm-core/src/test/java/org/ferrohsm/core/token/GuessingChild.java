@@ -15,7 +15,7 @@ import java.util.HexFormat;
 import java.util.List;
 import org.ferrohsm.core.ChildJvm;
 import org.ferrohsm.core.fault.HsmException;
-import org.ferrohsm.core.seal.PinCost;
+import org.ferrohsm.core.primitive.PinCost;
 import org.ferrohsm.core.seal.PinKdf;
 import org.ferrohsm.core.seal.RootLabel;
 import org.ferrohsm.core.secret.SecretBytes;

@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.util.UUID;
-import org.ferrohsm.core.seal.PinCost;
+import org.ferrohsm.core.primitive.PinCost;
 import org.ferrohsm.core.seal.PinKdf;
 import org.ferrohsm.core.seal.RootKey;
 import org.ferrohsm.core.seal.SealKeyFile;

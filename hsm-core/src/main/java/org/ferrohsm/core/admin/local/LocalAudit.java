@@ -12,8 +12,8 @@ import org.ferrohsm.core.audit.Checkpoints;
 import org.ferrohsm.core.audit.Pruning;
 import org.ferrohsm.core.boot.HsmRuntime;
 import org.ferrohsm.core.fault.Fault;
-import org.ferrohsm.core.service.LogAccess;
-import org.ferrohsm.core.service.StoredLog;
+import org.ferrohsm.core.maintenance.LogAccess;
+import org.ferrohsm.core.maintenance.StoredLog;
 import org.ferrohsm.core.tlog.NoteKey;
 import org.ferrohsm.store.api.AuditRow;
 

@@ -15,7 +15,7 @@ import java.util.Optional;
 import org.ferrohsm.core.engine.Engines;
 import org.ferrohsm.core.engine.WebSignature;
 import org.ferrohsm.core.governance.people.Passkey;
-import org.ferrohsm.core.seal.HostJce;
+import org.ferrohsm.core.primitive.HostJce;
 import org.ferrohsm.core.text.Jwk;
 
 /** What a passkey signs when it votes, and the checks of WebAuthn level 3, section 7.2. */

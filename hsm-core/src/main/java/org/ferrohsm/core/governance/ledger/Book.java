@@ -16,7 +16,7 @@ import org.ferrohsm.core.audit.cbor.CborValue;
 import org.ferrohsm.core.audit.cbor.CborWriter;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.object.HsmObject;
-import org.ferrohsm.core.seal.HostJce;
+import org.ferrohsm.core.primitive.HostJce;
 import org.ferrohsm.core.token.HashTree;
 import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.StoreWriter;

@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 import org.ferrohsm.core.engine.Engines;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
-import org.ferrohsm.core.seal.EncryptedPkcs8;
+import org.ferrohsm.core.primitive.EncryptedPkcs8;
 import org.ferrohsm.core.secret.SecretBytes;
 
 /** An approver's Ed25519 key pair as it is used: from a file of its own that only its passphrase opens. */

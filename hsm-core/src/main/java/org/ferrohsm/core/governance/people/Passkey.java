@@ -10,7 +10,7 @@ import org.ferrohsm.core.audit.RecordFields;
 import org.ferrohsm.core.audit.cbor.CborException;
 import org.ferrohsm.core.audit.cbor.CborWriter;
 import org.ferrohsm.core.engine.WebSignature;
-import org.ferrohsm.core.seal.HostJce;
+import org.ferrohsm.core.primitive.HostJce;
 
 /**
  * An approver's WebAuthn credential. Its encoding takes the place of an Ed25519 key in the list of approvers and in votes.

@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import org.ferrohsm.core.admin.SealOperations;
-import org.ferrohsm.core.seal.HmacSha256;
+import org.ferrohsm.core.primitive.HmacSha256;
 import org.ferrohsm.core.seal.SealFields;
 import org.ferrohsm.core.seal.SealSlot;
 import org.ferrohsm.core.seal.SealType;

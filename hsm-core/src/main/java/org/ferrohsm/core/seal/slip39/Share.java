@@ -4,8 +4,8 @@ package org.ferrohsm.core.seal.slip39;
 
 import java.util.Arrays;
 import org.ferrohsm.core.fault.Fault;
-import org.ferrohsm.core.seal.Binding;
-import org.ferrohsm.core.seal.HmacSha256;
+import org.ferrohsm.core.primitive.Binding;
+import org.ferrohsm.core.primitive.HmacSha256;
 import org.ferrohsm.core.secret.SecretBytes;
 
 /**

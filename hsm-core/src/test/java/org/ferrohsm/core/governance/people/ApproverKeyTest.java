@@ -17,7 +17,7 @@ import org.ferrohsm.core.engine.Engines;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.governance.approval.Verdict;
 import org.ferrohsm.core.governance.approval.Vote;
-import org.ferrohsm.core.seal.EncryptedPkcs8;
+import org.ferrohsm.core.primitive.EncryptedPkcs8;
 import org.ferrohsm.core.secret.SecretBytes;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

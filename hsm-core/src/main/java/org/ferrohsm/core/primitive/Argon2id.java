@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: The FerroHSM authors
 // SPDX-License-Identifier: Apache-2.0
-package org.ferrohsm.core.seal;
+package org.ferrohsm.core.primitive;
 
 import java.nio.file.Path;
 import org.bouncycastle.crypto.generators.Argon2BytesGenerator;
@@ -11,7 +11,7 @@ import org.ferrohsm.core.fault.Fault;
  * Argon2id (RFC 9106, version 1.3) by the system's libargon2 where {@code -Dferrohsm.native.dir} has our library to it, else
  * by Bouncy Castle, which takes a second for the first PIN of a process.
  */
-final class Argon2id {
+public final class Argon2id {
     /** Whether libargon2 computes. */
     static final boolean IS_NATIVE = load();
 
@@ -40,7 +40,7 @@ final class Argon2id {
      *
      * @throws org.ferrohsm.core.fault.HsmException HOST_MEMORY if there is too little for that cost
      */
-    static void hash(byte[] pin, byte[] salt, PinCost cost, byte[] hash) {
+    public static void hash(byte[] pin, byte[] salt, PinCost cost, byte[] hash) {
         if (!IS_NATIVE) {
             inJava(pin, salt, cost, hash);
             return;
@@ -54,7 +54,7 @@ final class Argon2id {
         }
     }
 
-    static void inJava(byte[] pin, byte[] salt, PinCost cost, byte[] hash) {
+    public static void inJava(byte[] pin, byte[] salt, PinCost cost, byte[] hash) {
         Argon2BytesGenerator argon2 = new Argon2BytesGenerator();
         argon2.init(new Argon2Parameters.Builder(Argon2Parameters.ARGON2_id)
                 .withVersion(Argon2Parameters.ARGON2_VERSION_13)

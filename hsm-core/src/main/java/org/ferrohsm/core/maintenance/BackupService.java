@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: The FerroHSM authors
 // SPDX-License-Identifier: Apache-2.0
-package org.ferrohsm.core.service;
+package org.ferrohsm.core.maintenance;
 
 import java.io.IOException;
 import java.io.OutputStream;
@@ -31,6 +31,8 @@ import org.ferrohsm.core.governance.Asker;
 import org.ferrohsm.core.governance.StoreConsent;
 import org.ferrohsm.core.seal.RootKey;
 import org.ferrohsm.core.seal.SealKeySource;
+import org.ferrohsm.core.service.Gate;
+import org.ferrohsm.core.service.ProofService;
 import org.ferrohsm.core.session.Application;
 import org.ferrohsm.core.tlog.NoteKey;
 import org.ferrohsm.core.token.BackupHistory;

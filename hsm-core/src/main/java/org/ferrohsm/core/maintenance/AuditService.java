@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: The FerroHSM authors
 // SPDX-License-Identifier: Apache-2.0
-package org.ferrohsm.core.service;
+package org.ferrohsm.core.maintenance;
 
 import java.io.IOException;
 import java.io.Writer;
@@ -22,6 +22,9 @@ import org.ferrohsm.core.audit.VerificationKey;
 import org.ferrohsm.core.audit.VerifyReport;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.core.service.AuditEvidence;
+import org.ferrohsm.core.service.AuditInputs;
+import org.ferrohsm.core.service.ProofService;
 import org.ferrohsm.core.tlog.InclusionProof;
 import org.ferrohsm.core.token.StateRoot;
 import org.ferrohsm.store.api.AuditRow;

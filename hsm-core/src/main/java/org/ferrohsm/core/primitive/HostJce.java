@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: The FerroHSM authors
 // SPDX-License-Identifier: Apache-2.0
-package org.ferrohsm.core.seal;
+package org.ferrohsm.core.primitive;
 
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: The FerroHSM authors
 // SPDX-License-Identifier: Apache-2.0
-package org.ferrohsm.core.seal;
+package org.ferrohsm.core.primitive;
 
 import org.ferrohsm.core.fault.Fault;
 
@@ -41,7 +41,7 @@ public record PinCost(int memoryKib, int passes, int lanes) {
      * @throws org.ferrohsm.core.fault.HsmException DEVICE_ERROR above 1 GiB, 10 passes or 16 lanes, or where Argon2 is
      *     not defined
      */
-    PinCost stored() {
+    public PinCost stored() {
         if (!acceptable()) {
             throw Fault.DEVICE_ERROR.because(
                     "the store has invalid PIN hash parameters (" + this + "): it has been changed");

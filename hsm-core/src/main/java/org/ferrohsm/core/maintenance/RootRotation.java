@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: The FerroHSM authors
 // SPDX-License-Identifier: Apache-2.0
-package org.ferrohsm.core.seal.admin;
+package org.ferrohsm.core.maintenance;
 
 import java.security.SecureRandom;
 import java.util.ArrayList;
