@@ -14,7 +14,7 @@ JDK25 = $(shell scripts/build-java.sh 25 2>/dev/null)
 # In the C locale Java 17 can name no file beyond ASCII.
 MVN = LC_ALL=C.UTF-8 JAVA_HOME=$(JDK) mvn -q -B -ntp
 
-PRODUCT := hsm-values pkcs11-wire hsm-client token-store hsm-core hsm-embedded ferrohsm-embedded jca-provider pkcs11-native pkcs11-bridge admin-cli rest-sidecar
+PRODUCT := hsm-values pkcs11-wire hsm-client token-store hsm-crypto hsm-core hsm-embedded ferrohsm-embedded jca-provider pkcs11-native pkcs11-bridge admin-cli rest-sidecar
 # Folders too, so that a deleted file is noticed.
 SOURCES := $(shell find pom.xml .mvn $(PRODUCT) \( -name target -o -path '*/src/test' \) -prune \
 	-o \( -type f -o -type d -path '*/src/*' \) ! -name .jqwik-database -print)
@@ -142,7 +142,7 @@ story: demo-deps dist  ## a release that two of three people approve, and an aud
 	@interop-tests/story/story.sh
 
 wycheproof:  ## Wycheproof's vectors through the core and the JCA provider: make wycheproof VECTORS=.../testvectors_v1
-	@$(MVN) -pl hsm-core,interop-tests -am test -Dtest=WycheproofTest -Dsurefire.failIfNoSpecifiedTests=false \
+	@$(MVN) -pl hsm-crypto,interop-tests -am test -Dtest=WycheproofTest -Dsurefire.failIfNoSpecifiedTests=false \
 		"-Dferrohsm.wycheproof=$$(realpath "$(or $(VECTORS),$(error VECTORS is the folder testvectors_v1 of Wycheproof))")"
 
 soak: | deps  ## makes 10,000 TLS handshakes with keys in a token, and signs with one key in 64 threads for a minute

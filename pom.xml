@@ -24,6 +24,7 @@
     <module>pkcs11-wire</module>
     <module>hsm-client</module>
     <module>token-store</module>
+    <module>hsm-crypto</module>
     <module>hsm-core</module>
     <module>hsm-embedded</module>
     <module>ferrohsm-embedded</module>
@@ -106,6 +107,25 @@
       <dependency>
         <groupId>org.ferrohsm</groupId>
         <artifactId>token-store</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+        <scope>test</scope>
+      </dependency>
+      <dependency>
+        <groupId>org.ferrohsm</groupId>
+        <artifactId>hsm-values</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+        <scope>test</scope>
+      </dependency>
+      <dependency>
+        <groupId>org.ferrohsm</groupId>
+        <artifactId>hsm-crypto</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.ferrohsm</groupId>
+        <artifactId>hsm-crypto</artifactId>
         <version>${project.version}</version>
         <type>test-jar</type>
         <scope>test</scope>
@@ -626,11 +646,11 @@
                   <argLine>${test.jvm.quick} ${test.jvm.access} ${test.jvm.args}</argLine>
                   <excludedGroups>one-jdk</excludedGroups>
                   <includes>
-                    <include>org/ferrohsm/core/engine/**/*Test.java</include>
-                    <include>org/ferrohsm/core/primitive/**/*Test.java</include>
+                    <include>org/ferrohsm/crypto/engine/**/*Test.java</include>
+                    <include>org/ferrohsm/crypto/primitive/**/*Test.java</include>
                     <include>org/ferrohsm/core/seal/**/*Test.java</include>
-                    <include>org/ferrohsm/core/**/VectorTest.java</include>
-                    <include>org/ferrohsm/core/**/JdkLatticeTest.java</include>
+                    <include>org/ferrohsm/crypto/**/VectorTest.java</include>
+                    <include>org/ferrohsm/crypto/**/JdkLatticeTest.java</include>
                     <include>org/ferrohsm/core/**/WithoutBouncyCastleTest.java</include>
                     <include>org/ferrohsm/jca/**/*Test.java</include>
                   </includes>

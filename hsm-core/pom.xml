@@ -24,21 +24,15 @@
     </dependency>
     <dependency>
       <groupId>org.ferrohsm</groupId>
+      <artifactId>hsm-crypto</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.ferrohsm</groupId>
       <artifactId>token-store</artifactId>
     </dependency>
     <dependency>
       <groupId>org.bouncycastle</groupId>
       <artifactId>bcprov-jdk18on</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>software.amazon.cryptools</groupId>
-      <artifactId>AmazonCorrettoCryptoProvider</artifactId>
-      <classifier>linux-x86_64</classifier>
-    </dependency>
-    <dependency>
-      <groupId>software.amazon.cryptools</groupId>
-      <artifactId>AmazonCorrettoCryptoProvider</artifactId>
-      <classifier>linux-aarch_64</classifier>
     </dependency>
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
@@ -69,8 +63,6 @@
             </goals>
             <configuration>
               <includes>
-                <include>org/ferrohsm/core/mechanism/family/Vector*</include>
-                <include>org/ferrohsm/core/ChildJvm*</include>
                 <include>org/ferrohsm/core/boot/TestTokens*</include>
               </includes>
             </configuration>
@@ -90,6 +82,11 @@
         </property>
       </activation>
       <dependencies>
+        <dependency>
+          <groupId>org.ferrohsm</groupId>
+          <artifactId>hsm-values</artifactId>
+          <type>test-jar</type>
+        </dependency>
         <dependency>
           <groupId>org.ferrohsm</groupId>
           <artifactId>token-store</artifactId>

@@ -16,6 +16,16 @@
   <dependencies>
     <dependency>
       <groupId>org.ferrohsm</groupId>
+      <artifactId>hsm-crypto</artifactId>
+      <type>test-jar</type>
+    </dependency>
+    <dependency>
+      <groupId>org.ferrohsm</groupId>
+      <artifactId>hsm-values</artifactId>
+      <type>test-jar</type>
+    </dependency>
+    <dependency>
+      <groupId>org.ferrohsm</groupId>
       <artifactId>token-store</artifactId>
       <type>test-jar</type>
     </dependency>

@@ -183,6 +183,11 @@
       <dependencies>
         <dependency>
           <groupId>org.ferrohsm</groupId>
+          <artifactId>hsm-values</artifactId>
+          <type>test-jar</type>
+        </dependency>
+        <dependency>
+          <groupId>org.ferrohsm</groupId>
           <artifactId>hsm-core</artifactId>
           <type>test-jar</type>
         </dependency>

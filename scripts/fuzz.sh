@@ -31,7 +31,7 @@ policy     hsm-core/src/test/fuzz/policy         org.ferrohsm.core.governance.po
 approval   hsm-core/src/test/fuzz/approval       org.ferrohsm.core.governance.approval.ApprovalFuzzTest
 jwt        hsm-core/src/test/fuzz/jwt            org.ferrohsm.core.issuer.JwtFuzzTest
 '
-classes="pkcs11-bridge/target/test-classes:pkcs11-bridge/target/classes:hsm-core/target/test-classes:$(
+classes="pkcs11-bridge/target/test-classes:pkcs11-bridge/target/classes:hsm-values/target/test-classes:hsm-core/target/test-classes:$(
     cat pkcs11-bridge/target/fuzz-classpath 2>/dev/null):admin-cli/target/test-classes:admin-cli/target/classes"
 
 # $1 target, $2 its class or -, then libFuzzer's words

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The FerroHSM authors
 // SPDX-License-Identifier: Apache-2.0
 /*
- * libferrohsm-argon2.so: the system's libargon2 for org.ferrohsm.core.primitive.Argon2id. A library of its own, so that where
+ * libferrohsm-argon2.so: the system's libargon2 for org.ferrohsm.crypto.primitive.Argon2id. A library of its own, so that where
  * libargon2 is missing only this one does not load.
  */
 #include <argon2.h>
@@ -30,11 +30,11 @@ static void release(uint8_t *memory, size_t size)
     munmap(memory, size);
 }
 
-JNIEXPORT jint JNICALL Java_org_ferrohsm_core_primitive_Argon2id_compute(
+JNIEXPORT jint JNICALL Java_org_ferrohsm_crypto_primitive_Argon2id_compute(
     JNIEnv *env, jclass type, jint memory, jint passes, jint lanes, jbyteArray pin, jbyteArray salt, jbyteArray hash);
 
 /* 0, or one of libargon2's error codes. In this thread alone: a host may have few to give, or signals that they would get. */
-JNIEXPORT jint JNICALL Java_org_ferrohsm_core_primitive_Argon2id_compute(
+JNIEXPORT jint JNICALL Java_org_ferrohsm_crypto_primitive_Argon2id_compute(
     JNIEnv *env, jclass type, jint memory, jint passes, jint lanes, jbyteArray pin, jbyteArray salt, jbyteArray hash)
 {
     (void) type;

@@ -13,9 +13,9 @@ import java.util.Locale;
 import org.ferrohsm.core.attribute.Template;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Ckm;
-import org.ferrohsm.core.engine.Engines;
 import org.ferrohsm.core.mechanism.MechanismCall;
 import org.ferrohsm.core.operation.Output;
+import org.ferrohsm.crypto.engine.Engines;
 
 /**
  * What signatures through a session, with its checks and its audit lease, have of the rate at which the engine signs when it

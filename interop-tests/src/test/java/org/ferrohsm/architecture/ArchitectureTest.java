@@ -40,7 +40,7 @@ class ArchitectureTest {
     /** Fewer classes than this mean that the import went wrong, and every rule would hold for nothing. */
     private static final int LEAST_CLASSES = 300;
 
-    private static final String FAMILY = "org.ferrohsm.core.mechanism.family";
+    private static final String FAMILY = "org.ferrohsm.crypto.mechanism.family";
 
     private static final JavaClasses CLASSES = new ClassFileImporter()
             .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
@@ -48,6 +48,7 @@ class ArchitectureTest {
             .importPackages(
                     "org.ferrohsm.store",
                     "org.ferrohsm.core",
+                    "org.ferrohsm.crypto",
                     "org.ferrohsm.wire",
                     "org.ferrohsm.client",
                     "org.ferrohsm.embedded",
@@ -209,16 +210,16 @@ class ArchitectureTest {
                 "org.ferrohsm.cli.nss..",
                 FAMILY + "..",
                 "org.ferrohsm.core.anchor..",
-                "org.ferrohsm.core.engine..",
+                "org.ferrohsm.crypto.engine..",
                 "org.ferrohsm.core.seal..",
-                "org.ferrohsm.core.primitive..",
+                "org.ferrohsm.crypto.primitive..",
                 "org.ferrohsm.cli.pki..");
         confine(
                 "javax.crypto..",
                 FAMILY + "..",
-                "org.ferrohsm.core.engine..",
+                "org.ferrohsm.crypto.engine..",
                 "org.ferrohsm.core.seal..",
-                "org.ferrohsm.core.primitive..",
+                "org.ferrohsm.crypto.primitive..",
                 "org.ferrohsm.cli.softhsm..",
                 "org.ferrohsm.cli.nss..",
                 "org.ferrohsm.cli.pkcs11..",
@@ -283,7 +284,7 @@ class ArchitectureTest {
                 .that(are(not(resideInAnyPackage(
                         FAMILY + "..",
                         "org.ferrohsm.core.seal..",
-                        "org.ferrohsm.core.primitive..",
+                        "org.ferrohsm.crypto.primitive..",
                         "org.ferrohsm.core.secret..",
                         "org.ferrohsm.cli.softhsm..",
                         "org.ferrohsm.cli.nss..",

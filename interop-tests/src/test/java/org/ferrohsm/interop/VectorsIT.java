@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.Predicate;
-import org.ferrohsm.core.mechanism.family.VectorFile;
+import org.ferrohsm.crypto.mechanism.family.VectorFile;
 import org.ferrohsm.interop.fixture.Calls;
 import org.ferrohsm.interop.fixture.Home;
 import org.ferrohsm.interop.fixture.Product;
@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The mechanisms' published vectors through the functions of the library. */
 class VectorsIT {
-    private static final Path VECTORS = Product.PROJECT.resolve("hsm-core/src/test/resources/vectors");
+    private static final Path VECTORS = Product.PROJECT.resolve("hsm-crypto/src/test/resources/vectors");
     private static final Set<String> IN_PARTS = Set.of("digest", "sign", "verify", "encrypt", "decrypt");
 
     /** One vector in so many is cut into parts, others each time: the core's tests cut them all. */

@@ -10,10 +10,10 @@ import java.util.Map;
 import java.util.Optional;
 import org.ferrohsm.cli.output.CliException;
 import org.ferrohsm.cli.output.ExitCode;
-import org.ferrohsm.core.engine.Engines;
 import org.ferrohsm.core.governance.FileMatch;
 import org.ferrohsm.core.governance.approval.Request;
 import org.ferrohsm.core.governance.approval.Verdict;
+import org.ferrohsm.crypto.engine.Engines;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 

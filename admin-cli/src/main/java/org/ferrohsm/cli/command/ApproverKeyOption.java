@@ -3,9 +3,9 @@
 package org.ferrohsm.cli.command;
 
 import java.nio.file.Path;
-import org.ferrohsm.core.engine.Engines;
 import org.ferrohsm.core.governance.people.ApproverKey;
 import org.ferrohsm.core.secret.SecretBytes;
+import org.ferrohsm.crypto.engine.Engines;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 

@@ -13,8 +13,8 @@ import org.ferrohsm.client.Session;
 import org.ferrohsm.core.attribute.Template;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Cko;
-import org.ferrohsm.core.object.KeyState;
-import org.ferrohsm.core.object.KeyStatus;
+import org.ferrohsm.crypto.object.KeyState;
+import org.ferrohsm.crypto.object.KeyStatus;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 

@@ -18,7 +18,7 @@ import org.ferrohsm.core.attribute.AttributeValue;
 import org.ferrohsm.core.attribute.Template;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.mechanism.MechanismCall;
-import org.ferrohsm.core.object.PolicyTags;
+import org.ferrohsm.crypto.object.PolicyTags;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

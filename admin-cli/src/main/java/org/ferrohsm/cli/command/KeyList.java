@@ -6,7 +6,7 @@ import java.util.List;
 import org.ferrohsm.cli.input.Token;
 import org.ferrohsm.cli.output.ExitCode;
 import org.ferrohsm.client.Session;
-import org.ferrohsm.core.object.KeyState;
+import org.ferrohsm.crypto.object.KeyState;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

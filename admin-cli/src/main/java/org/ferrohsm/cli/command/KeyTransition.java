@@ -7,7 +7,7 @@ import org.ferrohsm.cli.input.Confirmation;
 import org.ferrohsm.cli.output.ExitCode;
 import org.ferrohsm.client.Session;
 import org.ferrohsm.core.admin.KeyOperations.Transition;
-import org.ferrohsm.core.object.KeyState;
+import org.ferrohsm.crypto.object.KeyState;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;

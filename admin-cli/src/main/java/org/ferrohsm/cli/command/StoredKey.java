@@ -21,8 +21,8 @@ import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Ckc;
 import org.ferrohsm.core.ck.Ckk;
 import org.ferrohsm.core.ck.Cko;
-import org.ferrohsm.core.object.KeyState;
-import org.ferrohsm.core.object.PolicyTags;
+import org.ferrohsm.crypto.object.KeyState;
+import org.ferrohsm.crypto.object.PolicyTags;
 
 /** A key in a token as operators see it. */
 record StoredKey(long handle, Template attributes) {

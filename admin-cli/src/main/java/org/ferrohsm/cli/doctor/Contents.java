@@ -8,11 +8,11 @@ import org.ferrohsm.cli.input.Token;
 import org.ferrohsm.cli.output.PlainText;
 import org.ferrohsm.core.admin.StoreOperations;
 import org.ferrohsm.core.admin.StoreOperations.TokenCheck;
-import org.ferrohsm.core.engine.EngineSource;
-import org.ferrohsm.core.engine.EngineStatus;
-import org.ferrohsm.core.engine.Engines;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.crypto.engine.EngineSource;
+import org.ferrohsm.crypto.engine.EngineStatus;
+import org.ferrohsm.crypto.engine.Engines;
 
 /** Looks at what an open store holds, and at the engines that work for it. */
 public final class Contents {

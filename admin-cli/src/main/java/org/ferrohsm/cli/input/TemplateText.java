@@ -15,8 +15,8 @@ import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Ckk;
 import org.ferrohsm.core.ck.Ckm;
 import org.ferrohsm.core.ck.Cko;
-import org.ferrohsm.core.object.AttributeRule;
-import org.ferrohsm.core.object.ObjectResolver;
+import org.ferrohsm.crypto.object.AttributeRule;
+import org.ferrohsm.crypto.object.ObjectResolver;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -14,9 +14,9 @@ import org.ferrohsm.core.attribute.AttributeValue;
 import org.ferrohsm.core.attribute.ValueKind;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.fault.HsmException;
-import org.ferrohsm.core.object.AttributeRule;
-import org.ferrohsm.core.object.Note;
-import org.ferrohsm.core.object.ObjectResolver;
+import org.ferrohsm.crypto.object.AttributeRule;
+import org.ferrohsm.crypto.object.Note;
+import org.ferrohsm.crypto.object.ObjectResolver;
 
 /** Decodes the rows of an NSS database. */
 final class NssObjects {

@@ -19,18 +19,18 @@ import org.ferrohsm.core.attribute.ValueKind;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.ck.Ckr;
-import org.ferrohsm.core.engine.Engines;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
-import org.ferrohsm.core.mechanism.MechanismTable;
-import org.ferrohsm.core.mechanism.NewKey;
-import org.ferrohsm.core.mechanism.family.Families;
-import org.ferrohsm.core.mechanism.family.PrivateKeyFile;
-import org.ferrohsm.core.object.AttributeRule;
-import org.ferrohsm.core.object.Note;
-import org.ferrohsm.core.object.ObjectResolver;
-import org.ferrohsm.core.object.ObjectSchema;
 import org.ferrohsm.core.secret.SecretBytes;
+import org.ferrohsm.crypto.engine.Engines;
+import org.ferrohsm.crypto.mechanism.MechanismTable;
+import org.ferrohsm.crypto.mechanism.NewKey;
+import org.ferrohsm.crypto.mechanism.family.Families;
+import org.ferrohsm.crypto.mechanism.family.PrivateKeyFile;
+import org.ferrohsm.crypto.object.AttributeRule;
+import org.ferrohsm.crypto.object.Note;
+import org.ferrohsm.crypto.object.ObjectResolver;
+import org.ferrohsm.crypto.object.ObjectSchema;
 
 /** Reads objects of another HSM: every standard attribute that such an object has here. */
 final class ForeignObjects {

@@ -23,16 +23,16 @@ import org.ferrohsm.core.attribute.Template;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Ckk;
 import org.ferrohsm.core.ck.Cko;
-import org.ferrohsm.core.engine.Engines;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
-import org.ferrohsm.core.mechanism.MechanismTable;
-import org.ferrohsm.core.mechanism.family.Families;
 import org.ferrohsm.core.object.CertificateTemplate;
-import org.ferrohsm.core.primitive.HostJce;
 import org.ferrohsm.core.secret.SecretBytes;
 import org.ferrohsm.core.service.KeyImport;
 import org.ferrohsm.core.text.SmallText;
+import org.ferrohsm.crypto.engine.Engines;
+import org.ferrohsm.crypto.mechanism.MechanismTable;
+import org.ferrohsm.crypto.mechanism.family.Families;
+import org.ferrohsm.crypto.primitive.HostJce;
 
 /**
  * Collects the keys and certificates of several files, each once. A CKA_ID is computed from the public key, so a certificate

@@ -12,8 +12,8 @@ import javax.crypto.IllegalBlockSizeException;
 import javax.crypto.spec.IvParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 import org.ferrohsm.core.fault.Fault;
-import org.ferrohsm.core.primitive.HostJce;
 import org.ferrohsm.core.secret.SecretBytes;
+import org.ferrohsm.crypto.primitive.HostJce;
 
 /** The AES key that encrypts the private objects of a SoftHSM2 token. */
 final class TokenKey implements AutoCloseable {

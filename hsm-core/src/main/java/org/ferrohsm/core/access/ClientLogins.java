@@ -22,7 +22,6 @@ import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.governance.Registry;
 import org.ferrohsm.core.governance.people.Requesters;
-import org.ferrohsm.core.quota.RunningCall;
 import org.ferrohsm.core.seal.CredentialWrap;
 import org.ferrohsm.core.service.Gate;
 import org.ferrohsm.core.service.SessionService;
@@ -34,6 +33,7 @@ import org.ferrohsm.core.token.Holder;
 import org.ferrohsm.core.token.Role;
 import org.ferrohsm.core.token.Slots;
 import org.ferrohsm.core.token.TokenDescription;
+import org.ferrohsm.crypto.engine.RunningCall;
 
 /** Checks the credential of every call, and keeps a login for each credential that is in use. */
 public final class ClientLogins {

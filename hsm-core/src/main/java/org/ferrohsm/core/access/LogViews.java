@@ -21,9 +21,9 @@ import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.maintenance.AuditService;
 import org.ferrohsm.core.maintenance.StoredLog;
-import org.ferrohsm.core.quota.RunningCall;
 import org.ferrohsm.core.tlog.NoteKey;
 import org.ferrohsm.core.token.Transactions;
+import org.ferrohsm.crypto.engine.RunningCall;
 import org.ferrohsm.store.api.AuditRow;
 import org.ferrohsm.store.api.StoreReader;
 

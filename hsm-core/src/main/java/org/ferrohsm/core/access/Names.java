@@ -4,7 +4,7 @@ package org.ferrohsm.core.access;
 
 import java.util.regex.Pattern;
 import org.ferrohsm.core.fault.Fault;
-import org.ferrohsm.core.object.PolicyTags;
+import org.ferrohsm.crypto.object.PolicyTags;
 
 /** Checks the words that end up in descriptions for approvers, where none may pass for several. */
 public final class Names {

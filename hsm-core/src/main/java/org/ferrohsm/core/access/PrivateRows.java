@@ -7,12 +7,12 @@ import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.HexFormat;
 import org.ferrohsm.core.fault.Fault;
-import org.ferrohsm.core.primitive.Binding;
-import org.ferrohsm.core.primitive.Envelope;
-import org.ferrohsm.core.primitive.Hkdf;
-import org.ferrohsm.core.primitive.HmacSha256;
 import org.ferrohsm.core.secret.SecretBytes;
 import org.ferrohsm.core.token.TokenKeys;
+import org.ferrohsm.crypto.primitive.Binding;
+import org.ferrohsm.crypto.primitive.Envelope;
+import org.ferrohsm.crypto.primitive.Hkdf;
+import org.ferrohsm.crypto.primitive.HmacSha256;
 
 /** Seals data so that only a login can read it, bound to a name. */
 public record PrivateRows(TokenKeys keys, SecureRandom random) {

@@ -14,15 +14,15 @@ import org.ferrohsm.core.admin.ClientOperations.Right;
 import org.ferrohsm.core.admin.ServiceOperations.CheckReport;
 import org.ferrohsm.core.admin.ServiceOperations.CheckResult;
 import org.ferrohsm.core.audit.Checkpoints;
-import org.ferrohsm.core.engine.EngineChecks;
-import org.ferrohsm.core.engine.Engines;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.governance.Registry;
-import org.ferrohsm.core.quota.RunningCall;
 import org.ferrohsm.core.tlog.TreeHash;
 import org.ferrohsm.core.token.StateRoot;
 import org.ferrohsm.core.token.Transactions;
+import org.ferrohsm.crypto.engine.EngineChecks;
+import org.ferrohsm.crypto.engine.Engines;
+import org.ferrohsm.crypto.engine.RunningCall;
 import org.ferrohsm.store.api.AuditRow;
 import org.ferrohsm.store.api.StoreException;
 

@@ -4,7 +4,7 @@ package org.ferrohsm.core.anchor;
 
 import java.nio.file.Path;
 import java.time.Clock;
-import org.ferrohsm.core.engine.Engines;
+import org.ferrohsm.crypto.engine.Engines;
 
 /**
  * What anchors need of their surroundings.

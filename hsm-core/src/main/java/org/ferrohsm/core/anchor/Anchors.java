@@ -17,7 +17,6 @@ import java.util.Properties;
 import org.ferrohsm.core.audit.Anchor;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
-import org.ferrohsm.core.primitive.HostJce;
 import org.ferrohsm.core.remote.Endpoint;
 import org.ferrohsm.core.remote.RequestSigner;
 import org.ferrohsm.core.secret.SecretBytes;
@@ -26,6 +25,7 @@ import org.ferrohsm.core.text.SmallText;
 import org.ferrohsm.core.tlog.NoteException;
 import org.ferrohsm.core.tlog.NoteKey;
 import org.ferrohsm.core.tlog.NoteVerifier;
+import org.ferrohsm.crypto.primitive.HostJce;
 
 /** Makes anchors of what the configuration says. */
 public final class Anchors {

@@ -23,9 +23,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.ferrohsm.core.audit.Anchor;
 import org.ferrohsm.core.audit.AnchorException;
-import org.ferrohsm.core.engine.Engines;
 import org.ferrohsm.core.remote.HttpAnswer;
 import org.ferrohsm.core.remote.RequestSigner;
+import org.ferrohsm.crypto.engine.Engines;
 
 /**
  * A bucket of an S3-compatible store with object lock: an object for each checkpoint, which nobody can delete or overwrite

@@ -11,9 +11,9 @@ import java.util.HexFormat;
 import java.util.Map;
 import org.ferrohsm.core.audit.Anchor;
 import org.ferrohsm.core.audit.AnchorException;
-import org.ferrohsm.core.engine.Engines;
-import org.ferrohsm.core.primitive.HostJce;
 import org.ferrohsm.core.remote.HttpAnswer;
+import org.ferrohsm.crypto.engine.Engines;
+import org.ferrohsm.crypto.primitive.HostJce;
 
 /**
  * A time-stamp authority (RFC 3161 over HTTP, section 3.4): what it signs shows that the checkpoint existed at that time.

@@ -33,7 +33,7 @@ import org.bouncycastle.asn1.x509.KeyPurposeId;
 import org.bouncycastle.asn1.x509.X509ObjectIdentifiers;
 import org.bouncycastle.asn1.x9.X9ObjectIdentifiers;
 import org.ferrohsm.core.audit.AnchorException;
-import org.ferrohsm.core.engine.Engines;
+import org.ferrohsm.crypto.engine.Engines;
 
 /**
  * Checks a TimeStampResp as RFC 3161 section 2.2 asks of the requester. Whether to trust the certificate in it is for the

@@ -7,7 +7,6 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.ferrohsm.core.engine.Engines;
 import org.ferrohsm.core.tlog.Checkpoint;
 import org.ferrohsm.core.tlog.Frontier;
 import org.ferrohsm.core.tlog.NoteException;
@@ -16,6 +15,7 @@ import org.ferrohsm.core.tlog.NoteVerifier;
 import org.ferrohsm.core.tlog.SignedNote;
 import org.ferrohsm.core.tlog.TreeHash;
 import org.ferrohsm.core.tlog.TreeProof;
+import org.ferrohsm.crypto.engine.Engines;
 import org.ferrohsm.store.api.TokenStore;
 
 /** Answers anchors' questions about a log: which notes it has signed, and how its Merkle tree has grown. */

@@ -11,16 +11,16 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import org.ferrohsm.core.engine.Engines;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
-import org.ferrohsm.core.primitive.HostJce;
 import org.ferrohsm.core.secret.SecretBytes;
 import org.ferrohsm.core.tlog.Checkpoint;
 import org.ferrohsm.core.tlog.NoteAlgorithm;
 import org.ferrohsm.core.tlog.NoteKey;
 import org.ferrohsm.core.tlog.NoteSigner;
 import org.ferrohsm.core.tlog.SignedNote;
+import org.ferrohsm.crypto.engine.Engines;
+import org.ferrohsm.crypto.primitive.HostJce;
 import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.StoreWriter;
 

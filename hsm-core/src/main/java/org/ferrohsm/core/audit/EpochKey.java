@@ -6,8 +6,8 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import java.nio.ByteBuffer;
 import java.util.UUID;
-import org.ferrohsm.core.primitive.HmacSha256;
 import org.ferrohsm.core.secret.SecretBytes;
+import org.ferrohsm.crypto.primitive.HmacSha256;
 
 /**
  * The MAC key of one epoch. It leads to the next epoch's key and not to the one before, so that whoever takes it cannot

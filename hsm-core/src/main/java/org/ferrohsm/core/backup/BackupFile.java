@@ -20,9 +20,6 @@ import java.util.Arrays;
 import java.util.UUID;
 import org.ferrohsm.core.audit.AuditSource;
 import org.ferrohsm.core.fault.Fault;
-import org.ferrohsm.core.primitive.Binding;
-import org.ferrohsm.core.primitive.Hkdf;
-import org.ferrohsm.core.primitive.HostJce;
 import org.ferrohsm.core.seal.RootEntry;
 import org.ferrohsm.core.seal.RootKey;
 import org.ferrohsm.core.seal.RootKeys;
@@ -30,6 +27,9 @@ import org.ferrohsm.core.seal.RootLabel;
 import org.ferrohsm.core.seal.SealKeySource;
 import org.ferrohsm.core.secret.SecretBytes;
 import org.ferrohsm.core.token.Identities;
+import org.ferrohsm.crypto.primitive.Binding;
+import org.ferrohsm.crypto.primitive.Hkdf;
+import org.ferrohsm.crypto.primitive.HostJce;
 import org.ferrohsm.store.api.StoreReader;
 
 /**

@@ -23,10 +23,10 @@ import org.ferrohsm.core.audit.Checkpoints;
 import org.ferrohsm.core.audit.cbor.CborException;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
-import org.ferrohsm.core.primitive.HostJce;
 import org.ferrohsm.core.tlog.Checkpoint;
 import org.ferrohsm.core.tlog.InclusionProof;
 import org.ferrohsm.core.tlog.NoteException;
+import org.ferrohsm.crypto.primitive.HostJce;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -6,8 +6,8 @@ import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import org.ferrohsm.core.fault.Fault;
-import org.ferrohsm.core.primitive.Envelope;
 import org.ferrohsm.core.secret.SecretBytes;
+import org.ferrohsm.crypto.primitive.Envelope;
 
 /** Reads what {@link SealedOutput} wrote, and gives nothing of a segment that is not as it was written. */
 final class SealedInput extends InputStream {

@@ -7,9 +7,9 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.security.SecureRandom;
 import java.util.Arrays;
-import org.ferrohsm.core.primitive.Binding;
-import org.ferrohsm.core.primitive.Envelope;
 import org.ferrohsm.core.secret.SecretBytes;
+import org.ferrohsm.crypto.primitive.Binding;
+import org.ferrohsm.crypto.primitive.Envelope;
 
 /**
  * Seals what is written in segments, so that neither end needs more memory than one; each is bound to its number and to

@@ -9,7 +9,7 @@ import org.ferrohsm.core.audit.AuditSettings;
 import org.ferrohsm.core.audit.Checkpoints;
 import org.ferrohsm.core.audit.Pruning;
 import org.ferrohsm.core.audit.UsageLeases;
-import org.ferrohsm.core.engine.Engines;
+import org.ferrohsm.crypto.engine.Engines;
 import org.ferrohsm.store.api.TokenStore;
 
 /** The audit log of an open store, with its anchors, checkpoints and usage leases. */

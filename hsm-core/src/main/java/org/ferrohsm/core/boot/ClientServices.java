@@ -10,7 +10,6 @@ import org.ferrohsm.core.access.LogViews;
 import org.ferrohsm.core.access.RequestViews;
 import org.ferrohsm.core.access.SelfCheck;
 import org.ferrohsm.core.audit.UsageLeases;
-import org.ferrohsm.core.engine.Engines;
 import org.ferrohsm.core.governance.Governance;
 import org.ferrohsm.core.governance.Registry;
 import org.ferrohsm.core.governance.ledger.GovernanceTime;
@@ -32,6 +31,7 @@ import org.ferrohsm.core.maintenance.StoredLog;
 import org.ferrohsm.core.service.Gate;
 import org.ferrohsm.core.token.ObjectSealer;
 import org.ferrohsm.core.token.Slots;
+import org.ferrohsm.crypto.engine.Engines;
 
 /** The parts behind the HTTP service. */
 public record ClientServices(

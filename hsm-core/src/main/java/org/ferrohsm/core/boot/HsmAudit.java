@@ -3,13 +3,13 @@
 package org.ferrohsm.core.boot;
 
 import java.util.OptionalLong;
-import org.ferrohsm.core.engine.Engines;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.maintenance.AuditService;
 import org.ferrohsm.core.seal.RootKey;
 import org.ferrohsm.core.seal.rotation.LayeredStore;
 import org.ferrohsm.core.token.StateRoot;
 import org.ferrohsm.core.token.Transactions;
+import org.ferrohsm.crypto.engine.Engines;
 import org.ferrohsm.store.api.StoreException;
 import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.TokenStore;

@@ -12,7 +12,6 @@ import org.ferrohsm.core.audit.AuditAction;
 import org.ferrohsm.core.audit.AuditEvent;
 import org.ferrohsm.core.audit.AuditLog;
 import org.ferrohsm.core.audit.AuditSettings;
-import org.ferrohsm.core.engine.Engines;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.maintenance.SealService;
@@ -22,6 +21,7 @@ import org.ferrohsm.core.seal.SealType;
 import org.ferrohsm.core.seal.provider.SealProviders;
 import org.ferrohsm.core.secret.SecretBytes;
 import org.ferrohsm.core.token.Transactions;
+import org.ferrohsm.crypto.engine.Engines;
 import org.ferrohsm.store.api.TokenStore;
 
 /** The seals of a store that is not open. */

@@ -7,7 +7,6 @@ import java.time.Clock;
 import java.util.UUID;
 import java.util.function.Function;
 import org.ferrohsm.core.audit.AuditLog;
-import org.ferrohsm.core.mechanism.MechanismTable;
 import org.ferrohsm.core.policy.Policy;
 import org.ferrohsm.core.policy.Profile;
 import org.ferrohsm.core.quota.Quota;
@@ -25,6 +24,7 @@ import org.ferrohsm.core.token.StateRoot;
 import org.ferrohsm.core.token.TokenAccess;
 import org.ferrohsm.core.token.TokenAdmin;
 import org.ferrohsm.core.token.Transactions;
+import org.ferrohsm.crypto.mechanism.MechanismTable;
 import org.ferrohsm.store.api.TokenStore;
 
 /** What reads and writes the tokens of an open store, below the services. */

@@ -11,8 +11,8 @@ import org.ferrohsm.core.attribute.Template;
 import org.ferrohsm.core.governance.approval.Digests;
 import org.ferrohsm.core.mechanism.parameter.MechanismParameters;
 import org.ferrohsm.core.mechanism.parameter.NoParameters;
-import org.ferrohsm.core.object.HsmObject;
-import org.ferrohsm.core.primitive.Binding;
+import org.ferrohsm.crypto.object.HsmObject;
+import org.ferrohsm.crypto.primitive.Binding;
 import org.jspecify.annotations.Nullable;
 
 /** What a call says beside its data, as bytes that are the same for the same call of any program (docs/spec/approval.md). */

@@ -16,8 +16,8 @@ import org.ferrohsm.core.governance.approval.Digests;
 import org.ferrohsm.core.governance.ledger.Book;
 import org.ferrohsm.core.governance.ledger.GovernanceTime;
 import org.ferrohsm.core.governance.policy.UseLimit;
-import org.ferrohsm.core.object.HsmObject;
 import org.ferrohsm.core.token.HashTree;
+import org.ferrohsm.crypto.object.HsmObject;
 import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.StoreWriter;
 

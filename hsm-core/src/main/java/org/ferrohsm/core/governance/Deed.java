@@ -17,11 +17,11 @@ import org.ferrohsm.core.governance.approval.Subject;
 import org.ferrohsm.core.governance.policy.Ask;
 import org.ferrohsm.core.governance.policy.GovernedOperation;
 import org.ferrohsm.core.governance.policy.KeyFacts;
-import org.ferrohsm.core.object.HsmObject;
-import org.ferrohsm.core.object.KeyState;
-import org.ferrohsm.core.object.PolicyTags;
-import org.ferrohsm.core.object.VersionId;
-import org.ferrohsm.core.primitive.Binding;
+import org.ferrohsm.crypto.object.HsmObject;
+import org.ferrohsm.crypto.object.KeyState;
+import org.ferrohsm.crypto.object.PolicyTags;
+import org.ferrohsm.crypto.object.VersionId;
+import org.ferrohsm.crypto.primitive.Binding;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -9,9 +9,9 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
-import org.ferrohsm.core.engine.Engines;
 import org.ferrohsm.core.governance.approval.Digests;
-import org.ferrohsm.core.mechanism.Hash;
+import org.ferrohsm.crypto.engine.Engines;
+import org.ferrohsm.crypto.mechanism.Hash;
 
 /**
  * Whether a file is what a request is about. Many programs hash what they sign themselves and hand over the digest alone, or

@@ -7,9 +7,9 @@ import java.util.Set;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.governance.policy.Ask;
 import org.ferrohsm.core.governance.policy.GovernedOperation;
-import org.ferrohsm.core.mechanism.Gives;
-import org.ferrohsm.core.mechanism.KeySetDeriver;
-import org.ferrohsm.core.mechanism.Mechanism;
+import org.ferrohsm.crypto.mechanism.Gives;
+import org.ferrohsm.crypto.mechanism.KeySetDeriver;
+import org.ferrohsm.crypto.mechanism.Mechanism;
 
 /**
  * What a use of a key gives beside what it is called, for the rules about it.

@@ -11,9 +11,9 @@ import org.ferrohsm.core.admin.IssuerOperations.IssuerSettings;
 import org.ferrohsm.core.admin.IssuerOperations.KeyState;
 import org.ferrohsm.core.audit.RecordFields;
 import org.ferrohsm.core.audit.cbor.CborWriter;
-import org.ferrohsm.core.engine.WebSignature;
 import org.ferrohsm.core.governance.Registry;
 import org.ferrohsm.core.governance.ledger.GovernanceTime.Mark;
+import org.ferrohsm.crypto.engine.WebSignature;
 
 /** An issuer as the token stores it. Each change gives a new one. */
 record Issuer(IssuerSettings settings, IssuerKey active, IssuerKey next, List<IssuerKey> retired) {

@@ -14,11 +14,11 @@ import org.ferrohsm.core.access.PrivateRows;
 import org.ferrohsm.core.admin.IssuerOperations.KeyState;
 import org.ferrohsm.core.admin.IssuerOperations.PublishedKey;
 import org.ferrohsm.core.audit.RecordFields;
-import org.ferrohsm.core.engine.Engines;
-import org.ferrohsm.core.engine.WebSignature;
 import org.ferrohsm.core.governance.ledger.GovernanceTime.Mark;
-import org.ferrohsm.core.primitive.HostJce;
 import org.ferrohsm.core.text.Jwk;
+import org.ferrohsm.crypto.engine.Engines;
+import org.ferrohsm.crypto.engine.WebSignature;
+import org.ferrohsm.crypto.primitive.HostJce;
 
 /**
  * A key of an issuer.

@@ -17,14 +17,14 @@ import org.ferrohsm.core.access.PrivateRows;
 import org.ferrohsm.core.admin.IssuerOperations.IssuerSettings;
 import org.ferrohsm.core.admin.IssuerOperations.KeyState;
 import org.ferrohsm.core.audit.AuditAction;
-import org.ferrohsm.core.engine.Engines;
-import org.ferrohsm.core.engine.WebSignature;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.governance.Registry;
 import org.ferrohsm.core.governance.ledger.GovernanceTime.Mark;
-import org.ferrohsm.core.primitive.HostJce;
 import org.ferrohsm.core.service.Gate;
 import org.ferrohsm.core.session.Session;
+import org.ferrohsm.crypto.engine.Engines;
+import org.ferrohsm.crypto.engine.WebSignature;
+import org.ferrohsm.crypto.primitive.HostJce;
 
 /** Creates and changes issuers. Keys are generated before the transaction, which would otherwise hold up the store. */
 public final class Issuers {

@@ -16,13 +16,13 @@ import org.ferrohsm.core.admin.IssuerOperations.JwtRequest;
 import org.ferrohsm.core.audit.AuditAction;
 import org.ferrohsm.core.audit.LeaseKey;
 import org.ferrohsm.core.audit.UsageLeases;
-import org.ferrohsm.core.engine.Engines;
-import org.ferrohsm.core.engine.WebSignature;
 import org.ferrohsm.core.governance.policy.Glob;
-import org.ferrohsm.core.mechanism.family.EcdsaSignature;
 import org.ferrohsm.core.text.Jwk;
 import org.ferrohsm.core.token.Identities;
 import org.ferrohsm.core.token.TokenAccess;
+import org.ferrohsm.crypto.engine.Engines;
+import org.ferrohsm.crypto.engine.WebSignature;
+import org.ferrohsm.crypto.mechanism.family.EcdsaSignature;
 
 /** Signs the JWTs that an issuer's rules and a client's rights allow, and rotates the key first if that is due. */
 public final class JwtSigner {

@@ -17,12 +17,12 @@ import org.ferrohsm.core.audit.Actor;
 import org.ferrohsm.core.audit.AuditAction;
 import org.ferrohsm.core.audit.AuditEvent;
 import org.ferrohsm.core.audit.AuditLog;
-import org.ferrohsm.core.engine.Engines;
-import org.ferrohsm.core.engine.WebSignature;
 import org.ferrohsm.core.fault.Fault;
-import org.ferrohsm.core.mechanism.family.EcdsaSignature;
-import org.ferrohsm.core.primitive.HmacSha256;
 import org.ferrohsm.core.secret.SecretBytes;
+import org.ferrohsm.crypto.engine.Engines;
+import org.ferrohsm.crypto.engine.WebSignature;
+import org.ferrohsm.crypto.mechanism.family.EcdsaSignature;
+import org.ferrohsm.crypto.primitive.HmacSha256;
 
 /** Verifies the JWTs of a token's issuers, and counts checked JWTs in the audit log for {@code issuer report}. */
 public record JwtVerifier(IssuerDirectory directory, AuditLog audit, Engines engines, Clock clock) {

@@ -12,11 +12,11 @@ import org.ferrohsm.core.ck.Ckm;
 import org.ferrohsm.core.ck.Ckz;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
-import org.ferrohsm.core.mechanism.Hash;
 import org.ferrohsm.core.mechanism.MechanismCall;
 import org.ferrohsm.core.mechanism.parameter.GcmParameters;
 import org.ferrohsm.core.mechanism.parameter.OaepParameters;
 import org.ferrohsm.core.mechanism.parameter.PssParameters;
+import org.ferrohsm.crypto.mechanism.Hash;
 
 /** What an algorithm's name means for a key: a mechanism, and the input for it. */
 record Algorithm(String name, MechanismCall call, byte[] input) {

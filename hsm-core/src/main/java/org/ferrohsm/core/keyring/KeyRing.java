@@ -22,13 +22,13 @@ import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
-import org.ferrohsm.core.object.PolicyTags;
-import org.ferrohsm.core.object.VersionId;
-import org.ferrohsm.core.primitive.Binding;
-import org.ferrohsm.core.primitive.HostJce;
 import org.ferrohsm.core.service.ObjectService;
 import org.ferrohsm.core.token.StateRoot;
 import org.ferrohsm.core.token.TokenAccess;
+import org.ferrohsm.crypto.object.PolicyTags;
+import org.ferrohsm.crypto.object.VersionId;
+import org.ferrohsm.crypto.primitive.Binding;
+import org.ferrohsm.crypto.primitive.HostJce;
 
 /** The versions of a key by number. There is at least one. */
 record KeyRing(NavigableMap<Long, RingKey> versions, boolean ambiguous) {

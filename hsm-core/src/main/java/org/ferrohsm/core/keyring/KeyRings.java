@@ -20,11 +20,11 @@ import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.lifecycle.ClientChanges;
 import org.ferrohsm.core.mechanism.MechanismCall;
-import org.ferrohsm.core.object.PolicyTags;
-import org.ferrohsm.core.quota.RunningCall;
 import org.ferrohsm.core.service.KeyPairHandles;
 import org.ferrohsm.core.service.KeyService;
 import org.ferrohsm.core.service.ObjectService;
+import org.ferrohsm.crypto.engine.RunningCall;
+import org.ferrohsm.crypto.object.PolicyTags;
 
 /** Creates and rotates a client's keys. */
 public final class KeyRings {

@@ -13,8 +13,8 @@ import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.operation.Output;
-import org.ferrohsm.core.primitive.HostJce;
 import org.ferrohsm.core.service.KeyService;
+import org.ferrohsm.crypto.primitive.HostJce;
 
 /** Wraps and unwraps a client's keys. The token's rules for wrapping apply as they do to any program. */
 final class KeyTransfers {

@@ -17,9 +17,7 @@ import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.governance.policy.Decision;
 import org.ferrohsm.core.governance.policy.GovernedOperation;
-import org.ferrohsm.core.mechanism.family.EcdsaSignature;
 import org.ferrohsm.core.mechanism.parameter.MessageParameters;
-import org.ferrohsm.core.object.KeyState;
 import org.ferrohsm.core.operation.OperationKind;
 import org.ferrohsm.core.operation.Output;
 import org.ferrohsm.core.service.CryptoService;
@@ -29,6 +27,8 @@ import org.ferrohsm.core.service.MessageOutcome;
 import org.ferrohsm.core.service.MessageService;
 import org.ferrohsm.core.service.ObjectService;
 import org.ferrohsm.core.session.Session;
+import org.ferrohsm.crypto.mechanism.family.EcdsaSignature;
+import org.ferrohsm.crypto.object.KeyState;
 
 /** Carries out one call through the ordinary services, so the profile, the policy and the audit log apply as to any program. */
 public final class KeyUses {

@@ -14,12 +14,12 @@ import org.ferrohsm.core.attribute.Template;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.fault.Fault;
-import org.ferrohsm.core.object.HsmObject;
-import org.ferrohsm.core.object.KeyState;
-import org.ferrohsm.core.object.VersionId;
 import org.ferrohsm.core.service.ObjectService;
 import org.ferrohsm.core.session.Session;
 import org.ferrohsm.core.token.TokenAccess;
+import org.ferrohsm.crypto.object.HsmObject;
+import org.ferrohsm.crypto.object.KeyState;
+import org.ferrohsm.crypto.object.VersionId;
 
 /**
  * One version of a key: an ordinary private or secret key whose CKA_ID contains its number. A key with any other CKA_ID is

@@ -18,7 +18,7 @@ import org.ferrohsm.core.audit.AuditLog;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.lifecycle.Lifecycle;
-import org.ferrohsm.core.object.VersionId;
+import org.ferrohsm.crypto.object.VersionId;
 
 /**
  * Makes a new version of a key only once for each idempotency key. The plan is stored before the version is made, so after a crash the

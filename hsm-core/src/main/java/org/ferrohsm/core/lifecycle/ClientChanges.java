@@ -8,10 +8,10 @@ import java.util.function.Consumer;
 import org.ferrohsm.core.admin.KeyOperations.Transition;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.fault.Fault;
-import org.ferrohsm.core.object.HsmObject;
-import org.ferrohsm.core.object.KeyState;
-import org.ferrohsm.core.object.KeyStatus;
 import org.ferrohsm.core.session.Session;
+import org.ferrohsm.crypto.object.HsmObject;
+import org.ferrohsm.crypto.object.KeyState;
+import org.ferrohsm.crypto.object.KeyStatus;
 
 /** Rotation for clients of the HTTP service. It needs no approval, because the policy's administration has approved the client's right to it. */
 public record ClientChanges(Lifecycle lifecycle) {

@@ -18,14 +18,14 @@ import org.ferrohsm.core.governance.Deed;
 import org.ferrohsm.core.governance.Governance;
 import org.ferrohsm.core.governance.InForce;
 import org.ferrohsm.core.governance.policy.GovernedOperation;
-import org.ferrohsm.core.object.HsmObject;
-import org.ferrohsm.core.object.PolicyTags;
-import org.ferrohsm.core.primitive.Binding;
 import org.ferrohsm.core.service.Gate;
 import org.ferrohsm.core.session.Session;
 import org.ferrohsm.core.token.KeyStates;
 import org.ferrohsm.core.token.Role;
 import org.ferrohsm.core.token.RowCheck;
+import org.ferrohsm.crypto.object.HsmObject;
+import org.ferrohsm.crypto.object.PolicyTags;
+import org.ferrohsm.crypto.primitive.Binding;
 
 /** Changes the states of stored keys, with the approvals that the token's policy requires. */
 public record Lifecycle(

@@ -12,16 +12,16 @@ import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Ckk;
 import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.fault.Fault;
-import org.ferrohsm.core.mechanism.Mechanism;
 import org.ferrohsm.core.mechanism.MechanismCall;
-import org.ferrohsm.core.mechanism.MechanismTable;
-import org.ferrohsm.core.object.AttributeRule;
-import org.ferrohsm.core.object.HsmObject;
-import org.ferrohsm.core.object.Note;
-import org.ferrohsm.core.object.ObjectResolver;
-import org.ferrohsm.core.object.ObjectSchema;
 import org.ferrohsm.core.service.KeyService;
 import org.ferrohsm.core.session.Session;
+import org.ferrohsm.crypto.mechanism.Mechanism;
+import org.ferrohsm.crypto.mechanism.MechanismTable;
+import org.ferrohsm.crypto.object.AttributeRule;
+import org.ferrohsm.crypto.object.HsmObject;
+import org.ferrohsm.crypto.object.Note;
+import org.ferrohsm.crypto.object.ObjectResolver;
+import org.ferrohsm.crypto.object.ObjectSchema;
 
 /** Generates a key like an existing one: same type, size, uses and restrictions. */
 public final class Successors {

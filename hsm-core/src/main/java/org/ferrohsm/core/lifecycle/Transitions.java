@@ -17,12 +17,12 @@ import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.governance.Deed;
 import org.ferrohsm.core.governance.policy.Decision;
 import org.ferrohsm.core.governance.policy.GovernedOperation;
-import org.ferrohsm.core.object.HsmObject;
-import org.ferrohsm.core.object.KeyState;
-import org.ferrohsm.core.object.KeyStatus;
-import org.ferrohsm.core.object.PolicyTags;
 import org.ferrohsm.core.session.Session;
 import org.ferrohsm.core.token.TokenAccess;
+import org.ferrohsm.crypto.object.HsmObject;
+import org.ferrohsm.crypto.object.KeyState;
+import org.ferrohsm.crypto.object.KeyStatus;
+import org.ferrohsm.crypto.object.PolicyTags;
 
 /** The state table: which transition starts from which state, and what it does to a key pair. */
 record Transitions(Lifecycle lifecycle, Session session) {

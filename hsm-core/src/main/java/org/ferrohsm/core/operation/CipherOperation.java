@@ -4,7 +4,7 @@ package org.ferrohsm.core.operation;
 
 import org.ferrohsm.core.audit.Lease;
 import org.ferrohsm.core.fault.Fault;
-import org.ferrohsm.core.mechanism.CipherStream;
+import org.ferrohsm.crypto.mechanism.CipherStream;
 
 /** An encryption or decryption under way. */
 public sealed class CipherOperation extends Operation permits MessageCipher {

@@ -3,7 +3,7 @@
 package org.ferrohsm.core.operation;
 
 import org.ferrohsm.core.fault.Fault;
-import org.ferrohsm.core.mechanism.Digester;
+import org.ferrohsm.crypto.mechanism.Digester;
 
 /** A digest being made. */
 public final class DigestOperation extends Operation {

@@ -3,8 +3,8 @@
 package org.ferrohsm.core.operation;
 
 import org.ferrohsm.core.fault.Fault;
-import org.ferrohsm.core.mechanism.Mechanism;
 import org.ferrohsm.core.mechanism.MechanismCall;
+import org.ferrohsm.crypto.mechanism.Mechanism;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -3,7 +3,7 @@
 package org.ferrohsm.core.operation;
 
 import org.ferrohsm.core.audit.Lease;
-import org.ferrohsm.core.mechanism.Signer;
+import org.ferrohsm.crypto.mechanism.Signer;
 
 /** A signature or MAC being made. */
 public final class SignOperation extends Operation {

@@ -3,7 +3,7 @@
 package org.ferrohsm.core.operation;
 
 import org.ferrohsm.core.audit.Lease;
-import org.ferrohsm.core.mechanism.Verifier;
+import org.ferrohsm.crypto.mechanism.Verifier;
 
 /** The verification of a signature that came before the data (PKCS#11 3.2 sections 5.15.7 to 5.15.10). */
 public final class SignedOperation extends Operation {

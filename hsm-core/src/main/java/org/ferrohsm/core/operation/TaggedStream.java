@@ -4,7 +4,7 @@ package org.ferrohsm.core.operation;
 
 import java.util.Arrays;
 import org.ferrohsm.core.fault.Fault;
-import org.ferrohsm.core.mechanism.CipherStream;
+import org.ferrohsm.crypto.mechanism.CipherStream;
 
 /** An authenticated cipher whose tag travels beside the ciphertext and not at its end. */
 public final class TaggedStream implements CipherStream {

@@ -3,7 +3,7 @@
 package org.ferrohsm.core.operation;
 
 import java.util.Arrays;
-import org.ferrohsm.core.mechanism.CipherStream;
+import org.ferrohsm.crypto.mechanism.CipherStream;
 
 /** An encryption whose output ends with bytes that were known before, such as its IV. */
 public final class TrailedStream implements CipherStream {

@@ -3,7 +3,7 @@
 package org.ferrohsm.core.operation;
 
 import org.ferrohsm.core.audit.Lease;
-import org.ferrohsm.core.mechanism.Verifier;
+import org.ferrohsm.crypto.mechanism.Verifier;
 
 /** A signature or MAC being checked. */
 public final class VerifyOperation extends Operation {

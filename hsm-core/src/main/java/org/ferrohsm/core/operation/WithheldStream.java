@@ -4,7 +4,7 @@ package org.ferrohsm.core.operation;
 
 import java.io.ByteArrayOutputStream;
 import org.ferrohsm.core.fault.Fault;
-import org.ferrohsm.core.mechanism.CipherStream;
+import org.ferrohsm.crypto.mechanism.CipherStream;
 
 /** A cipher that gives nothing before its end: it may be that nobody agrees to what it is given. */
 final class WithheldStream implements CipherStream {

@@ -12,12 +12,12 @@ import org.ferrohsm.core.ck.Ckk;
 import org.ferrohsm.core.ck.Ckm;
 import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.fault.Fault;
-import org.ferrohsm.core.mechanism.Flow;
 import org.ferrohsm.core.mechanism.MechanismCall;
 import org.ferrohsm.core.mechanism.parameter.TlsKeyParameters;
-import org.ferrohsm.core.object.HsmObject;
-import org.ferrohsm.core.object.KeyRole;
 import org.ferrohsm.core.secret.SecretBytes;
+import org.ferrohsm.crypto.mechanism.Flow;
+import org.ferrohsm.crypto.object.HsmObject;
+import org.ferrohsm.crypto.object.KeyRole;
 
 /** What may be made of the values of keys. What keys say of those below them is for {@link SourceRules}. */
 final class DerivationRules {

@@ -10,9 +10,9 @@ import org.ferrohsm.core.ck.Ckk;
 import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
-import org.ferrohsm.core.object.KeyPurpose;
-import org.ferrohsm.core.object.KeyRole;
-import org.ferrohsm.core.object.Origin;
+import org.ferrohsm.crypto.object.KeyPurpose;
+import org.ferrohsm.crypto.object.KeyRole;
+import org.ferrohsm.crypto.object.Origin;
 
 /** What a key may be, and become. */
 final class KeyRules {

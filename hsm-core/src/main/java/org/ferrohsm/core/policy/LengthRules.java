@@ -5,10 +5,10 @@ package org.ferrohsm.core.policy;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.mechanism.MechanismCall;
-import org.ferrohsm.core.mechanism.NewKey;
 import org.ferrohsm.core.mechanism.parameter.AeadParameters;
 import org.ferrohsm.core.mechanism.parameter.MacLengthParameters;
 import org.ferrohsm.core.secret.SecretBytes;
+import org.ferrohsm.crypto.mechanism.NewKey;
 
 /** What would be guessed if it were shorter. */
 final class LengthRules {

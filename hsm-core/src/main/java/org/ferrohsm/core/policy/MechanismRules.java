@@ -5,8 +5,8 @@ package org.ferrohsm.core.policy;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Ckm;
 import org.ferrohsm.core.fault.Fault;
-import org.ferrohsm.core.mechanism.Mechanism;
 import org.ferrohsm.core.mechanism.MechanismCall;
+import org.ferrohsm.crypto.mechanism.Mechanism;
 
 /** Which mechanisms a token serves, and with what parameters. */
 final class MechanismRules {

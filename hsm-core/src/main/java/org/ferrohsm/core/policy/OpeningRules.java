@@ -10,7 +10,7 @@ import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.mechanism.MechanismCall;
 import org.ferrohsm.core.mechanism.parameter.RawParameters;
-import org.ferrohsm.core.object.HsmObject;
+import org.ferrohsm.crypto.object.HsmObject;
 
 /**
  * What a sensitive key is wrapped in can be opened in one way. What CKM_RSA_AES_KEY_WRAP makes begins with an AES key under

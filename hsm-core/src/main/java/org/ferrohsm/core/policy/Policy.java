@@ -10,13 +10,13 @@ import java.util.Set;
 import org.ferrohsm.core.attribute.AttributeSet;
 import org.ferrohsm.core.attribute.Template;
 import org.ferrohsm.core.ck.Ckk;
-import org.ferrohsm.core.mechanism.Flow;
-import org.ferrohsm.core.mechanism.Mechanism;
 import org.ferrohsm.core.mechanism.MechanismCall;
-import org.ferrohsm.core.mechanism.NewKey;
-import org.ferrohsm.core.object.Defaults;
-import org.ferrohsm.core.object.HsmObject;
-import org.ferrohsm.core.object.Origin;
+import org.ferrohsm.crypto.mechanism.Flow;
+import org.ferrohsm.crypto.mechanism.Mechanism;
+import org.ferrohsm.crypto.mechanism.NewKey;
+import org.ferrohsm.crypto.object.Defaults;
+import org.ferrohsm.crypto.object.HsmObject;
+import org.ferrohsm.crypto.object.Origin;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -8,8 +8,8 @@ import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Ckm;
 import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.fault.Fault;
-import org.ferrohsm.core.object.HsmObject;
-import org.ferrohsm.core.object.KeyPurpose;
+import org.ferrohsm.crypto.object.HsmObject;
+import org.ferrohsm.crypto.object.KeyPurpose;
 
 /**
  * A sensitive secret key has one purpose for life. What has two shows its value, or those of the keys below it: whoever decrypts

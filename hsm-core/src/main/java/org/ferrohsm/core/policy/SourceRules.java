@@ -13,15 +13,15 @@ import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
-import org.ferrohsm.core.mechanism.Flow;
 import org.ferrohsm.core.mechanism.parameter.HkdfParameters;
 import org.ferrohsm.core.mechanism.parameter.IkePrfParameters;
 import org.ferrohsm.core.mechanism.parameter.MechanismParameters;
 import org.ferrohsm.core.mechanism.parameter.TlsDerivationParameters;
-import org.ferrohsm.core.object.HsmObject;
-import org.ferrohsm.core.object.ImposedTemplates;
-import org.ferrohsm.core.object.KeyPurpose;
 import org.ferrohsm.core.secret.SecretBytes;
+import org.ferrohsm.crypto.mechanism.Flow;
+import org.ferrohsm.crypto.object.HsmObject;
+import org.ferrohsm.crypto.object.ImposedTemplates;
+import org.ferrohsm.crypto.object.KeyPurpose;
 
 /**
  * What keys say of those that are derived from them, by CKA_DERIVE_TEMPLATE. It holds for each key of a derivation, whichever

@@ -11,7 +11,7 @@ import org.ferrohsm.core.attribute.CkDate;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Ckm;
 import org.ferrohsm.core.fault.Fault;
-import org.ferrohsm.core.object.KeyState;
+import org.ferrohsm.crypto.object.KeyState;
 
 /** What a key may do in each state (docs/key-lifecycle.md). */
 public final class StateRules {

@@ -6,8 +6,8 @@ import java.math.BigInteger;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Ckk;
 import org.ferrohsm.core.ck.Cko;
-import org.ferrohsm.core.object.HsmObject;
 import org.ferrohsm.core.secret.SecretBytes;
+import org.ferrohsm.crypto.object.HsmObject;
 
 /** How many bits of work a key costs who guesses it (NIST SP 800-57 part 1, table 2). */
 final class Strength {

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.policy;
 
-import org.ferrohsm.core.object.HsmObject;
+import org.ferrohsm.crypto.object.HsmObject;
 
 /** What is remembered of the nonces that keys have encrypted with, by the value of the key: its copies are one with it. */
 @FunctionalInterface

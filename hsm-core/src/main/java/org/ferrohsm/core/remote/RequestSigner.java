@@ -14,9 +14,9 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import org.ferrohsm.core.primitive.HmacSha256;
-import org.ferrohsm.core.primitive.HostJce;
 import org.ferrohsm.core.secret.SecretBytes;
+import org.ferrohsm.crypto.primitive.HmacSha256;
+import org.ferrohsm.crypto.primitive.HostJce;
 
 /** AWS signature version 4 for requests without a query. */
 public final class RequestSigner {

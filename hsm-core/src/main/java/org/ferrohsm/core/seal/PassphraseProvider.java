@@ -7,11 +7,11 @@ import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.util.Arrays;
 import org.ferrohsm.core.fault.Fault;
-import org.ferrohsm.core.primitive.Argon2id;
-import org.ferrohsm.core.primitive.Binding;
-import org.ferrohsm.core.primitive.Envelope;
-import org.ferrohsm.core.primitive.PinCost;
 import org.ferrohsm.core.secret.SecretBytes;
+import org.ferrohsm.crypto.primitive.Argon2id;
+import org.ferrohsm.crypto.primitive.Binding;
+import org.ferrohsm.crypto.primitive.Envelope;
+import org.ferrohsm.crypto.primitive.PinCost;
 
 /** Wraps the seal key under Argon2id of a passphrase, which stays the caller's. {@code cost} applies to new seals. */
 public record PassphraseProvider(SecretBytes passphrase, PinCost cost, SecureRandom random) implements SealProvider {

@@ -8,12 +8,12 @@ import java.util.Arrays;
 import java.util.concurrent.Semaphore;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
-import org.ferrohsm.core.primitive.Argon2id;
-import org.ferrohsm.core.primitive.Binding;
-import org.ferrohsm.core.primitive.Envelope;
-import org.ferrohsm.core.primitive.Hkdf;
-import org.ferrohsm.core.primitive.PinCost;
 import org.ferrohsm.core.secret.SecretBytes;
+import org.ferrohsm.crypto.primitive.Argon2id;
+import org.ferrohsm.crypto.primitive.Binding;
+import org.ferrohsm.crypto.primitive.Envelope;
+import org.ferrohsm.crypto.primitive.Hkdf;
+import org.ferrohsm.crypto.primitive.PinCost;
 
 /**
  * Wraps a token key under a PIN: the wrapping key is HKDF over Argon2id(PIN) and the store's PIN key together, so that

@@ -6,10 +6,10 @@ import java.nio.ByteBuffer;
 import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.List;
-import org.ferrohsm.core.primitive.Binding;
-import org.ferrohsm.core.primitive.Envelope;
-import org.ferrohsm.core.primitive.Hkdf;
 import org.ferrohsm.core.secret.SecretBytes;
+import org.ferrohsm.crypto.primitive.Binding;
+import org.ferrohsm.crypto.primitive.Envelope;
+import org.ferrohsm.crypto.primitive.Hkdf;
 import org.ferrohsm.store.api.TokenStore;
 import org.jspecify.annotations.Nullable;
 

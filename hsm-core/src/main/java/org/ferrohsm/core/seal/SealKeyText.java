@@ -8,8 +8,8 @@ import java.util.Arrays;
 import java.util.Base64;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
-import org.ferrohsm.core.primitive.HmacSha256;
 import org.ferrohsm.core.secret.SecretBytes;
+import org.ferrohsm.crypto.primitive.HmacSha256;
 
 /**
  * The text of a seal key file: {@code ferrohsm-seal-key-v1:}, base64 of the key's 32 bytes and an 8-byte checksum, and a

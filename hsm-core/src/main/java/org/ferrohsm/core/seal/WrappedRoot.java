@@ -9,10 +9,10 @@ import java.util.HexFormat;
 import java.util.UUID;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
-import org.ferrohsm.core.primitive.Binding;
-import org.ferrohsm.core.primitive.Envelope;
-import org.ferrohsm.core.primitive.Hkdf;
 import org.ferrohsm.core.secret.SecretBytes;
+import org.ferrohsm.crypto.primitive.Binding;
+import org.ferrohsm.crypto.primitive.Envelope;
+import org.ferrohsm.crypto.primitive.Hkdf;
 
 /**
  * The root key as it rests: format (1), store id (16), root version (4), seal key's fingerprint (8), envelope of the

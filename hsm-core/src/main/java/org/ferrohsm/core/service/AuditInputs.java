@@ -11,11 +11,11 @@ import org.ferrohsm.core.audit.AuditSource;
 import org.ferrohsm.core.audit.CheckpointFile;
 import org.ferrohsm.core.audit.Evidence;
 import org.ferrohsm.core.audit.JoinedSource;
-import org.ferrohsm.core.engine.Engines;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.tlog.NoteKey;
 import org.ferrohsm.core.tlog.NoteVerifier;
+import org.ferrohsm.crypto.engine.Engines;
 import org.jspecify.annotations.Nullable;
 
 /**

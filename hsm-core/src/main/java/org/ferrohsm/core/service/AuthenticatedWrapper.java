@@ -8,14 +8,14 @@ import org.ferrohsm.core.ck.Ckg;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.governance.CallBytes;
-import org.ferrohsm.core.mechanism.KeyWrapper;
-import org.ferrohsm.core.mechanism.Mechanism;
-import org.ferrohsm.core.mechanism.MessageForm;
 import org.ferrohsm.core.mechanism.parameter.MechanismParameters;
 import org.ferrohsm.core.mechanism.parameter.MessageParameters;
-import org.ferrohsm.core.object.HsmObject;
 import org.ferrohsm.core.operation.TaggedStream;
 import org.ferrohsm.core.secret.SecretBytes;
+import org.ferrohsm.crypto.mechanism.KeyWrapper;
+import org.ferrohsm.crypto.mechanism.Mechanism;
+import org.ferrohsm.crypto.mechanism.MessageForm;
+import org.ferrohsm.crypto.object.HsmObject;
 import org.jspecify.annotations.Nullable;
 
 /** Wrapping by an authenticated cipher: the key is one message (PKCS#11 3.2 sections 5.18.6 and 5.18.7). */

@@ -15,10 +15,10 @@ import org.ferrohsm.core.governance.approval.RequestState;
 import org.ferrohsm.core.operation.Operation;
 import org.ferrohsm.core.operation.OperationKind;
 import org.ferrohsm.core.operation.Output;
-import org.ferrohsm.core.quota.RunningCall;
 import org.ferrohsm.core.session.AwaitedCall;
 import org.ferrohsm.core.session.AwaitedCall.Completed;
 import org.ferrohsm.core.session.Session;
+import org.ferrohsm.crypto.engine.RunningCall;
 import org.jspecify.annotations.Nullable;
 
 /**

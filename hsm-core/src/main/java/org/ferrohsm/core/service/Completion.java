@@ -10,12 +10,12 @@ import org.ferrohsm.core.attribute.AttributeValue;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.ck.Ckt;
-import org.ferrohsm.core.engine.Engines;
 import org.ferrohsm.core.fault.Fault;
-import org.ferrohsm.core.mechanism.KeyCodec;
-import org.ferrohsm.core.mechanism.MechanismTable;
-import org.ferrohsm.core.object.HsmObject;
-import org.ferrohsm.core.object.KeyPurpose;
+import org.ferrohsm.crypto.engine.Engines;
+import org.ferrohsm.crypto.mechanism.KeyCodec;
+import org.ferrohsm.crypto.mechanism.MechanismTable;
+import org.ferrohsm.crypto.object.HsmObject;
+import org.ferrohsm.crypto.object.KeyPurpose;
 
 /** What follows from a new object's other attributes: computed where it was not given, and checked where it was. */
 final class Completion {

@@ -19,14 +19,14 @@ import org.ferrohsm.core.governance.InForce;
 import org.ferrohsm.core.governance.policy.Decision;
 import org.ferrohsm.core.governance.policy.GovernedOperation;
 import org.ferrohsm.core.mechanism.MechanismCall;
-import org.ferrohsm.core.mechanism.MechanismTable;
 import org.ferrohsm.core.mechanism.parameter.MessageParameters;
-import org.ferrohsm.core.object.HsmObject;
-import org.ferrohsm.core.object.KeyState;
-import org.ferrohsm.core.object.PolicyTags;
 import org.ferrohsm.core.policy.Rule;
 import org.ferrohsm.core.session.Session;
 import org.ferrohsm.core.token.TokenAdmin;
+import org.ferrohsm.crypto.mechanism.MechanismTable;
+import org.ferrohsm.crypto.object.HsmObject;
+import org.ferrohsm.crypto.object.KeyState;
+import org.ferrohsm.crypto.object.PolicyTags;
 import org.jspecify.annotations.Nullable;
 
 /** What a token's policy says of what is done in sessions, and how that goes on: freely, with an approval, or not at all. */

@@ -6,16 +6,12 @@ import org.ferrohsm.core.audit.AuditAction;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Ckf;
 import org.ferrohsm.core.ck.Cko;
-import org.ferrohsm.core.engine.Engines;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.governance.CallBytes;
-import org.ferrohsm.core.mechanism.CipherStream;
-import org.ferrohsm.core.mechanism.Mechanism;
 import org.ferrohsm.core.mechanism.MechanismCall;
 import org.ferrohsm.core.mechanism.parameter.AeadParameters;
 import org.ferrohsm.core.mechanism.parameter.GcmParameters;
-import org.ferrohsm.core.object.HsmObject;
 import org.ferrohsm.core.operation.CipherOperation;
 import org.ferrohsm.core.operation.DigestOperation;
 import org.ferrohsm.core.operation.Operation;
@@ -27,6 +23,10 @@ import org.ferrohsm.core.operation.TrailedStream;
 import org.ferrohsm.core.operation.VerifyOperation;
 import org.ferrohsm.core.secret.SecretBytes;
 import org.ferrohsm.core.session.Session;
+import org.ferrohsm.crypto.engine.Engines;
+import org.ferrohsm.crypto.mechanism.CipherStream;
+import org.ferrohsm.crypto.mechanism.Mechanism;
+import org.ferrohsm.crypto.object.HsmObject;
 
 /**
  * Signing, verifying, encrypting, decrypting, digesting and random numbers (PKCS#11 3.2 sections 5.8 to 5.13 and 5.21).

@@ -12,18 +12,18 @@ import org.ferrohsm.core.audit.Lease;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.governance.CallBytes;
-import org.ferrohsm.core.mechanism.Flow;
-import org.ferrohsm.core.mechanism.KeySetDeriver.Wish;
-import org.ferrohsm.core.mechanism.Mechanism;
 import org.ferrohsm.core.mechanism.MechanismCall;
 import org.ferrohsm.core.mechanism.parameter.KeyedParameters;
 import org.ferrohsm.core.mechanism.parameter.MechanismParameters;
-import org.ferrohsm.core.object.HsmObject;
-import org.ferrohsm.core.object.ObjectDraft;
-import org.ferrohsm.core.object.PolicyTags;
 import org.ferrohsm.core.policy.Policy;
 import org.ferrohsm.core.policy.Rule;
 import org.ferrohsm.core.session.Session;
+import org.ferrohsm.crypto.mechanism.Flow;
+import org.ferrohsm.crypto.mechanism.KeySetDeriver.Wish;
+import org.ferrohsm.crypto.mechanism.Mechanism;
+import org.ferrohsm.crypto.object.HsmObject;
+import org.ferrohsm.crypto.object.ObjectDraft;
+import org.ferrohsm.crypto.object.PolicyTags;
 
 /** The base key of a derivation, and the further keys that its parameters name. */
 final class DerivationSources {

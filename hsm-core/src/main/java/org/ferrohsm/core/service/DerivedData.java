@@ -10,9 +10,9 @@ import org.ferrohsm.core.attribute.Template;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.fault.Fault;
-import org.ferrohsm.core.mechanism.NewKey;
-import org.ferrohsm.core.object.ObjectDraft;
 import org.ferrohsm.core.secret.SecretBytes;
+import org.ferrohsm.crypto.mechanism.NewKey;
+import org.ferrohsm.crypto.object.ObjectDraft;
 
 /** The data object that CKM_HKDF_DATA makes where other derivations make a key (PKCS#11 3.2 section 6.62.4). */
 final class DerivedData {

@@ -12,14 +12,14 @@ import org.ferrohsm.core.governance.CallBytes;
 import org.ferrohsm.core.governance.InForce;
 import org.ferrohsm.core.governance.policy.GovernedOperation;
 import org.ferrohsm.core.governance.policy.LifecycleRule;
-import org.ferrohsm.core.object.HsmObject;
-import org.ferrohsm.core.object.KeyState;
-import org.ferrohsm.core.object.KeyStatus;
-import org.ferrohsm.core.object.VersionId;
 import org.ferrohsm.core.session.Session;
 import org.ferrohsm.core.token.KeyStates;
 import org.ferrohsm.core.token.ObjectRef;
 import org.ferrohsm.core.token.TokenAccess;
+import org.ferrohsm.crypto.object.HsmObject;
+import org.ferrohsm.crypto.object.KeyState;
+import org.ferrohsm.crypto.object.KeyStatus;
+import org.ferrohsm.crypto.object.VersionId;
 
 /** Destroys a stored object, or moves it to the trash if the policy asks for that. */
 final class Disposal {

@@ -21,14 +21,14 @@ import org.ferrohsm.core.governance.Asker;
 import org.ferrohsm.core.governance.Governance;
 import org.ferrohsm.core.governance.GovernedUse;
 import org.ferrohsm.core.governance.InForce;
-import org.ferrohsm.core.mechanism.Mechanism;
 import org.ferrohsm.core.mechanism.MechanismCall;
-import org.ferrohsm.core.mechanism.MechanismTable;
-import org.ferrohsm.core.object.HsmObject;
-import org.ferrohsm.core.object.KeyState;
 import org.ferrohsm.core.session.Application;
 import org.ferrohsm.core.session.Session;
 import org.ferrohsm.core.token.KeyStates;
+import org.ferrohsm.crypto.mechanism.Mechanism;
+import org.ferrohsm.crypto.mechanism.MechanismTable;
+import org.ferrohsm.crypto.object.HsmObject;
+import org.ferrohsm.crypto.object.KeyState;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -25,11 +25,11 @@ import org.ferrohsm.core.governance.policy.Decision;
 import org.ferrohsm.core.governance.policy.GovernedOperation;
 import org.ferrohsm.core.governance.policy.PolicyDocument;
 import org.ferrohsm.core.governance.policy.PolicyReader;
-import org.ferrohsm.core.mechanism.MechanismTable;
-import org.ferrohsm.core.object.HsmObject;
 import org.ferrohsm.core.policy.StateRules;
 import org.ferrohsm.core.session.Session;
 import org.ferrohsm.core.token.Role;
+import org.ferrohsm.crypto.mechanism.MechanismTable;
+import org.ferrohsm.crypto.object.HsmObject;
 import org.jspecify.annotations.Nullable;
 
 /**

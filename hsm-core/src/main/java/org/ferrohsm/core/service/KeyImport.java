@@ -6,12 +6,12 @@ import org.ferrohsm.core.attribute.AttributeValue;
 import org.ferrohsm.core.attribute.Template;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Cko;
-import org.ferrohsm.core.mechanism.KeyCodec;
-import org.ferrohsm.core.mechanism.MechanismTable;
-import org.ferrohsm.core.mechanism.NewKey;
-import org.ferrohsm.core.mechanism.family.PrivateKeyFile;
 import org.ferrohsm.core.secret.SecretBytes;
 import org.ferrohsm.core.session.Session;
+import org.ferrohsm.crypto.mechanism.KeyCodec;
+import org.ferrohsm.crypto.mechanism.MechanismTable;
+import org.ferrohsm.crypto.mechanism.NewKey;
+import org.ferrohsm.crypto.mechanism.family.PrivateKeyFile;
 
 /** Private keys that come as files, in PKCS#8. */
 public final class KeyImport {

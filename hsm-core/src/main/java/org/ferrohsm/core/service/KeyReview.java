@@ -10,13 +10,13 @@ import org.ferrohsm.core.attribute.Template;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.fault.Fault;
-import org.ferrohsm.core.object.HsmObject;
-import org.ferrohsm.core.object.KeyPurpose;
 import org.ferrohsm.core.policy.Policy;
 import org.ferrohsm.core.policy.Rule;
 import org.ferrohsm.core.service.KeyConcern.Kind;
 import org.ferrohsm.core.session.Session;
 import org.ferrohsm.core.token.TokenAccess;
+import org.ferrohsm.crypto.object.HsmObject;
+import org.ferrohsm.crypto.object.KeyPurpose;
 import org.jspecify.annotations.Nullable;
 
 /** Looks for stored keys that the rules of their token treat otherwise than their attributes say. */

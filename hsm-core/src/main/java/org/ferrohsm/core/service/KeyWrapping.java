@@ -7,16 +7,16 @@ import org.ferrohsm.core.audit.Lease;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.governance.CallBytes;
-import org.ferrohsm.core.mechanism.KeyWrapper;
-import org.ferrohsm.core.mechanism.Mechanism;
 import org.ferrohsm.core.mechanism.MechanismCall;
-import org.ferrohsm.core.mechanism.MechanismTable;
 import org.ferrohsm.core.mechanism.parameter.MessageParameters;
-import org.ferrohsm.core.object.HsmObject;
 import org.ferrohsm.core.operation.Output;
 import org.ferrohsm.core.operation.TrailedStream;
 import org.ferrohsm.core.secret.SecretBytes;
 import org.ferrohsm.core.session.Session;
+import org.ferrohsm.crypto.mechanism.KeyWrapper;
+import org.ferrohsm.crypto.mechanism.Mechanism;
+import org.ferrohsm.crypto.mechanism.MechanismTable;
+import org.ferrohsm.crypto.object.HsmObject;
 
 /** How a key leaves under another (PKCS#11 3.2 sections 5.18.3 and 5.18.6). */
 final class KeyWrapping {

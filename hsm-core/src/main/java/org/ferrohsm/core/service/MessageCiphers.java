@@ -3,11 +3,11 @@
 package org.ferrohsm.core.service;
 
 import org.ferrohsm.core.fault.Fault;
-import org.ferrohsm.core.mechanism.Mechanism;
-import org.ferrohsm.core.mechanism.Mechanism.CipherFactory;
-import org.ferrohsm.core.mechanism.MessageForm;
-import org.ferrohsm.core.object.HsmObject;
 import org.ferrohsm.core.operation.TaggedStream;
+import org.ferrohsm.crypto.mechanism.Mechanism;
+import org.ferrohsm.crypto.mechanism.Mechanism.CipherFactory;
+import org.ferrohsm.crypto.mechanism.MessageForm;
+import org.ferrohsm.crypto.object.HsmObject;
 
 /** Opens the cipher of one message. */
 final class MessageCiphers {

@@ -8,14 +8,14 @@ import java.util.function.Supplier;
 import org.ferrohsm.core.audit.Lease;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
-import org.ferrohsm.core.mechanism.Mechanism;
 import org.ferrohsm.core.mechanism.MechanismCall;
 import org.ferrohsm.core.mechanism.parameter.MechanismParameters;
-import org.ferrohsm.core.object.HsmObject;
 import org.ferrohsm.core.operation.MessageOperation;
 import org.ferrohsm.core.operation.Operation;
 import org.ferrohsm.core.operation.OperationKind;
 import org.ferrohsm.core.session.Session;
+import org.ferrohsm.crypto.mechanism.Mechanism;
+import org.ferrohsm.crypto.object.HsmObject;
 
 /**
  * How a process of messages begins, goes on and ends. Every message is a use of the key that passes the gate; a fault

@@ -6,9 +6,7 @@ import java.util.Arrays;
 import org.ferrohsm.core.ck.Ckg;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.governance.CallBytes;
-import org.ferrohsm.core.mechanism.Mechanism;
 import org.ferrohsm.core.mechanism.MechanismCall;
-import org.ferrohsm.core.mechanism.MessageForm;
 import org.ferrohsm.core.mechanism.parameter.MechanismParameters;
 import org.ferrohsm.core.mechanism.parameter.MessageParameters;
 import org.ferrohsm.core.mechanism.parameter.NoParameters;
@@ -19,6 +17,8 @@ import org.ferrohsm.core.operation.OperationKind;
 import org.ferrohsm.core.operation.Output;
 import org.ferrohsm.core.policy.UsedNonces;
 import org.ferrohsm.core.session.Session;
+import org.ferrohsm.crypto.mechanism.Mechanism;
+import org.ferrohsm.crypto.mechanism.MessageForm;
 import org.jspecify.annotations.Nullable;
 
 /** Encrypting and decrypting many messages with one mechanism and one key (PKCS#11 3.2 sections 5.9 and 5.11). */

@@ -4,7 +4,6 @@ package org.ferrohsm.core.service;
 
 import java.util.Objects;
 import org.ferrohsm.core.fault.Fault;
-import org.ferrohsm.core.mechanism.Mechanism;
 import org.ferrohsm.core.mechanism.MechanismCall;
 import org.ferrohsm.core.mechanism.parameter.MechanismParameters;
 import org.ferrohsm.core.mechanism.parameter.NoParameters;
@@ -14,6 +13,7 @@ import org.ferrohsm.core.operation.Output;
 import org.ferrohsm.core.operation.SignOperation;
 import org.ferrohsm.core.operation.VerifyOperation;
 import org.ferrohsm.core.session.Session;
+import org.ferrohsm.crypto.mechanism.Mechanism;
 
 /** Signing and verifying many messages with one mechanism and one key (PKCS#11 3.2 sections 5.14 and 5.16). */
 public final class MessageSigningService {

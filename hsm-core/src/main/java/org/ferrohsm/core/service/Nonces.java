@@ -8,11 +8,11 @@ import org.ferrohsm.core.ck.Ckg;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.mechanism.MechanismCall;
 import org.ferrohsm.core.mechanism.parameter.MessageParameters;
-import org.ferrohsm.core.object.HsmObject;
 import org.ferrohsm.core.operation.FreshNonces;
 import org.ferrohsm.core.policy.Rule;
 import org.ferrohsm.core.policy.UsedNonces;
 import org.ferrohsm.core.session.Session;
+import org.ferrohsm.crypto.object.HsmObject;
 import org.jspecify.annotations.Nullable;
 
 /** The nonces of authenticated ciphers: those that programs bring, and those that the token makes. */

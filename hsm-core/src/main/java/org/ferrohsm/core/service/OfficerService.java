@@ -12,11 +12,11 @@ import org.ferrohsm.core.audit.AuditAction;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.fault.Fault;
-import org.ferrohsm.core.object.HsmObject;
-import org.ferrohsm.core.object.ObjectResolver;
-import org.ferrohsm.core.object.TemplateDescription;
 import org.ferrohsm.core.session.Session;
 import org.ferrohsm.core.token.TokenAccess;
+import org.ferrohsm.crypto.object.HsmObject;
+import org.ferrohsm.crypto.object.ObjectResolver;
+import org.ferrohsm.crypto.object.TemplateDescription;
 
 /**
  * What the SO says of keys that others use. PKCS#11 hides private objects from the SO, whose PIN opens the token's key all the

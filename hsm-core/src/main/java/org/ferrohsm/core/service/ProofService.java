@@ -10,7 +10,6 @@ import org.ferrohsm.core.audit.AuditRecord;
 import org.ferrohsm.core.audit.AuditSource;
 import org.ferrohsm.core.audit.Segments;
 import org.ferrohsm.core.audit.cbor.CborException;
-import org.ferrohsm.core.engine.Engines;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.tlog.Checkpoint;
 import org.ferrohsm.core.tlog.Frontier;
@@ -21,6 +20,7 @@ import org.ferrohsm.core.tlog.NoteVerifier;
 import org.ferrohsm.core.tlog.SignedNote;
 import org.ferrohsm.core.tlog.TreeHash;
 import org.ferrohsm.core.tlog.TreeProof;
+import org.ferrohsm.crypto.engine.Engines;
 import org.ferrohsm.store.api.AuditRow;
 import org.jspecify.annotations.Nullable;
 

@@ -16,18 +16,18 @@ import org.ferrohsm.core.governance.Governance.Kept;
 import org.ferrohsm.core.governance.GovernedUse;
 import org.ferrohsm.core.governance.SavedUse;
 import org.ferrohsm.core.mechanism.MechanismCall;
-import org.ferrohsm.core.mechanism.MechanismTable;
-import org.ferrohsm.core.object.HsmObject;
 import org.ferrohsm.core.operation.Operation;
 import org.ferrohsm.core.operation.OperationKind;
 import org.ferrohsm.core.operation.Output;
-import org.ferrohsm.core.primitive.Binding;
-import org.ferrohsm.core.primitive.Envelope;
-import org.ferrohsm.core.primitive.Hkdf;
 import org.ferrohsm.core.secret.SecretBytes;
 import org.ferrohsm.core.session.AwaitedCall;
 import org.ferrohsm.core.session.AwaitedCall.Completed;
 import org.ferrohsm.core.session.Session;
+import org.ferrohsm.crypto.mechanism.MechanismTable;
+import org.ferrohsm.crypto.object.HsmObject;
+import org.ferrohsm.crypto.primitive.Binding;
+import org.ferrohsm.crypto.primitive.Envelope;
+import org.ferrohsm.crypto.primitive.Hkdf;
 
 /**
  * Calls that wait for approval and outlive their session (PKCS#11 3.2 sections 5.21.2 and 5.21.3). Their results are stored

@@ -4,10 +4,10 @@ package org.ferrohsm.core.service;
 
 import java.util.List;
 import org.ferrohsm.core.attribute.Template;
-import org.ferrohsm.core.mechanism.KeyDeriver;
-import org.ferrohsm.core.mechanism.KeySetDeriver;
 import org.ferrohsm.core.mechanism.parameter.MechanismParameters;
-import org.ferrohsm.core.object.HsmObject;
+import org.ferrohsm.crypto.mechanism.KeyDeriver;
+import org.ferrohsm.crypto.mechanism.KeySetDeriver;
+import org.ferrohsm.crypto.object.HsmObject;
 
 /** A derivation of one key as a set of one. */
 record SingleDeriver(KeyDeriver deriver) implements KeySetDeriver {

@@ -17,8 +17,6 @@ import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.governance.Asker;
 import org.ferrohsm.core.governance.CallBytes;
 import org.ferrohsm.core.governance.policy.GovernedOperation;
-import org.ferrohsm.core.mechanism.Mechanism;
-import org.ferrohsm.core.mechanism.MechanismTable;
 import org.ferrohsm.core.policy.Policy;
 import org.ferrohsm.core.policy.Profile;
 import org.ferrohsm.core.secret.SecretBytes;
@@ -31,6 +29,8 @@ import org.ferrohsm.core.token.Role;
 import org.ferrohsm.core.token.Slots;
 import org.ferrohsm.core.token.TokenAdmin;
 import org.ferrohsm.core.token.TokenDescription;
+import org.ferrohsm.crypto.mechanism.Mechanism;
+import org.ferrohsm.crypto.mechanism.MechanismTable;
 
 /** Slot and token management (PKCS#11 3.2 section 5.5). Every method throws HsmException with the function's codes. */
 public final class SlotService {

@@ -10,11 +10,11 @@ import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.governance.InForce;
 import org.ferrohsm.core.governance.policy.GovernedOperation;
-import org.ferrohsm.core.object.HsmObject;
-import org.ferrohsm.core.object.KeyState;
 import org.ferrohsm.core.policy.StateRules;
 import org.ferrohsm.core.session.Session;
 import org.ferrohsm.core.token.KeyStates;
+import org.ferrohsm.crypto.object.HsmObject;
+import org.ferrohsm.crypto.object.KeyState;
 import org.jspecify.annotations.Nullable;
 
 /** Applies the states of keys to their uses, when a use begins and again before any result leaves. */

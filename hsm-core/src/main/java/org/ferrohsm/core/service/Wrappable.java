@@ -6,8 +6,8 @@ import org.ferrohsm.core.attribute.AttributeValue;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.fault.Fault;
-import org.ferrohsm.core.object.HsmObject;
 import org.ferrohsm.core.token.Matching;
+import org.ferrohsm.crypto.object.HsmObject;
 
 /** Which key may be wrapped by which other, by their attributes alone (PKCS#11 3.2 section 5.18.3). */
 final class Wrappable {

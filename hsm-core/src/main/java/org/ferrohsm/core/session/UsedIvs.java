@@ -9,11 +9,11 @@ import java.nio.ByteOrder;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.Function;
 import org.ferrohsm.core.ck.Cka;
-import org.ferrohsm.core.object.HsmObject;
 import org.ferrohsm.core.policy.UsedNonces;
-import org.ferrohsm.core.primitive.SipHash;
 import org.ferrohsm.core.secret.SecretBytes;
 import org.ferrohsm.core.token.Transactions;
+import org.ferrohsm.crypto.object.HsmObject;
+import org.ferrohsm.crypto.primitive.SipHash;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -11,7 +11,7 @@ import java.util.Base64;
 import java.util.HexFormat;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.ferrohsm.core.primitive.HostJce;
+import org.ferrohsm.crypto.primitive.HostJce;
 
 /**
  * A public key that signs notes.

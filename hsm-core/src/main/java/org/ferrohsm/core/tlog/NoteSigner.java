@@ -8,8 +8,8 @@ import java.security.KeyPair;
 import java.security.PrivateKey;
 import java.security.Signature;
 import java.security.spec.PKCS8EncodedKeySpec;
-import org.ferrohsm.core.engine.Engines;
 import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.crypto.engine.Engines;
 
 /** A private key that signs checkpoints, with its public key. */
 public final class NoteSigner {

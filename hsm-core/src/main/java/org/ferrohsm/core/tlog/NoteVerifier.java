@@ -7,7 +7,7 @@ import java.security.GeneralSecurityException;
 import java.security.Signature;
 import java.security.spec.X509EncodedKeySpec;
 import java.util.Arrays;
-import org.ferrohsm.core.engine.Engines;
+import org.ferrohsm.crypto.engine.Engines;
 
 /** Checks signatures of checkpoints. */
 public final class NoteVerifier {

@@ -3,7 +3,7 @@
 package org.ferrohsm.core.tlog;
 
 import java.security.MessageDigest;
-import org.ferrohsm.core.primitive.HostJce;
+import org.ferrohsm.crypto.primitive.HostJce;
 
 /** The hashes of a Merkle tree (RFC 6962 section 2.1): 0x00 before a leaf's content, 0x01 before two children's hashes. */
 public final class TreeHash {

@@ -9,10 +9,10 @@ import java.util.UUID;
 import java.util.function.LongFunction;
 import org.ferrohsm.core.attribute.AttributeValue;
 import org.ferrohsm.core.ck.Cka;
-import org.ferrohsm.core.object.KeyStatus;
-import org.ferrohsm.core.object.VersionId;
-import org.ferrohsm.core.primitive.Binding;
-import org.ferrohsm.core.primitive.HmacSha256;
+import org.ferrohsm.crypto.object.KeyStatus;
+import org.ferrohsm.crypto.object.VersionId;
+import org.ferrohsm.crypto.primitive.Binding;
+import org.ferrohsm.crypto.primitive.HmacSha256;
 import org.ferrohsm.store.api.IndexColumn;
 import org.jspecify.annotations.Nullable;
 

@@ -4,7 +4,7 @@ package org.ferrohsm.core.token;
 
 import java.util.Comparator;
 import org.ferrohsm.core.fault.Fault;
-import org.ferrohsm.core.object.PolicyTags;
+import org.ferrohsm.crypto.object.PolicyTags;
 
 /**
  * Who has a PIN of a token: a role as such, or somebody by name in that role (PKCS#11 3.2 section 5.6.9, C_LoginUser).

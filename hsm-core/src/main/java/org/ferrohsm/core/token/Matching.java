@@ -5,8 +5,8 @@ package org.ferrohsm.core.token;
 import org.ferrohsm.core.attribute.AttributeValue;
 import org.ferrohsm.core.attribute.Template;
 import org.ferrohsm.core.ck.Cka;
-import org.ferrohsm.core.object.HsmObject;
 import org.ferrohsm.core.secret.SecretBytes;
+import org.ferrohsm.crypto.object.HsmObject;
 
 /** Whether an object is what a search asks for (PKCS#11 3.2 section 5.7.8: every attribute given is equal). */
 public final class Matching {

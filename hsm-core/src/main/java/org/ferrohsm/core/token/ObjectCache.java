@@ -10,7 +10,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiFunction;
-import org.ferrohsm.core.object.HsmObject;
+import org.ferrohsm.crypto.object.HsmObject;
 import org.ferrohsm.store.api.ObjectRow;
 import org.jspecify.annotations.Nullable;
 

@@ -14,8 +14,8 @@ import org.ferrohsm.core.audit.AuditEvent;
 import org.ferrohsm.core.audit.AuditLog;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.fault.Fault;
-import org.ferrohsm.core.object.HsmObject;
 import org.ferrohsm.core.quota.Quota;
+import org.ferrohsm.crypto.object.HsmObject;
 import org.ferrohsm.store.api.ObjectRow;
 import org.ferrohsm.store.api.StoreWriter;
 

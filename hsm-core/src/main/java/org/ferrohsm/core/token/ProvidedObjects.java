@@ -10,10 +10,10 @@ import org.ferrohsm.core.attribute.AttributeValue;
 import org.ferrohsm.core.attribute.Template;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Cko;
-import org.ferrohsm.core.mechanism.MechanismTable;
-import org.ferrohsm.core.object.BuiltIns;
-import org.ferrohsm.core.object.HsmObject;
 import org.ferrohsm.core.policy.Policy;
+import org.ferrohsm.crypto.mechanism.MechanismTable;
+import org.ferrohsm.crypto.object.BuiltIns;
+import org.ferrohsm.crypto.object.HsmObject;
 
 /** Objects that each token has without storing them: what it is, and one for each mechanism that it serves. */
 final class ProvidedObjects {

@@ -5,7 +5,7 @@ package org.ferrohsm.core.token;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
-import org.ferrohsm.core.object.HsmObject;
+import org.ferrohsm.crypto.object.HsmObject;
 import org.ferrohsm.store.api.IndexColumn;
 import org.ferrohsm.store.api.ObjectRow;
 

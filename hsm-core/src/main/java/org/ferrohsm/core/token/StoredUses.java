@@ -7,9 +7,9 @@ import org.ferrohsm.core.attribute.AttributeSet;
 import org.ferrohsm.core.attribute.AttributeValue;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Cko;
-import org.ferrohsm.core.object.HsmObject;
-import org.ferrohsm.core.object.KeyPurpose;
 import org.ferrohsm.core.policy.FirstUses;
+import org.ferrohsm.crypto.object.HsmObject;
+import org.ferrohsm.crypto.object.KeyPurpose;
 
 /** First uses as all processes know them: in the store, before anything is done with the key. */
 final class StoredUses implements FirstUses {

@@ -17,12 +17,12 @@ import org.ferrohsm.core.audit.Actor;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
-import org.ferrohsm.core.mechanism.MechanismTable;
-import org.ferrohsm.core.object.HsmObject;
 import org.ferrohsm.core.policy.Policy;
 import org.ferrohsm.core.policy.Profile;
 import org.ferrohsm.core.seal.RootKey;
 import org.ferrohsm.core.secret.SecretBytes;
+import org.ferrohsm.crypto.mechanism.MechanismTable;
+import org.ferrohsm.crypto.object.HsmObject;
 import org.jspecify.annotations.Nullable;
 
 /**

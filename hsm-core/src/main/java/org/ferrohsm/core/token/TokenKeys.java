@@ -5,11 +5,11 @@ package org.ferrohsm.core.token;
 import java.util.Optional;
 import java.util.UUID;
 import org.ferrohsm.core.fault.Fault;
-import org.ferrohsm.core.primitive.Binding;
-import org.ferrohsm.core.primitive.Hkdf;
 import org.ferrohsm.core.seal.RootKey;
 import org.ferrohsm.core.seal.RootLabel;
 import org.ferrohsm.core.secret.SecretBytes;
+import org.ferrohsm.crypto.primitive.Binding;
+import org.ferrohsm.crypto.primitive.Hkdf;
 
 /**
  * The keys that open a token's objects: those that the store's root key gives, and after a login the token key.

@@ -22,11 +22,11 @@ import org.ferrohsm.core.audit.AuditOrigin;
 import org.ferrohsm.core.audit.AuditRecord;
 import org.ferrohsm.core.audit.AuditSettings;
 import org.ferrohsm.core.audit.Checkpoints;
-import org.ferrohsm.core.engine.Engines;
 import org.ferrohsm.core.secret.SecretBytes;
 import org.ferrohsm.core.tlog.Checkpoint;
 import org.ferrohsm.core.tlog.NoteException;
 import org.ferrohsm.core.tlog.SignedNote;
+import org.ferrohsm.crypto.engine.Engines;
 import org.ferrohsm.store.Stores;
 import org.ferrohsm.store.api.TokenStore;
 

@@ -14,7 +14,6 @@ import java.util.Base64;
 import java.util.List;
 import org.ferrohsm.core.audit.Actor;
 import org.ferrohsm.core.audit.Pruning;
-import org.ferrohsm.core.engine.Engines;
 import org.ferrohsm.core.tlog.Checkpoint;
 import org.ferrohsm.core.tlog.ConsistencyCheck;
 import org.ferrohsm.core.tlog.NoteAlgorithm;
@@ -24,6 +23,7 @@ import org.ferrohsm.core.tlog.NoteSigner;
 import org.ferrohsm.core.tlog.NoteVerifier;
 import org.ferrohsm.core.tlog.SignedNote;
 import org.ferrohsm.core.tlog.TreeHash;
+import org.ferrohsm.crypto.engine.Engines;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

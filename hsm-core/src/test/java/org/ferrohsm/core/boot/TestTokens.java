@@ -6,10 +6,10 @@ import java.nio.charset.StandardCharsets;
 import org.ferrohsm.core.ck.Ckf;
 import org.ferrohsm.core.ck.Cku;
 import org.ferrohsm.core.policy.Profile;
-import org.ferrohsm.core.primitive.PinCost;
 import org.ferrohsm.core.secret.SecretBytes;
 import org.ferrohsm.core.session.Application;
 import org.ferrohsm.core.session.Session;
+import org.ferrohsm.crypto.primitive.PinCost;
 
 /** Tokens for the tests of all modules. */
 public final class TestTokens {

@@ -10,7 +10,7 @@ import java.io.IOException;
 import java.security.MessageDigest;
 import java.util.HexFormat;
 import java.util.Optional;
-import org.ferrohsm.core.engine.Engines;
+import org.ferrohsm.crypto.engine.Engines;
 import org.junit.jupiter.api.Test;
 
 class FileMatchTest {

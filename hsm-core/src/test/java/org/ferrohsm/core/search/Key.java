@@ -9,8 +9,8 @@ import org.ferrohsm.core.attribute.AttributeSet;
 import org.ferrohsm.core.attribute.AttributeValue;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Cko;
-import org.ferrohsm.core.object.HsmObject;
-import org.ferrohsm.core.object.KeyPurpose;
+import org.ferrohsm.crypto.object.HsmObject;
+import org.ferrohsm.crypto.object.KeyPurpose;
 import org.jspecify.annotations.Nullable;
 
 /** A key in the token. The test looks at its value, which the program does not see. */

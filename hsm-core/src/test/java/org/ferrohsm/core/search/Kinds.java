@@ -7,12 +7,12 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import org.ferrohsm.core.engine.Engines;
-import org.ferrohsm.core.mechanism.Gives;
-import org.ferrohsm.core.mechanism.Mechanism;
-import org.ferrohsm.core.mechanism.MechanismTable;
-import org.ferrohsm.core.mechanism.family.Families;
 import org.ferrohsm.core.policy.Policy;
+import org.ferrohsm.crypto.engine.Engines;
+import org.ferrohsm.crypto.mechanism.Gives;
+import org.ferrohsm.crypto.mechanism.Mechanism;
+import org.ferrohsm.crypto.mechanism.MechanismTable;
+import org.ferrohsm.crypto.mechanism.family.Families;
 
 /**
  * What a search leaves out. Mechanisms that do the same with a key, take the same parameters and give the same by their rows are of one

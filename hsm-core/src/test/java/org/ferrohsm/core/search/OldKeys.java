@@ -8,8 +8,8 @@ import java.util.UUID;
 import org.ferrohsm.core.attribute.AttributeSet;
 import org.ferrohsm.core.attribute.AttributeValue;
 import org.ferrohsm.core.ck.Cka;
-import org.ferrohsm.core.object.HsmObject;
-import org.ferrohsm.core.object.KeyPurpose;
+import org.ferrohsm.crypto.object.HsmObject;
+import org.ferrohsm.crypto.object.KeyPurpose;
 
 /** Keys as the first release left them: without a purpose, and with uses that no key can have any more. */
 final class OldKeys {

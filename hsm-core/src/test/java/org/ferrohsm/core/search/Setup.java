@@ -19,11 +19,11 @@ import org.ferrohsm.core.ck.Ckm;
 import org.ferrohsm.core.ck.Ckp;
 import org.ferrohsm.core.mechanism.MechanismCall;
 import org.ferrohsm.core.mechanism.parameter.MessageParameters;
-import org.ferrohsm.core.object.KeyPurpose;
 import org.ferrohsm.core.operation.Output;
 import org.ferrohsm.core.policy.Rule;
 import org.ferrohsm.core.search.Fact.Form;
 import org.ferrohsm.core.service.KeyPairHandles;
+import org.ferrohsm.crypto.object.KeyPurpose;
 
 /** What is there when the program begins: keys that others have made, keys that arrive wrapped, and keys of its own. */
 final class Setup {

@@ -14,8 +14,8 @@ import org.ferrohsm.core.ck.Ckm;
 import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.mechanism.MechanismCall;
-import org.ferrohsm.core.object.KeyPurpose;
 import org.ferrohsm.core.operation.Output;
+import org.ferrohsm.crypto.object.KeyPurpose;
 import org.junit.jupiter.api.Test;
 
 /** A key that leaves wrapped comes back as what it was, with what binds it, or does not leave. */

@@ -16,8 +16,8 @@ import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.governance.approval.RequestState;
 import org.ferrohsm.core.mechanism.MechanismCall;
 import org.ferrohsm.core.mechanism.parameter.OtherKeyParameters;
-import org.ferrohsm.core.object.PolicyTags;
 import org.ferrohsm.core.session.Session;
+import org.ferrohsm.crypto.object.PolicyTags;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

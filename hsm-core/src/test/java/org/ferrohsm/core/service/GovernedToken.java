@@ -18,9 +18,9 @@ import org.ferrohsm.core.governance.Voter;
 import org.ferrohsm.core.governance.approval.Dossier;
 import org.ferrohsm.core.governance.approval.Verdict;
 import org.ferrohsm.core.mechanism.MechanismCall;
-import org.ferrohsm.core.object.PolicyTags;
 import org.ferrohsm.core.operation.Output;
 import org.ferrohsm.core.session.Session;
+import org.ferrohsm.crypto.object.PolicyTags;
 
 /** A token whose keys tagged "release" sign with the approval of two of three, and what happens at it. */
 final class GovernedToken implements AutoCloseable {

@@ -18,9 +18,9 @@ import org.ferrohsm.core.governance.policy.GovernedOperation;
 import org.ferrohsm.core.lifecycle.Jobs;
 import org.ferrohsm.core.mechanism.MechanismCall;
 import org.ferrohsm.core.mechanism.parameter.RawParameters;
-import org.ferrohsm.core.object.KeyState;
 import org.ferrohsm.core.operation.Output;
 import org.ferrohsm.core.session.Session;
+import org.ferrohsm.crypto.object.KeyState;
 
 /** A user who manages and uses keys in one session. */
 record KeyUser(HsmFixture fixture, Session session) {

@@ -12,9 +12,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.ferrohsm.core.audit.NoteScanner;
-import org.ferrohsm.core.engine.Engines;
 import org.ferrohsm.core.fault.Corpus;
 import org.ferrohsm.core.text.TextLines;
+import org.ferrohsm.crypto.engine.Engines;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 

@@ -8,8 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.ferrohsm.core.engine.EngineSource;
-import org.ferrohsm.core.engine.Engines;
+import org.ferrohsm.crypto.engine.EngineSource;
+import org.ferrohsm.crypto.engine.Engines;
 import org.junit.jupiter.api.Test;
 
 /** Notes, keys and checkpoints against the examples of their specifications, and what has to be refused. */

@@ -15,10 +15,10 @@ import java.util.HexFormat;
 import java.util.List;
 import org.ferrohsm.core.ChildJvm;
 import org.ferrohsm.core.fault.HsmException;
-import org.ferrohsm.core.primitive.PinCost;
 import org.ferrohsm.core.seal.PinKdf;
 import org.ferrohsm.core.seal.RootLabel;
 import org.ferrohsm.core.secret.SecretBytes;
+import org.ferrohsm.crypto.primitive.PinCost;
 
 /** Another process on the sealed store of a folder, which obeys a line at a time. */
 final class GuessingChild implements AutoCloseable {

@@ -11,7 +11,7 @@ import java.util.UUID;
 import org.ferrohsm.core.attribute.AttributeSet;
 import org.ferrohsm.core.attribute.SecretAttributes;
 import org.ferrohsm.core.ck.Cka;
-import org.ferrohsm.core.object.HsmObject;
+import org.ferrohsm.crypto.object.HsmObject;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

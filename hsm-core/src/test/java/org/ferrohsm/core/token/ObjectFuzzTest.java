@@ -13,7 +13,7 @@ import java.util.UUID;
 import org.ferrohsm.core.fault.Corpus;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
-import org.ferrohsm.core.object.HsmObject;
+import org.ferrohsm.crypto.object.HsmObject;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 

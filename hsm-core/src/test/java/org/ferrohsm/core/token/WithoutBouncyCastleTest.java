@@ -17,8 +17,8 @@ import java.util.function.Function;
 import org.ferrohsm.core.attribute.AttributeSet;
 import org.ferrohsm.core.attribute.SecretAttributes;
 import org.ferrohsm.core.ck.Cka;
-import org.ferrohsm.core.object.HsmObject;
 import org.ferrohsm.core.seal.RootLabel;
+import org.ferrohsm.crypto.object.HsmObject;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

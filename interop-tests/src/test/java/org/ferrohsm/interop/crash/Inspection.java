@@ -32,7 +32,7 @@ import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
-import org.ferrohsm.core.object.KeyState;
+import org.ferrohsm.crypto.object.KeyState;
 import org.ferrohsm.embedded.LocalCryptoki;
 
 /** Opens a store afresh, verifies it, and describes what it holds. */

@@ -12,7 +12,7 @@ import org.ferrohsm.bridge.platform.LibC;
 import org.ferrohsm.bridge.platform.ThreadClocks;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
-import org.ferrohsm.core.quota.RunningCall;
+import org.ferrohsm.crypto.engine.RunningCall;
 import org.ferrohsm.wire.Call;
 import org.jspecify.annotations.Nullable;
 

@@ -13,7 +13,7 @@ import java.util.function.LongSupplier;
 import org.ferrohsm.core.boot.DaemonSettings;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.quota.Quota;
-import org.ferrohsm.core.quota.RunningCall;
+import org.ferrohsm.crypto.engine.RunningCall;
 import org.ferrohsm.wire.Call;
 import org.jspecify.annotations.Nullable;
 

@@ -25,8 +25,8 @@ import org.ferrohsm.core.boot.HsmConfig;
 import org.ferrohsm.core.boot.HsmHost;
 import org.ferrohsm.core.boot.HsmRuntime;
 import org.ferrohsm.core.boot.SealMonitor;
-import org.ferrohsm.core.engine.Preload;
 import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.crypto.engine.Preload;
 import org.jspecify.annotations.Nullable;
 
 /** {@code ferrohsm daemon}: holds a store open and serves it over a Unix socket until SIGTERM or SIGINT. */

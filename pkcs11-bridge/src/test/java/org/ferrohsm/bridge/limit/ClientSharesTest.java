@@ -9,7 +9,7 @@ import java.util.UUID;
 import org.ferrohsm.core.boot.DaemonSettings;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.quota.Quota;
-import org.ferrohsm.core.quota.RunningCall;
+import org.ferrohsm.crypto.engine.RunningCall;
 import org.ferrohsm.wire.Call;
 import org.junit.jupiter.api.Test;
 

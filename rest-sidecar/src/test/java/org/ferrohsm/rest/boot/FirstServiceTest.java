@@ -24,7 +24,7 @@ import org.ferrohsm.core.admin.IssuerOperations.JwtRequest;
 import org.ferrohsm.core.admin.local.LocalAdministration;
 import org.ferrohsm.core.boot.HsmConfig;
 import org.ferrohsm.core.boot.HsmRuntime;
-import org.ferrohsm.core.engine.WebSignature;
+import org.ferrohsm.crypto.engine.WebSignature;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

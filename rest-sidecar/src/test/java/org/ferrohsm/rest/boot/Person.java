@@ -10,13 +10,13 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import org.ferrohsm.core.admin.GovernanceOperations.Enrollment;
-import org.ferrohsm.core.engine.Engines;
-import org.ferrohsm.core.engine.WebSignature;
 import org.ferrohsm.core.governance.approval.Digests;
 import org.ferrohsm.core.governance.approval.Verdict;
 import org.ferrohsm.core.governance.approval.Vote;
 import org.ferrohsm.core.governance.people.Passkey;
 import org.ferrohsm.core.text.Jwk;
+import org.ferrohsm.crypto.engine.Engines;
+import org.ferrohsm.crypto.engine.WebSignature;
 import org.ferrohsm.rest.http.Sha256;
 
 /** An approver with a key file and a passkey, who votes over HTTP. */

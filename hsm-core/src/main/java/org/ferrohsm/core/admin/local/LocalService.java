@@ -13,12 +13,12 @@ import org.ferrohsm.core.admin.ServiceOperations;
 import org.ferrohsm.core.audit.AuditAction;
 import org.ferrohsm.core.audit.AuditEvent;
 import org.ferrohsm.core.audit.AuditLog;
-import org.ferrohsm.core.engine.EngineChecks;
-import org.ferrohsm.core.engine.WebSignature;
 import org.ferrohsm.core.governance.InForce;
 import org.ferrohsm.core.keyring.KeyRings;
 import org.ferrohsm.core.text.Trace;
 import org.ferrohsm.core.token.Transactions;
+import org.ferrohsm.crypto.engine.EngineChecks;
+import org.ferrohsm.crypto.engine.WebSignature;
 
 /** The calls of the HTTP service in this process. */
 record LocalService(LocalAdministration hsm) implements ServiceOperations {

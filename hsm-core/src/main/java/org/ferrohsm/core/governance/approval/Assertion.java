@@ -12,11 +12,11 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import org.ferrohsm.core.engine.Engines;
-import org.ferrohsm.core.engine.WebSignature;
 import org.ferrohsm.core.governance.people.Passkey;
-import org.ferrohsm.core.primitive.HostJce;
 import org.ferrohsm.core.text.Jwk;
+import org.ferrohsm.crypto.engine.Engines;
+import org.ferrohsm.crypto.engine.WebSignature;
+import org.ferrohsm.crypto.primitive.HostJce;
 
 /** What a passkey signs when it votes, and the checks of WebAuthn level 3, section 7.2. */
 public record Assertion(byte[] authenticatorData, byte[] clientData) {

@@ -14,12 +14,12 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.ferrohsm.core.engine.Engines;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.governance.people.Approver;
 import org.ferrohsm.core.governance.people.Passkey;
 import org.ferrohsm.core.governance.people.People;
 import org.ferrohsm.core.governance.policy.Quorum;
+import org.ferrohsm.crypto.engine.Engines;
 
 /** Whose votes count, and whether they are enough. */
 public final class Ballot {

@@ -4,7 +4,7 @@ package org.ferrohsm.core.governance.approval;
 
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import org.ferrohsm.core.primitive.HostJce;
+import org.ferrohsm.crypto.primitive.HostJce;
 
 /** SHA-256 with a domain separator, so that digests of different things cannot be confused. */
 public final class Digests {

@@ -12,11 +12,11 @@ import java.util.Base64;
 import java.util.HexFormat;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.ferrohsm.core.engine.Engines;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
-import org.ferrohsm.core.primitive.EncryptedPkcs8;
 import org.ferrohsm.core.secret.SecretBytes;
+import org.ferrohsm.crypto.engine.Engines;
+import org.ferrohsm.crypto.primitive.EncryptedPkcs8;
 
 /** An approver's Ed25519 key pair as it is used: from a file of its own that only its passphrase opens. */
 public final class ApproverKey {

@@ -9,8 +9,8 @@ import java.util.regex.Pattern;
 import org.ferrohsm.core.audit.RecordFields;
 import org.ferrohsm.core.audit.cbor.CborException;
 import org.ferrohsm.core.audit.cbor.CborWriter;
-import org.ferrohsm.core.engine.WebSignature;
-import org.ferrohsm.core.primitive.HostJce;
+import org.ferrohsm.crypto.engine.WebSignature;
+import org.ferrohsm.crypto.primitive.HostJce;
 
 /**
  * An approver's WebAuthn credential. Its encoding takes the place of an Ed25519 key in the list of approvers and in votes.

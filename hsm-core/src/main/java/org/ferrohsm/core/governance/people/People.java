@@ -18,7 +18,7 @@ import org.ferrohsm.core.audit.cbor.CborValue;
 import org.ferrohsm.core.audit.cbor.CborWriter;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.governance.policy.Quorum;
-import org.ferrohsm.core.object.PolicyTags;
+import org.ferrohsm.crypto.object.PolicyTags;
 
 /** The approvers of a token. Immutable. */
 public final class People {

@@ -12,8 +12,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BinaryOperator;
 import org.ferrohsm.core.attribute.AttributeSet;
-import org.ferrohsm.core.object.KeyState;
-import org.ferrohsm.core.object.KeyStatus;
+import org.ferrohsm.crypto.object.KeyState;
+import org.ferrohsm.crypto.object.KeyStatus;
 
 /**
  * How long keys stay in each state.

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.ferrohsm.core.attribute.AttributeSet;
-import org.ferrohsm.core.object.PolicyTags;
+import org.ferrohsm.crypto.object.PolicyTags;
 import org.jspecify.annotations.Nullable;
 
 /**

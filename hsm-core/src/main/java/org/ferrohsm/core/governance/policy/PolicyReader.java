@@ -20,7 +20,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Supplier;
-import org.ferrohsm.core.object.PolicyTags;
+import org.ferrohsm.crypto.object.PolicyTags;
 import org.jspecify.annotations.Nullable;
 
 /** Reads a policy document. What is not in docs/spec/policy.md is refused with its line. */

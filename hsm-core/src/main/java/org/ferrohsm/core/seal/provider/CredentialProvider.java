@@ -7,13 +7,13 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import org.ferrohsm.core.fault.Fault;
-import org.ferrohsm.core.primitive.Binding;
-import org.ferrohsm.core.primitive.Envelope;
-import org.ferrohsm.core.primitive.Hkdf;
 import org.ferrohsm.core.seal.SealKey;
 import org.ferrohsm.core.seal.SealProvider;
 import org.ferrohsm.core.secret.SecretBytes;
 import org.ferrohsm.core.text.SmallText;
+import org.ferrohsm.crypto.primitive.Binding;
+import org.ferrohsm.crypto.primitive.Envelope;
+import org.ferrohsm.crypto.primitive.Hkdf;
 
 /** Wraps the seal key under random bytes that systemd hands to the service (systemd.exec(5), "Credentials"). */
 final class CredentialProvider implements SealProvider {

@@ -10,11 +10,11 @@ import java.time.Clock;
 import java.util.Base64;
 import java.util.Map;
 import java.util.zip.CRC32C;
-import org.ferrohsm.core.engine.Engines;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.remote.FlatJson;
 import org.ferrohsm.core.seal.SealProvider;
 import org.ferrohsm.core.secret.SecretBytes;
+import org.ferrohsm.crypto.engine.Engines;
 
 /** A symmetric key in Google Cloud KMS. */
 final class GcpProvider implements SealProvider {

@@ -10,7 +10,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.ferrohsm.core.admin.SealOperations;
-import org.ferrohsm.core.engine.Engines;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.remote.HttpSender;
@@ -22,6 +21,7 @@ import org.ferrohsm.core.seal.SealType;
 import org.ferrohsm.core.seal.SecretLines;
 import org.ferrohsm.core.seal.slip39.Share;
 import org.ferrohsm.core.secret.SecretBytes;
+import org.ferrohsm.crypto.engine.Engines;
 
 /** Finds the provider of a seal in this machine's configuration. For many threads. */
 public final class SealProviders {

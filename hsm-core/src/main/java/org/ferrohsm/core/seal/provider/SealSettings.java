@@ -5,7 +5,7 @@ package org.ferrohsm.core.seal.provider;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.function.Supplier;
-import org.ferrohsm.core.primitive.PinCost;
+import org.ferrohsm.crypto.primitive.PinCost;
 
 /**
  * What the configuration says about seals.

@@ -8,11 +8,11 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import org.ferrohsm.core.admin.SealOperations;
-import org.ferrohsm.core.primitive.HmacSha256;
 import org.ferrohsm.core.seal.SealFields;
 import org.ferrohsm.core.seal.SealSlot;
 import org.ferrohsm.core.seal.SealType;
 import org.ferrohsm.core.seal.slip39.Share;
+import org.ferrohsm.crypto.primitive.HmacSha256;
 
 /** What a seal stores about its shares, so that a wrong one is refused as soon as it is entered. */
 public record ShareDigests(int threshold, List<byte[]> digests) {

@@ -4,9 +4,9 @@ package org.ferrohsm.core.seal.slip39;
 
 import java.util.Arrays;
 import org.ferrohsm.core.fault.Fault;
-import org.ferrohsm.core.primitive.Binding;
-import org.ferrohsm.core.primitive.HmacSha256;
 import org.ferrohsm.core.secret.SecretBytes;
+import org.ferrohsm.crypto.primitive.Binding;
+import org.ferrohsm.crypto.primitive.HmacSha256;
 
 /**
  * One share.

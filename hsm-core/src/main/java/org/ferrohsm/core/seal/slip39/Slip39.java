@@ -14,9 +14,9 @@ import org.bouncycastle.crypto.digests.SHA256Digest;
 import org.bouncycastle.crypto.generators.PKCS5S2ParametersGenerator;
 import org.bouncycastle.crypto.params.KeyParameter;
 import org.ferrohsm.core.fault.Fault;
-import org.ferrohsm.core.primitive.HmacSha256;
 import org.ferrohsm.core.seal.SecretLines;
 import org.ferrohsm.core.secret.SecretBytes;
+import org.ferrohsm.crypto.primitive.HmacSha256;
 
 /** Makes the shares of a random secret, and recovers the secret. */
 public final class Slip39 {

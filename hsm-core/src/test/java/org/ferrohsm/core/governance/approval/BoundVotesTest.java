@@ -16,13 +16,13 @@ import java.util.UUID;
 import java.util.function.Function;
 import org.ferrohsm.core.audit.cbor.CborException;
 import org.ferrohsm.core.audit.cbor.FieldChange;
-import org.ferrohsm.core.engine.Engines;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.governance.Voter;
 import org.ferrohsm.core.governance.people.Approver;
 import org.ferrohsm.core.governance.people.People;
 import org.ferrohsm.core.governance.policy.GovernedOperation;
 import org.ferrohsm.core.governance.policy.Quorum;
+import org.ferrohsm.crypto.engine.Engines;
 import org.junit.jupiter.api.Test;
 
 /** Whatever is changed in a request, in a vote or in an approver, even with every key of the store, the votes do not let it through. */

@@ -17,12 +17,12 @@ import java.util.List;
 import org.ferrohsm.core.fault.Corpus;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
-import org.ferrohsm.core.primitive.HmacSha256;
 import org.ferrohsm.core.remote.FlatJson;
 import org.ferrohsm.core.seal.RootEntry;
 import org.ferrohsm.core.seal.RootKey;
 import org.ferrohsm.core.seal.slip39.Share;
 import org.ferrohsm.core.secret.SecretBytes;
+import org.ferrohsm.crypto.primitive.HmacSha256;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 

@@ -1,0 +1,31 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.crypto.object;
+
+import java.util.Set;
+import org.ferrohsm.core.attribute.AttributeValue;
+import org.ferrohsm.core.attribute.Template;
+import org.ferrohsm.core.ck.Cko;
+
+/**
+ * What the rules of a token say of keys whose template is silent.
+ *
+ * @param oneRole whether a key has one role alone
+ * @param onePurpose whether a sensitive secret key has one purpose alone
+ * @param hiddenWrap whether sensitive keys alone wrap sensitive ones
+ * @param hiddenUnwrapped whether an unwrapped key is sensitive
+ */
+public record Defaults(boolean oneRole, boolean onePurpose, boolean hiddenWrap, boolean hiddenUnwrapped) {
+    /**
+     * CKA_SENSITIVE of a secret key: false, as PKCS#11 3.2 section 4.10 has it, but for keys that could not be made or could not do
+     * what they are for otherwise.
+     */
+    AttributeValue sensitive(ObjectSchema schema, Origin origin, Template template) {
+        if (schema.objectClass() != Cko.CKO_SECRET_KEY) {
+            return AttributeValue.of(true);
+        }
+        boolean wraps = hiddenWrap && KeyRole.asked(template).equals(Set.of(KeyRole.TRANSPORT));
+        boolean unwrapped = hiddenUnwrapped && origin == Origin.UNWRAP;
+        return AttributeValue.of(wraps || unwrapped || template.contains(PolicyTags.ATTRIBUTE));
+    }
+}
