@@ -25,6 +25,7 @@
     <module>hsm-client</module>
     <module>token-store</module>
     <module>hsm-crypto</module>
+    <module>hsm-audit</module>
     <module>hsm-core</module>
     <module>hsm-embedded</module>
     <module>ferrohsm-embedded</module>
@@ -126,6 +127,18 @@
       <dependency>
         <groupId>org.ferrohsm</groupId>
         <artifactId>hsm-crypto</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+        <scope>test</scope>
+      </dependency>
+      <dependency>
+        <groupId>org.ferrohsm</groupId>
+        <artifactId>hsm-audit</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.ferrohsm</groupId>
+        <artifactId>hsm-audit</artifactId>
         <version>${project.version}</version>
         <type>test-jar</type>
         <scope>test</scope>

@@ -32,6 +32,11 @@
       </dependency>
       <dependency>
         <groupId>org.ferrohsm</groupId>
+        <artifactId>hsm-audit</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.ferrohsm</groupId>
         <artifactId>hsm-crypto</artifactId>
         <version>${project.version}</version>
       </dependency>

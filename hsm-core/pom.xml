@@ -28,6 +28,10 @@
     </dependency>
     <dependency>
       <groupId>org.ferrohsm</groupId>
+      <artifactId>hsm-audit</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.ferrohsm</groupId>
       <artifactId>token-store</artifactId>
     </dependency>
     <dependency>
@@ -82,6 +86,11 @@
         </property>
       </activation>
       <dependencies>
+        <dependency>
+          <groupId>org.ferrohsm</groupId>
+          <artifactId>hsm-audit</artifactId>
+          <type>test-jar</type>
+        </dependency>
         <dependency>
           <groupId>org.ferrohsm</groupId>
           <artifactId>hsm-values</artifactId>

@@ -23,15 +23,15 @@ mechanism  pkcs11-bridge/src/test/fuzz/mechanism org.ferrohsm.wire.codec.Mechani
 softhsm    admin-cli/src/test/fuzz/softhsm       org.ferrohsm.cli.softhsm.SoftHsmFuzzTest
 nss        admin-cli/src/test/fuzz/nss           org.ferrohsm.cli.nss.NssFuzzTest
 object     hsm-core/src/test/fuzz/object         org.ferrohsm.core.token.ObjectFuzzTest
-record     hsm-core/src/test/fuzz/record         org.ferrohsm.core.audit.RecordFuzzTest
+record     hsm-audit/src/test/fuzz/record        org.ferrohsm.audit.record.RecordFuzzTest
 config     hsm-core/src/test/fuzz/config         org.ferrohsm.core.boot.ConfigFuzzTest
 seals      hsm-core/src/test/fuzz/seals          org.ferrohsm.core.seal.provider.SealsFuzzTest
-note       hsm-core/src/test/fuzz/note           org.ferrohsm.core.tlog.NoteFuzzTest
+note       hsm-audit/src/test/fuzz/note          org.ferrohsm.audit.tlog.NoteFuzzTest
 policy     hsm-core/src/test/fuzz/policy         org.ferrohsm.core.governance.policy.PolicyFuzzTest
 approval   hsm-core/src/test/fuzz/approval       org.ferrohsm.core.governance.approval.ApprovalFuzzTest
 jwt        hsm-core/src/test/fuzz/jwt            org.ferrohsm.core.issuer.JwtFuzzTest
 '
-classes="pkcs11-bridge/target/test-classes:pkcs11-bridge/target/classes:hsm-values/target/test-classes:hsm-core/target/test-classes:$(
+classes="pkcs11-bridge/target/test-classes:pkcs11-bridge/target/classes:hsm-values/target/test-classes:hsm-audit/target/test-classes:hsm-core/target/test-classes:$(
     cat pkcs11-bridge/target/fuzz-classpath 2>/dev/null):admin-cli/target/test-classes:admin-cli/target/classes"
 
 # $1 target, $2 its class or -, then libFuzzer's words

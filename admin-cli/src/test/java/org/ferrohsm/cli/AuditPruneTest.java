@@ -11,9 +11,9 @@ import java.nio.file.Files;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import org.ferrohsm.audit.verify.Damage;
 import org.ferrohsm.cli.Operator.Outcome;
 import org.ferrohsm.cli.output.ExitCode;
-import org.ferrohsm.core.audit.Damage;
 import org.junit.jupiter.api.Test;
 
 class AuditPruneTest extends CliTest {

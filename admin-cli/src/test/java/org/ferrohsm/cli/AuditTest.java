@@ -17,9 +17,9 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
+import org.ferrohsm.audit.verify.Damage;
 import org.ferrohsm.cli.Operator.Outcome;
 import org.ferrohsm.cli.output.ExitCode;
-import org.ferrohsm.core.audit.Damage;
 import org.junit.jupiter.api.Test;
 
 class AuditTest extends CliTest {

@@ -11,11 +11,11 @@ import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import org.ferrohsm.audit.verify.Damage;
 import org.ferrohsm.cli.command.FerroHsm;
 import org.ferrohsm.cli.command.Invocation;
 import org.ferrohsm.cli.input.ConsoleTerminal;
 import org.ferrohsm.cli.output.ExitCode;
-import org.ferrohsm.core.audit.Damage;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 

@@ -10,17 +10,17 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.atomic.LongAdder;
-import org.ferrohsm.core.audit.AuditAction;
-import org.ferrohsm.core.audit.AuditEvent;
-import org.ferrohsm.core.audit.LeaseKey;
-import org.ferrohsm.core.audit.LeaseTerms;
-import org.ferrohsm.core.audit.UsageLeases;
-import org.ferrohsm.core.audit.VerifyReport;
+import org.ferrohsm.audit.log.LeaseKey;
+import org.ferrohsm.audit.log.LeaseTerms;
+import org.ferrohsm.audit.log.UsageLeases;
+import org.ferrohsm.audit.record.AuditAction;
+import org.ferrohsm.audit.record.AuditEvent;
+import org.ferrohsm.audit.verify.AuditEvidence;
+import org.ferrohsm.audit.verify.VerifyReport;
 import org.ferrohsm.core.boot.HsmAudit;
 import org.ferrohsm.core.ck.Ckm;
 import org.ferrohsm.core.mechanism.MechanismCall;
 import org.ferrohsm.core.operation.Output;
-import org.ferrohsm.core.service.AuditEvidence;
 import org.ferrohsm.core.session.Session;
 
 /** What the audit log costs, on SQLite: a lease, a durable record for each use, and verification. Prints a line for each. */

@@ -48,6 +48,7 @@ class ArchitectureTest {
             .importPackages(
                     "org.ferrohsm.store",
                     "org.ferrohsm.core",
+                    "org.ferrohsm.audit",
                     "org.ferrohsm.crypto",
                     "org.ferrohsm.wire",
                     "org.ferrohsm.client",
@@ -290,7 +291,7 @@ class ArchitectureTest {
                         "org.ferrohsm.cli.nss..",
                         "org.ferrohsm.cli.pkcs11..",
                         "org.ferrohsm.cli.pki..",
-                        "org.ferrohsm.core.audit.."))))
+                        "org.ferrohsm.audit.."))))
                 // Objects are encoded for sealing, and what is extractable is shown and digested on request.
                 .and()
                 .doNotHaveFullyQualifiedName("org.ferrohsm.core.token.ObjectCodec")

@@ -30,7 +30,7 @@ import javax.security.auth.callback.CallbackHandler;
 import javax.security.auth.callback.PasswordCallback;
 import javax.security.auth.login.FailedLoginException;
 import javax.security.auth.login.LoginException;
-import org.ferrohsm.core.audit.AuditAction;
+import org.ferrohsm.audit.record.AuditAction;
 import org.ferrohsm.jca.spec.FerroKeySpec;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

@@ -5,14 +5,14 @@ package org.ferrohsm.cli.command;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.ferrohsm.audit.log.Pruning;
+import org.ferrohsm.audit.verify.AuditEvidence;
+import org.ferrohsm.audit.verify.VerifyReport;
 import org.ferrohsm.cli.output.CliException;
 import org.ferrohsm.cli.output.ExitCode;
 import org.ferrohsm.core.admin.AuditOperations;
-import org.ferrohsm.core.audit.Pruning;
-import org.ferrohsm.core.audit.VerifyReport;
 import org.ferrohsm.core.boot.PagedLog;
 import org.ferrohsm.core.maintenance.AuditService;
-import org.ferrohsm.core.service.AuditEvidence;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -64,6 +64,6 @@ public final class AuditPrune extends Verb {
             }
             invocation.remark("Warning: " + problem + ".");
         }
-        return Pruning.Archive.of(file.toAbsolutePath().toString(), report);
+        return report.asArchive(file.toAbsolutePath().toString());
     }
 }

@@ -11,16 +11,16 @@ import java.util.function.Function;
 import java.util.function.LongConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.ferrohsm.audit.verify.AuditEvidence;
+import org.ferrohsm.audit.verify.VerifyReport;
 import org.ferrohsm.cli.output.CliException;
 import org.ferrohsm.cli.output.ExitCode;
-import org.ferrohsm.core.audit.VerifyReport;
 import org.ferrohsm.core.maintenance.AuditService;
-import org.ferrohsm.core.service.AuditEvidence;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code audit verify}; ends with the code of the {@link org.ferrohsm.core.audit.Damage} that it finds. */
+/** {@code audit verify}; ends with the code of the {@link org.ferrohsm.audit.verify.Damage} that it finds. */
 @Command(
         name = "verify",
         description = {

@@ -5,10 +5,10 @@ package org.ferrohsm.cli.command;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.TreeMap;
+import org.ferrohsm.audit.record.AuditAction;
+import org.ferrohsm.audit.record.AuditEvent;
+import org.ferrohsm.audit.record.AuditRecord;
 import org.ferrohsm.cli.output.ExitCode;
-import org.ferrohsm.core.audit.AuditAction;
-import org.ferrohsm.core.audit.AuditEvent;
-import org.ferrohsm.core.audit.AuditRecord;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 

@@ -20,9 +20,9 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
+import org.ferrohsm.audit.log.DurableFiles;
 import org.ferrohsm.cli.output.CliException;
 import org.ferrohsm.cli.output.ExitCode;
-import org.ferrohsm.core.audit.DurableFiles;
 
 /** Writes a file that was not there before: whole, or not at all. */
 final class NewFile {

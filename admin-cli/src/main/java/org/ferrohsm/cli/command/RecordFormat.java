@@ -8,10 +8,10 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.ferrohsm.audit.record.AuditEvent;
+import org.ferrohsm.audit.record.AuditRecord;
 import org.ferrohsm.cli.output.PlainText;
 import org.ferrohsm.cli.output.TextOutput;
-import org.ferrohsm.core.audit.AuditEvent;
-import org.ferrohsm.core.audit.AuditRecord;
 import org.jspecify.annotations.Nullable;
 
 /** How `audit export` writes records for other programs: a line for each. What these formats hold can no longer be verified. */

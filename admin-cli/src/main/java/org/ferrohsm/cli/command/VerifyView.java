@@ -9,10 +9,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import org.ferrohsm.audit.verify.VerifyReport;
+import org.ferrohsm.audit.verify.VerifyReport.Comparison;
+import org.ferrohsm.audit.verify.VerifyReport.Finding;
 import org.ferrohsm.cli.output.TextOutput;
-import org.ferrohsm.core.audit.VerifyReport;
-import org.ferrohsm.core.audit.VerifyReport.Comparison;
-import org.ferrohsm.core.audit.VerifyReport.Finding;
 import org.jspecify.annotations.Nullable;
 
 /**

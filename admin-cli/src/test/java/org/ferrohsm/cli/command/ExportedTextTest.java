@@ -15,11 +15,11 @@ import java.util.UUID;
 import java.util.regex.Pattern;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import org.ferrohsm.audit.record.AuditAction;
+import org.ferrohsm.audit.record.AuditEvent;
+import org.ferrohsm.audit.record.AuditRecord;
 import org.ferrohsm.cli.output.OutsideTexts;
 import org.ferrohsm.cli.pki.PublicKeyForm;
-import org.ferrohsm.core.audit.AuditAction;
-import org.ferrohsm.core.audit.AuditEvent;
-import org.ferrohsm.core.audit.AuditRecord;
 
 /** Text from other people adds no line and no field to what the command writes for other programs. */
 class ExportedTextTest {

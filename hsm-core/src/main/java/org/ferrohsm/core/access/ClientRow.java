@@ -5,10 +5,10 @@ package org.ferrohsm.core.access;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.ferrohsm.audit.cbor.CborWriter;
+import org.ferrohsm.audit.cbor.RecordFields;
 import org.ferrohsm.core.admin.ClientOperations.Client;
 import org.ferrohsm.core.admin.ClientOperations.Right;
-import org.ferrohsm.core.audit.RecordFields;
-import org.ferrohsm.core.audit.cbor.CborWriter;
 import org.ferrohsm.core.governance.Registry;
 
 /** A client with its credentials, as the token stores it. */

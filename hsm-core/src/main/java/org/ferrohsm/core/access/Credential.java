@@ -8,8 +8,8 @@ import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import org.ferrohsm.audit.cbor.RecordFields;
 import org.ferrohsm.core.admin.ClientOperations.CredentialInfo;
-import org.ferrohsm.core.audit.RecordFields;
 import org.ferrohsm.core.governance.approval.Digests;
 
 /**

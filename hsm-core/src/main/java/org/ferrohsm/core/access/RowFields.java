@@ -4,9 +4,9 @@ package org.ferrohsm.core.access;
 
 import java.util.List;
 import java.util.function.Function;
-import org.ferrohsm.core.audit.RecordFields;
-import org.ferrohsm.core.audit.cbor.CborException;
-import org.ferrohsm.core.audit.cbor.CborValue;
+import org.ferrohsm.audit.cbor.CborException;
+import org.ferrohsm.audit.cbor.CborValue;
+import org.ferrohsm.audit.cbor.RecordFields;
 import org.ferrohsm.core.fault.Fault;
 
 /** Lists and versions in the rows of clients, issuers and waiting calls. */

@@ -15,10 +15,10 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.ferrohsm.core.audit.AnchorException;
-import org.ferrohsm.core.audit.NoteScanner;
+import org.ferrohsm.audit.log.AnchorException;
+import org.ferrohsm.audit.tlog.SignedNote;
+import org.ferrohsm.audit.verify.NoteScanner;
 import org.ferrohsm.core.text.TextLines;
-import org.ferrohsm.core.tlog.SignedNote;
 
 /** What the anchors in the file system share. */
 final class AnchorFiles {

@@ -14,7 +14,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Properties;
-import org.ferrohsm.core.audit.Anchor;
+import org.ferrohsm.audit.log.Anchor;
+import org.ferrohsm.audit.tlog.NoteException;
+import org.ferrohsm.audit.tlog.NoteKey;
+import org.ferrohsm.audit.tlog.NoteVerifier;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.remote.Endpoint;
@@ -22,9 +25,6 @@ import org.ferrohsm.core.remote.RequestSigner;
 import org.ferrohsm.core.secret.SecretBytes;
 import org.ferrohsm.core.text.Setting;
 import org.ferrohsm.core.text.SmallText;
-import org.ferrohsm.core.tlog.NoteException;
-import org.ferrohsm.core.tlog.NoteKey;
-import org.ferrohsm.core.tlog.NoteVerifier;
 import org.ferrohsm.crypto.primitive.HostJce;
 
 /** Makes anchors of what the configuration says. */

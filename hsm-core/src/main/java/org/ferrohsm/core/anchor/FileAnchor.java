@@ -14,10 +14,10 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.sql.Statement;
 import java.util.List;
-import org.ferrohsm.core.audit.Anchor;
-import org.ferrohsm.core.audit.AnchorException;
-import org.ferrohsm.core.audit.DurableFiles;
-import org.ferrohsm.core.tlog.SignedNote;
+import org.ferrohsm.audit.log.Anchor;
+import org.ferrohsm.audit.log.AnchorException;
+import org.ferrohsm.audit.log.DurableFiles;
+import org.ferrohsm.audit.tlog.SignedNote;
 
 /**
  * A file that only grows: notes one after the other, an empty line between them. It proves something where this machine can

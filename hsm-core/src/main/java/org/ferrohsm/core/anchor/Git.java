@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.ferrohsm.core.audit.AnchorException;
+import org.ferrohsm.audit.log.AnchorException;
 import org.ferrohsm.core.remote.Endpoint;
 import org.jspecify.annotations.Nullable;
 

@@ -12,12 +12,12 @@ import java.nio.file.StandardOpenOption;
 import java.sql.Statement;
 import java.util.List;
 import java.util.Optional;
-import org.ferrohsm.core.audit.Anchor;
-import org.ferrohsm.core.audit.AnchorException;
-import org.ferrohsm.core.audit.DurableFiles;
+import org.ferrohsm.audit.log.Anchor;
+import org.ferrohsm.audit.log.AnchorException;
+import org.ferrohsm.audit.log.DurableFiles;
+import org.ferrohsm.audit.tlog.Checkpoint;
+import org.ferrohsm.audit.tlog.SignedNote;
 import org.ferrohsm.core.remote.Endpoint;
-import org.ferrohsm.core.tlog.Checkpoint;
-import org.ferrohsm.core.tlog.SignedNote;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -8,7 +8,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import org.ferrohsm.core.audit.AnchorException;
+import org.ferrohsm.audit.log.AnchorException;
 import org.ferrohsm.core.remote.HttpAnswer;
 import org.ferrohsm.core.remote.HttpSender;
 

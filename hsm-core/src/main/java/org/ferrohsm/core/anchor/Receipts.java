@@ -6,8 +6,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
-import org.ferrohsm.core.audit.AnchorException;
-import org.ferrohsm.core.audit.DurableFiles;
+import org.ferrohsm.audit.log.AnchorException;
+import org.ferrohsm.audit.log.DurableFiles;
 
 /** What an anchor gives in return for a checkpoint, in a folder of its own, a file for each. */
 final class Receipts {

@@ -32,7 +32,7 @@ import org.bouncycastle.asn1.x509.ExtendedKeyUsage;
 import org.bouncycastle.asn1.x509.KeyPurposeId;
 import org.bouncycastle.asn1.x509.X509ObjectIdentifiers;
 import org.bouncycastle.asn1.x9.X9ObjectIdentifiers;
-import org.ferrohsm.core.audit.AnchorException;
+import org.ferrohsm.audit.log.AnchorException;
 import org.ferrohsm.crypto.engine.Engines;
 
 /**

@@ -11,13 +11,13 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
-import org.ferrohsm.core.audit.Anchor;
-import org.ferrohsm.core.audit.AnchorException;
+import org.ferrohsm.audit.log.Anchor;
+import org.ferrohsm.audit.log.AnchorException;
+import org.ferrohsm.audit.tlog.NoteException;
+import org.ferrohsm.audit.tlog.NoteKey;
+import org.ferrohsm.audit.tlog.NoteVerifier;
+import org.ferrohsm.audit.tlog.SignedNote;
 import org.ferrohsm.core.remote.HttpAnswer;
-import org.ferrohsm.core.tlog.NoteException;
-import org.ferrohsm.core.tlog.NoteKey;
-import org.ferrohsm.core.tlog.NoteVerifier;
-import org.ferrohsm.core.tlog.SignedNote;
 
 /**
  * A witness (C2SP tlog-witness, {@code add-checkpoint}): it signs that the checkpoint continues all that it has seen of this

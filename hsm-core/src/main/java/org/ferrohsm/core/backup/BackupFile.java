@@ -18,7 +18,7 @@ import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.UUID;
-import org.ferrohsm.core.audit.AuditSource;
+import org.ferrohsm.audit.log.AuditSource;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.seal.RootEntry;
 import org.ferrohsm.core.seal.RootKey;

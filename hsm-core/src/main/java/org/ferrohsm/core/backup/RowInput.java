@@ -11,7 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.UUID;
-import org.ferrohsm.core.audit.AuditSource;
+import org.ferrohsm.audit.log.AuditSource;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.store.api.AuditRow;

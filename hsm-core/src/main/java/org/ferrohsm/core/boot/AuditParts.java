@@ -2,13 +2,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.boot;
 
+import org.ferrohsm.audit.log.Anchoring;
+import org.ferrohsm.audit.log.AuditLog;
+import org.ferrohsm.audit.log.AuditSettings;
+import org.ferrohsm.audit.log.Checkpoints;
+import org.ferrohsm.audit.log.Pruning;
+import org.ferrohsm.audit.log.UsageLeases;
 import org.ferrohsm.core.anchor.Anchors;
-import org.ferrohsm.core.audit.Anchoring;
-import org.ferrohsm.core.audit.AuditLog;
-import org.ferrohsm.core.audit.AuditSettings;
-import org.ferrohsm.core.audit.Checkpoints;
-import org.ferrohsm.core.audit.Pruning;
-import org.ferrohsm.core.audit.UsageLeases;
 import org.ferrohsm.crypto.engine.Engines;
 import org.ferrohsm.store.api.TokenStore;
 

@@ -5,11 +5,11 @@ package org.ferrohsm.core.boot;
 import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import org.ferrohsm.core.audit.Anchoring;
-import org.ferrohsm.core.audit.AuditAction;
-import org.ferrohsm.core.audit.AuditEvent;
-import org.ferrohsm.core.audit.AuditLog;
-import org.ferrohsm.core.audit.Checkpoints;
+import org.ferrohsm.audit.log.Anchoring;
+import org.ferrohsm.audit.log.AuditLog;
+import org.ferrohsm.audit.log.Checkpoints;
+import org.ferrohsm.audit.record.AuditAction;
+import org.ferrohsm.audit.record.AuditEvent;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 

@@ -4,12 +4,12 @@ package org.ferrohsm.core.boot;
 
 import java.security.SecureRandom;
 import java.time.Clock;
+import org.ferrohsm.audit.log.UsageLeases;
 import org.ferrohsm.core.access.ClientLogins;
 import org.ferrohsm.core.access.Clients;
 import org.ferrohsm.core.access.LogViews;
 import org.ferrohsm.core.access.RequestViews;
 import org.ferrohsm.core.access.SelfCheck;
-import org.ferrohsm.core.audit.UsageLeases;
 import org.ferrohsm.core.governance.Governance;
 import org.ferrohsm.core.governance.Registry;
 import org.ferrohsm.core.governance.ledger.GovernanceTime;

@@ -6,11 +6,11 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
-import org.ferrohsm.core.audit.AuditEvent;
-import org.ferrohsm.core.audit.AuditRecord;
-import org.ferrohsm.core.audit.AuditSource;
-import org.ferrohsm.core.audit.cbor.CborException;
-import org.ferrohsm.core.tlog.TreeHash;
+import org.ferrohsm.audit.cbor.CborException;
+import org.ferrohsm.audit.log.AuditSource;
+import org.ferrohsm.audit.record.AuditEvent;
+import org.ferrohsm.audit.record.AuditRecord;
+import org.ferrohsm.audit.tlog.TreeHash;
 import org.ferrohsm.store.api.AuditRow;
 import org.jspecify.annotations.Nullable;
 

@@ -6,7 +6,7 @@ import java.security.SecureRandom;
 import java.time.Clock;
 import java.util.UUID;
 import java.util.function.Function;
-import org.ferrohsm.core.audit.AuditLog;
+import org.ferrohsm.audit.log.AuditLog;
 import org.ferrohsm.core.policy.Policy;
 import org.ferrohsm.core.policy.Profile;
 import org.ferrohsm.core.quota.Quota;

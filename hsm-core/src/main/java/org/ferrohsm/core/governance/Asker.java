@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.governance;
 
-import org.ferrohsm.core.audit.Actor;
+import org.ferrohsm.audit.record.Actor;
 import org.jspecify.annotations.Nullable;
 
 /**

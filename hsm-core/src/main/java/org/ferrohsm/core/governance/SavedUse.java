@@ -3,10 +3,10 @@
 package org.ferrohsm.core.governance;
 
 import java.util.UUID;
-import org.ferrohsm.core.audit.AuditAction;
-import org.ferrohsm.core.audit.RecordFields;
-import org.ferrohsm.core.audit.cbor.CborException;
-import org.ferrohsm.core.audit.cbor.CborWriter;
+import org.ferrohsm.audit.cbor.CborException;
+import org.ferrohsm.audit.cbor.CborWriter;
+import org.ferrohsm.audit.cbor.RecordFields;
+import org.ferrohsm.audit.record.AuditAction;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.governance.policy.GovernedOperation;
 import org.ferrohsm.crypto.object.HsmObject;

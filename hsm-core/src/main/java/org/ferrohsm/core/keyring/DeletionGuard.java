@@ -6,13 +6,13 @@ import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.Optional;
+import org.ferrohsm.audit.cbor.RecordFields;
+import org.ferrohsm.audit.log.AuditLog;
+import org.ferrohsm.audit.record.AuditAction;
+import org.ferrohsm.audit.record.AuditEvent;
 import org.ferrohsm.core.access.ClientCall;
 import org.ferrohsm.core.access.PrivateRows;
 import org.ferrohsm.core.admin.ClientOperations.Right;
-import org.ferrohsm.core.audit.AuditAction;
-import org.ferrohsm.core.audit.AuditEvent;
-import org.ferrohsm.core.audit.AuditLog;
-import org.ferrohsm.core.audit.RecordFields;
 import org.ferrohsm.core.service.Gate;
 
 /** Vault's {@code deletion_allowed}. Its entry names a version, so it never applies to a later key with the same label. */

@@ -5,12 +5,12 @@ package org.ferrohsm.core.keyring;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.UUID;
+import org.ferrohsm.audit.cbor.CborWriter;
+import org.ferrohsm.audit.cbor.RecordFields;
 import org.ferrohsm.core.access.RowFields;
 import org.ferrohsm.core.admin.ClientOperations.Right;
 import org.ferrohsm.core.admin.ServiceOperations.CallResult;
 import org.ferrohsm.core.admin.ServiceOperations.KeyCall;
-import org.ferrohsm.core.audit.RecordFields;
-import org.ferrohsm.core.audit.cbor.CborWriter;
 import org.ferrohsm.core.governance.approval.Digests;
 
 /** A call that waits for approval or, with its input removed, the result that it had. */

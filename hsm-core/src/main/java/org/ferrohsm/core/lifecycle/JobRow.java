@@ -5,13 +5,13 @@ package org.ferrohsm.core.lifecycle;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import org.ferrohsm.audit.cbor.CborWriter;
+import org.ferrohsm.audit.cbor.RecordFields;
 import org.ferrohsm.core.access.RowFields;
 import org.ferrohsm.core.admin.KeyOperations.Job;
 import org.ferrohsm.core.admin.KeyOperations.JobKind;
 import org.ferrohsm.core.admin.KeyOperations.JobOrder;
 import org.ferrohsm.core.admin.KeyOperations.JobState;
-import org.ferrohsm.core.audit.RecordFields;
-import org.ferrohsm.core.audit.cbor.CborWriter;
 import org.jspecify.annotations.Nullable;
 
 /** A job as it is stored. {@code cursor} is the position of the last object that it has examined, and {@code next} the object after it. */

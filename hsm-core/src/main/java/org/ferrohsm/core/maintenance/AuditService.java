@@ -14,18 +14,19 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
 import java.util.stream.Stream;
-import org.ferrohsm.core.audit.AuditExport;
-import org.ferrohsm.core.audit.AuditRecord;
-import org.ferrohsm.core.audit.AuditSource;
-import org.ferrohsm.core.audit.AuditVerifier;
-import org.ferrohsm.core.audit.VerificationKey;
-import org.ferrohsm.core.audit.VerifyReport;
+import org.ferrohsm.audit.log.AuditExport;
+import org.ferrohsm.audit.log.AuditLog;
+import org.ferrohsm.audit.log.AuditSource;
+import org.ferrohsm.audit.log.VerificationKey;
+import org.ferrohsm.audit.record.AuditRecord;
+import org.ferrohsm.audit.tlog.InclusionProof;
+import org.ferrohsm.audit.verify.AuditEvidence;
+import org.ferrohsm.audit.verify.AuditInputs;
+import org.ferrohsm.audit.verify.AuditVerifier;
+import org.ferrohsm.audit.verify.ProofService;
+import org.ferrohsm.audit.verify.VerifyReport;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
-import org.ferrohsm.core.service.AuditEvidence;
-import org.ferrohsm.core.service.AuditInputs;
-import org.ferrohsm.core.service.ProofService;
-import org.ferrohsm.core.tlog.InclusionProof;
 import org.ferrohsm.core.token.StateRoot;
 import org.ferrohsm.store.api.AuditRow;
 import org.ferrohsm.store.api.TokenStore;
@@ -155,7 +156,7 @@ public final class AuditService {
     private static VerifyReport verify(
             AuditSource source, AuditInputs inputs, @Nullable Path defaultKey, LongConsumer progress) {
         try (VerificationKey key = key(inputs.key(), defaultKey)) {
-            return new AuditVerifier(AuditVerifier.CLOCK_TOLERANCE)
+            return new AuditVerifier(AuditLog.CLOCK_TOLERANCE)
                     .verify(new CountedSource(source, progress), key, inputs.evidence());
         }
     }

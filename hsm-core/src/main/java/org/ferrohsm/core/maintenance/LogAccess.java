@@ -5,7 +5,7 @@ package org.ferrohsm.core.maintenance;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.OptionalLong;
-import org.ferrohsm.core.audit.AuditSource;
+import org.ferrohsm.audit.log.AuditSource;
 
 /** Read access to an audit log, in a store or behind a daemon. */
 public interface LogAccess {

@@ -3,7 +3,7 @@
 package org.ferrohsm.core.maintenance;
 
 import java.util.List;
-import org.ferrohsm.core.audit.AuditLog;
+import org.ferrohsm.audit.log.AuditLog;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.governance.Asker;
 import org.ferrohsm.core.governance.Governance;

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.operation;
 
-import org.ferrohsm.core.audit.Lease;
+import org.ferrohsm.audit.log.Lease;
 
 /** One message being encrypted or decrypted. */
 public final class MessageCipher extends CipherOperation {

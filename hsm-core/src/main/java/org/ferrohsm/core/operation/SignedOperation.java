@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.operation;
 
-import org.ferrohsm.core.audit.Lease;
+import org.ferrohsm.audit.log.Lease;
 import org.ferrohsm.crypto.mechanism.Verifier;
 
 /** The verification of a signature that came before the data (PKCS#11 3.2 sections 5.15.7 to 5.15.10). */

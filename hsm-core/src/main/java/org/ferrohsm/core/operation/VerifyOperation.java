@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.operation;
 
-import org.ferrohsm.core.audit.Lease;
+import org.ferrohsm.audit.log.Lease;
 import org.ferrohsm.crypto.mechanism.Verifier;
 
 /** A signature or MAC being checked. */

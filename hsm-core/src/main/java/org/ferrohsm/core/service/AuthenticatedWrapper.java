@@ -3,7 +3,7 @@
 package org.ferrohsm.core.service;
 
 import java.util.function.BiFunction;
-import org.ferrohsm.core.audit.Lease;
+import org.ferrohsm.audit.log.Lease;
 import org.ferrohsm.core.ck.Ckg;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;

@@ -5,7 +5,7 @@ package org.ferrohsm.core.service;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import org.ferrohsm.core.audit.AuditAction;
+import org.ferrohsm.audit.record.AuditAction;
 import org.ferrohsm.core.ck.Ckg;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.service;
 
-import org.ferrohsm.core.audit.AuditAction;
+import org.ferrohsm.audit.record.AuditAction;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Ckf;
 import org.ferrohsm.core.ck.Cko;

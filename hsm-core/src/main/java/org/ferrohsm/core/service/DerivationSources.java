@@ -4,11 +4,11 @@ package org.ferrohsm.core.service;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.ferrohsm.audit.log.Lease;
+import org.ferrohsm.audit.record.AuditAction;
 import org.ferrohsm.core.attribute.AttributeSet;
 import org.ferrohsm.core.attribute.AttributeValue;
 import org.ferrohsm.core.attribute.Template;
-import org.ferrohsm.core.audit.AuditAction;
-import org.ferrohsm.core.audit.Lease;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.governance.CallBytes;

@@ -3,7 +3,7 @@
 package org.ferrohsm.core.service;
 
 import java.util.function.Supplier;
-import org.ferrohsm.core.audit.Lease;
+import org.ferrohsm.audit.log.Lease;
 import org.ferrohsm.core.fault.HsmException;
 
 /** One use of a key under a lease, which learns how it ends. */

@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.service;
 
-import org.ferrohsm.core.audit.AuditAction;
-import org.ferrohsm.core.audit.Lease;
+import org.ferrohsm.audit.log.Lease;
+import org.ferrohsm.audit.record.AuditAction;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.governance.CallBytes;

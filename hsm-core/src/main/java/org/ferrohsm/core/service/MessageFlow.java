@@ -5,7 +5,7 @@ package org.ferrohsm.core.service;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import org.ferrohsm.core.audit.Lease;
+import org.ferrohsm.audit.log.Lease;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.mechanism.MechanismCall;

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
-import org.ferrohsm.core.audit.AuditAction;
+import org.ferrohsm.audit.record.AuditAction;
 import org.ferrohsm.core.ck.Ck;
 import org.ferrohsm.core.ck.Ckf;
 import org.ferrohsm.core.fault.Fault;

@@ -7,7 +7,7 @@ import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
-import org.ferrohsm.core.audit.Actor;
+import org.ferrohsm.audit.record.Actor;
 import org.ferrohsm.core.policy.Policy;
 import org.ferrohsm.core.policy.Profile;
 import org.ferrohsm.core.seal.RootKey;

@@ -7,7 +7,7 @@ import java.util.Arrays;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.UUID;
-import org.ferrohsm.core.audit.RecordFields;
+import org.ferrohsm.audit.cbor.RecordFields;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.seal.RootKey;
 import org.ferrohsm.core.seal.RootLabel;

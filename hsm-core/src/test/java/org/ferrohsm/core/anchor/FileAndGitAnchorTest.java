@@ -16,13 +16,13 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.ferrohsm.core.audit.Anchoring;
-import org.ferrohsm.core.audit.AuditAction;
-import org.ferrohsm.core.audit.AuditEvent;
+import org.ferrohsm.audit.log.Anchoring;
+import org.ferrohsm.audit.record.AuditAction;
+import org.ferrohsm.audit.record.AuditEvent;
+import org.ferrohsm.audit.tlog.SignedNote;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.FaultAssertions;
 import org.ferrohsm.core.remote.Endpoint;
-import org.ferrohsm.core.tlog.SignedNote;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

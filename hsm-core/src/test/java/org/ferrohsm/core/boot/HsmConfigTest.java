@@ -13,7 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
-import org.ferrohsm.core.audit.LeaseTerms;
+import org.ferrohsm.audit.log.LeaseTerms;
 import org.ferrohsm.core.fault.Fault;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import org.ferrohsm.audit.verify.AuditEvidence;
 import org.ferrohsm.core.ChildJvm;
 import org.ferrohsm.core.boot.HsmAudit;
 import org.ferrohsm.core.boot.HsmConfig;

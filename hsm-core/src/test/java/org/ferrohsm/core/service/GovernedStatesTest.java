@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
+import org.ferrohsm.audit.verify.AuditEvidence;
 import org.ferrohsm.core.admin.KeyOperations.JobKind;
 import org.ferrohsm.core.admin.KeyOperations.JobOrder;
 import org.ferrohsm.core.admin.KeyOperations.Transition;

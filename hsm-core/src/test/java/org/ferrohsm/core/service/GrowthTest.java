@@ -17,10 +17,10 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.ferrohsm.core.audit.AuditAction;
-import org.ferrohsm.core.audit.AuditEvent;
-import org.ferrohsm.core.audit.Pruning;
-import org.ferrohsm.core.audit.VerifyReport;
+import org.ferrohsm.audit.record.AuditAction;
+import org.ferrohsm.audit.record.AuditEvent;
+import org.ferrohsm.audit.verify.AuditEvidence;
+import org.ferrohsm.audit.verify.VerifyReport;
 import org.ferrohsm.core.boot.HsmRuntime;
 import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.maintenance.AuditService;
@@ -99,8 +99,8 @@ class GrowthTest {
             hsm.pruning()
                     .prune(
                             fixture.application.caller().actor(),
-                            Pruning.Archive.of(
-                                    "archive", AuditService.verifyExport(archive, AuditEvidence.NONE, seq -> {})));
+                            AuditService.verifyExport(archive, AuditEvidence.NONE, seq -> {})
+                                    .asArchive("archive"));
             assertEquals(3, hsm.store().read(tx -> tx.audit(0, 100)).size());
             AuditService log =
                     new AuditService(hsm.store(), hsm.stateRoot(), hsm.config().auditKeyFolder());

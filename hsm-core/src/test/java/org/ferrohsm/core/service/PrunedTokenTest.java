@@ -14,9 +14,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.function.Consumer;
-import org.ferrohsm.core.audit.Damage;
-import org.ferrohsm.core.audit.Pruning;
-import org.ferrohsm.core.audit.VerifyReport;
+import org.ferrohsm.audit.log.Pruning;
+import org.ferrohsm.audit.verify.AuditEvidence;
+import org.ferrohsm.audit.verify.Damage;
+import org.ferrohsm.audit.verify.VerifyReport;
 import org.ferrohsm.core.boot.HsmRuntime;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
@@ -51,8 +52,8 @@ class PrunedTokenTest {
         try (OutputStream out = Files.newOutputStream(folder.resolve(name))) {
             hsm.pruning().archive(out);
         }
-        return Pruning.Archive.of(
-                name, AuditService.verifyExport(List.of(folder.resolve(name)), AuditEvidence.NONE, seq -> {}));
+        return AuditService.verifyExport(List.of(folder.resolve(name)), AuditEvidence.NONE, seq -> {})
+                .asArchive(name);
     }
 
     private List<Damage> findings(Path... archives) {

@@ -6,6 +6,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import org.ferrohsm.store.api.StoreWriter;
 import org.ferrohsm.store.api.TokenStore;
+import org.ferrohsm.store.fixture.ForwardingStore;
 
 /** Another store, with something happening once after the first commit. */
 final class PausingStore extends ForwardingStore {

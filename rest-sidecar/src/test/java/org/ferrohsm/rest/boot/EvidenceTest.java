@@ -17,13 +17,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.ferrohsm.audit.record.AuditAction;
+import org.ferrohsm.audit.record.AuditEvent;
+import org.ferrohsm.audit.verify.AuditEvidence;
+import org.ferrohsm.audit.verify.ProofService;
+import org.ferrohsm.audit.verify.VerifyReport;
 import org.ferrohsm.core.admin.ClientOperations.Right;
-import org.ferrohsm.core.audit.AuditAction;
-import org.ferrohsm.core.audit.AuditEvent;
-import org.ferrohsm.core.audit.VerifyReport;
 import org.ferrohsm.core.maintenance.AuditService;
-import org.ferrohsm.core.service.AuditEvidence;
-import org.ferrohsm.core.service.ProofService;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

@@ -6,15 +6,15 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.ferrohsm.audit.log.AuditSource;
+import org.ferrohsm.audit.log.Checkpoints;
+import org.ferrohsm.audit.log.Pruning;
+import org.ferrohsm.audit.tlog.NoteKey;
 import org.ferrohsm.core.admin.AuditOperations;
-import org.ferrohsm.core.audit.AuditSource;
-import org.ferrohsm.core.audit.Checkpoints;
-import org.ferrohsm.core.audit.Pruning;
 import org.ferrohsm.core.boot.HsmRuntime;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.maintenance.LogAccess;
 import org.ferrohsm.core.maintenance.StoredLog;
-import org.ferrohsm.core.tlog.NoteKey;
 import org.ferrohsm.store.api.AuditRow;
 
 /** The audit log of the store that this process has open. */

@@ -3,9 +3,9 @@
 package org.ferrohsm.core.governance.approval;
 
 import java.util.UUID;
-import org.ferrohsm.core.audit.RecordFields;
-import org.ferrohsm.core.audit.cbor.CborException;
-import org.ferrohsm.core.audit.cbor.CborWriter;
+import org.ferrohsm.audit.cbor.CborException;
+import org.ferrohsm.audit.cbor.CborWriter;
+import org.ferrohsm.audit.cbor.RecordFields;
 import org.ferrohsm.core.governance.policy.GovernedOperation;
 import org.jspecify.annotations.Nullable;
 

@@ -3,7 +3,7 @@
 package org.ferrohsm.core.governance.approval;
 
 import java.util.Arrays;
-import org.ferrohsm.core.audit.cbor.CborException;
+import org.ferrohsm.audit.cbor.CborException;
 
 /** What an approver says of a request. */
 public enum Verdict {

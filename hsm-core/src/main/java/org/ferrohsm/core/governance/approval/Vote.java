@@ -3,9 +3,9 @@
 package org.ferrohsm.core.governance.approval;
 
 import java.nio.charset.StandardCharsets;
-import org.ferrohsm.core.audit.RecordFields;
-import org.ferrohsm.core.audit.cbor.CborException;
-import org.ferrohsm.core.audit.cbor.CborWriter;
+import org.ferrohsm.audit.cbor.CborException;
+import org.ferrohsm.audit.cbor.CborWriter;
+import org.ferrohsm.audit.cbor.RecordFields;
 import org.ferrohsm.core.governance.people.Approver;
 import org.ferrohsm.core.governance.people.ApproverKey;
 import org.jspecify.annotations.Nullable;

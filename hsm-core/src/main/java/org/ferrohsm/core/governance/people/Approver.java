@@ -7,9 +7,9 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import org.ferrohsm.core.audit.RecordFields;
-import org.ferrohsm.core.audit.cbor.CborException;
-import org.ferrohsm.core.audit.cbor.CborValue;
+import org.ferrohsm.audit.cbor.CborException;
+import org.ferrohsm.audit.cbor.CborValue;
+import org.ferrohsm.audit.cbor.RecordFields;
 
 /**
  * A key by which a person approves.

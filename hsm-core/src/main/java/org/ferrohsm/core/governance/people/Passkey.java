@@ -6,9 +6,9 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import org.ferrohsm.core.audit.RecordFields;
-import org.ferrohsm.core.audit.cbor.CborException;
-import org.ferrohsm.core.audit.cbor.CborWriter;
+import org.ferrohsm.audit.cbor.CborException;
+import org.ferrohsm.audit.cbor.CborWriter;
+import org.ferrohsm.audit.cbor.RecordFields;
 import org.ferrohsm.crypto.engine.WebSignature;
 import org.ferrohsm.crypto.primitive.HostJce;
 

@@ -10,7 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.UnaryOperator;
-import org.ferrohsm.core.audit.cbor.CborException;
+import org.ferrohsm.audit.cbor.CborException;
 import org.ferrohsm.core.fault.Corpus;
 import org.ferrohsm.core.governance.people.People;
 import org.junit.jupiter.params.ParameterizedTest;

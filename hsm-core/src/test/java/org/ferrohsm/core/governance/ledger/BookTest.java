@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.util.UUID;
-import org.ferrohsm.core.audit.cbor.CborReader;
+import org.ferrohsm.audit.cbor.CborReader;
 import org.ferrohsm.core.seal.RootKey;
 import org.ferrohsm.core.seal.SealKeyFile;
 import org.ferrohsm.store.Stores;

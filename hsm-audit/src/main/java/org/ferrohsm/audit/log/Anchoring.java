@@ -1,0 +1,211 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.audit.log;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
+import org.ferrohsm.audit.tlog.NoteKey;
+import org.ferrohsm.audit.tlog.SignedNote;
+import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.crypto.engine.Engines;
+import org.ferrohsm.store.api.StoreException;
+import org.ferrohsm.store.api.StoreReader;
+import org.ferrohsm.store.api.StoreWriter;
+import org.ferrohsm.store.api.TokenStore;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sends checkpoints to the anchors. Each has its own spool and threads, so none can delay another, or an operation. Several
+ * processes may do this at once, because an anchor accepts a checkpoint twice.
+ */
+public final class Anchoring implements Checkpoints.Listener, AutoCloseable {
+    /** How an anchor that cannot be reached is treated. */
+    public enum WhenAway {
+        /** Work goes on; when the spool is full the oldest checkpoint in it makes room. */
+        CONTINUE,
+        /** When the spool is full keys can no longer be used, nor anything be changed. */
+        STOP
+    }
+
+    /**
+     * An anchor's status.
+     *
+     * @param name the anchor
+     * @param pending how many checkpoints it does not have yet
+     * @param dropped how many it never got, a later one having taken their place
+     * @param keptSize how many records the newest checkpoint that it has covers, as far as this store knows
+     * @param awaySince since when it cannot be reached, in milliseconds since 1970; 0 if it can
+     * @param problem what was wrong just now, null if nothing was
+     */
+    public record Status(
+            String name,
+            long pending,
+            long dropped,
+            long keptSize,
+            long awaySince,
+            @Nullable String problem) {}
+
+    /** How long a program that ends waits for healthy anchors. Without it, short programs would never deliver anything. */
+    private static final long GRACE_MILLIS = 500;
+
+    private final AnchoredTree tree;
+    private final List<AnchorSender> senders;
+    private final List<AnchorSpool> spools;
+    private final WhenAway whenAway;
+
+    /** For {@code log} in {@code store}; all stay the caller's. */
+    public Anchoring(
+            TokenStore store,
+            AuditLog log,
+            AuditSettings settings,
+            Engines engines,
+            List<Anchor> anchors,
+            int capacity,
+            WhenAway whenAway) {
+        this.tree = new AnchoredTree(store, log, settings, engines);
+        this.senders = anchors.stream()
+                .map(anchor -> new AnchorSender(anchor, capacity, tree))
+                .toList();
+        this.spools = senders.stream().map(AnchorSender::spool).toList();
+        this.whenAway = whenAway;
+        if (whenAway == WhenAway.STOP) {
+            log.admitBy(this::admit);
+        }
+    }
+
+    @Override
+    public void made(StoreWriter tx, SignedNote checkpoint) {
+        spools.forEach(spool -> spool.add(tx, checkpoint));
+    }
+
+    /** Fails if an anchor that cannot be reached has stopped the store. */
+    public void requireRunning(StoreReader tx) {
+        if (whenAway == WhenAway.STOP) {
+            admit(tx);
+        }
+    }
+
+    private void admit(StoreReader tx) {
+        for (AnchorSpool spool : spools) {
+            if (spool.isFull(tx)) {
+                throw Fault.DEVICE_ERROR.because("the audit log's anchor " + spool.name()
+                        + " cannot be reached, and the configuration's audit.anchor.when-away says to stop:"
+                        + " see `ferrohsm audit anchor`");
+            }
+        }
+    }
+
+    /**
+     * Refuses a store whose log ends before a checkpoint that an anchor has: it is an older copy of the one that was anchored.
+     *
+     * @throws org.ferrohsm.core.fault.HsmException DEVICE_ERROR
+     */
+    public void requireNewest() {
+        for (AnchorSender sender : senders) {
+            List<SignedNote> notes = sender.recent(tree.origin());
+            long present = tree.size();
+            long seen = sizeBeyond(present, notes);
+            if (seen > present) {
+                throw Fault.DEVICE_ERROR.because("the store's audit log has " + present + " records, and the anchor "
+                        + sender.spool().name() + " has a checkpoint of " + seen
+                        + ": an older copy of the store has been put back."
+                        + " Put the newest one in its place, or restore a backup with `ferrohsm backup restore`");
+            }
+        }
+    }
+
+    /** The size of a genuine checkpoint of more than {@code present} records, 0 if there is none. */
+    private long sizeBeyond(long present, List<SignedNote> notes) {
+        String origin = tree.origin();
+        List<SignedNote> ahead = notes.stream()
+                .filter(note -> note.claimedSize(origin) > present)
+                .toList();
+        List<NoteKey> keys = ahead.isEmpty() ? List.of() : tree.keys();
+        // A store without keys has never published its origin, so it is a copy from before its first checkpoint.
+        return ahead.stream()
+                .filter(note -> keys.isEmpty() || tree.verified(note, keys).isPresent())
+                .mapToLong(note -> note.claimedSize(origin))
+                .max()
+                .orElse(0);
+    }
+
+    /** Fails with FUNCTION_FAILED unless every anchor has a checkpoint of at least {@code size} records. */
+    void requireAnchored(long size) {
+        for (AnchorSpool spool : spools) {
+            if (read(spool::state).kept().size() < size) {
+                throw Fault.FUNCTION_FAILED.because(
+                        "anchor " + spool.name()
+                                + " does not have the latest checkpoint, so no record was deleted: see `ferrohsm audit anchor`");
+            }
+        }
+    }
+
+    /** The stored status of each anchor. None is contacted. */
+    public List<Status> statuses() {
+        return spools.stream().map(spool -> status(spool, null)).toList();
+    }
+
+    private Status status(AnchorSpool spool, @Nullable String problem) {
+        AnchorSpool.State state = read(spool::state);
+        return new Status(
+                spool.name(), state.pending(), state.dropped(), state.kept().size(), state.awaySince(), problem);
+    }
+
+    /** Whether an anchor does not have every checkpoint. */
+    public boolean isPending() {
+        return !spools.isEmpty()
+                && read(tx -> spools.stream().anyMatch(spool -> spool.state(tx).pending() > 0));
+    }
+
+    /** Starts sending pending checkpoints, without waiting for any anchor. */
+    public void deliverInBackground() {
+        senders.forEach(AnchorSender::startIfDue);
+    }
+
+    /** Sends pending checkpoints to all anchors at once, waits for them, and returns the status of each. */
+    public List<Status> deliver() {
+        List<CompletableFuture<Optional<String>>> rounds =
+                senders.stream().map(AnchorSender::start).toList();
+        List<Status> all = new ArrayList<>();
+        for (int i = 0; i < spools.size(); i++) {
+            String problem = rounds.get(i)
+                    .exceptionally(failure -> Optional.of(String.valueOf(failure.getMessage())))
+                    .join()
+                    .orElse(null);
+            all.add(status(spools.get(i), problem));
+        }
+        return all;
+    }
+
+    /** Gives healthy anchors a moment for the last checkpoint. Whatever is left stays in the spools. */
+    @Override
+    public void close() {
+        try {
+            CompletableFuture.allOf(senders.stream()
+                            .filter(sender -> sender.isPending() && sender.isHealthy())
+                            .map(AnchorSender::start)
+                            .toArray(CompletableFuture<?>[]::new))
+                    .get(GRACE_MILLIS, TimeUnit.MILLISECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } catch (ExecutionException | TimeoutException | RuntimeException e) {
+            // The next program sends them.
+        } finally {
+            senders.forEach(AnchorSender::close);
+        }
+    }
+
+    private <T> T read(Function<? super StoreReader, T> work) {
+        try {
+            return tree.store().read(work);
+        } catch (StoreException e) {
+            throw AuditFaults.of(e);
+        }
+    }
+}

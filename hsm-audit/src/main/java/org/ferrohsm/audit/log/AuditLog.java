@@ -1,0 +1,405 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.audit.log;
+
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.ferrohsm.audit.cbor.CborException;
+import org.ferrohsm.audit.record.AuditAction;
+import org.ferrohsm.audit.record.AuditEvent;
+import org.ferrohsm.audit.record.AuditRecord;
+import org.ferrohsm.audit.tlog.TreeHash;
+import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.core.secret.SecretBytes;
+import org.ferrohsm.store.api.AuditRow;
+import org.ferrohsm.store.api.Scopes;
+import org.ferrohsm.store.api.StoreConflictException;
+import org.ferrohsm.store.api.StoreException;
+import org.ferrohsm.store.api.StoreReader;
+import org.ferrohsm.store.api.StoreWriter;
+import org.ferrohsm.store.api.TokenStore;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The audit log of a store: one chain of records, whichever thread or process writes. The end of the chain is read and
+ * moved inside the write transaction, so a record commits with the change it tells of or not at all.
+ *
+ * <p>Where a record cannot be written, every method that appends fails with DEVICE_MEMORY (the store is full) or
+ * DEVICE_ERROR (it cannot be written, or the log is not as it was left), and what was to be recorded must not happen.
+ */
+public final class AuditLog implements AutoCloseable {
+    /** A clock that is set back by no more than this is not worth mentioning. */
+    public static final Duration CLOCK_TOLERANCE = Duration.ofSeconds(5);
+
+    private static final int KEY_LENGTH = 32;
+
+    /** What is recorded even where nothing new may be begun. */
+    private static final Set<String> NOT_NEW = Stream.of(
+                    AuditAction.LOGIN,
+                    AuditAction.LOGOUT,
+                    AuditAction.KEY_USE_CLOSE,
+                    AuditAction.CHECKPOINT_KEY,
+                    AuditAction.ANCHOR_BACK)
+            .map(AuditAction::name)
+            .collect(Collectors.toUnmodifiableSet());
+
+    private final TokenStore store;
+    private final AuditSettings settings;
+    private final long epochLength;
+    private final long openedNanos;
+    private final Refusals refusals;
+    private final CommitQueue queue = new CommitQueue(this::commit);
+
+    /** Guards what follows; taken inside write transactions, so nobody may wait for the store while holding it. */
+    private final Object lock = new Object();
+
+    /** Whether something new may be begun. */
+    private volatile Admission admission = tx -> {};
+
+    private volatile Consumer<AuditEvent> recordListener = event -> {};
+
+    /** The end of the chain as last seen; right only while the store's head equals it. */
+    private @Nullable ChainState cached;
+
+    /** Where this run's LOG_START went; it may have been undone with its transaction until it is confirmed. */
+    private long startSeq = -1;
+
+    /** The time of the last record that this run wrote or, before that, found. */
+    private long lastMillis;
+
+    private boolean startConfirmed;
+    private boolean closed;
+
+    AuditLog(TokenStore store, AuditSettings settings, long epochLength) {
+        this.store = store;
+        this.settings = settings;
+        this.epochLength = epochLength;
+        this.refusals = new Refusals(this, settings.nanos());
+        this.openedNanos = settings.nanos().getAsLong();
+    }
+
+    /**
+     * Opens the store's log; a store without one gets it, and the new log's verification key goes to a file in {@code
+     * settings.keyFolder()}.
+     */
+    public static AuditLog open(TokenStore store, AuditSettings settings) {
+        return open(store, settings, EpochKey.LENGTH);
+    }
+
+    static AuditLog open(TokenStore store, AuditSettings settings, long epochLength) {
+        AuditLog log = new AuditLog(store, settings, epochLength);
+        try {
+            if (store.read(tx -> tx.entry(Scopes.STORE, AuditHead.ENTRY)).isEmpty()) {
+                log.create();
+            }
+        } catch (StoreException e) {
+            throw AuditFaults.of(e);
+        }
+        return log;
+    }
+
+    /**
+     * Begins a log in a store that has none, inside the caller's transaction.
+     *
+     * @param written gets the verification key's file, the caller's to remove if the transaction is undone
+     */
+    public static AuditLog begin(StoreWriter tx, TokenStore store, AuditSettings settings, List<Path> written) {
+        AuditLog log = new AuditLog(store, settings, EpochKey.LENGTH);
+        log.createIn(tx, written);
+        return log;
+    }
+
+    /**
+     * Appends inside the caller's transaction.
+     *
+     * @return the record's number
+     */
+    public long append(StoreWriter tx, AuditEvent event) {
+        return append(tx, List.of(event));
+    }
+
+    /**
+     * Appends several records, in order, inside the caller's transaction.
+     *
+     * @return the first one's number
+     */
+    public long append(StoreWriter tx, List<AuditEvent> events) {
+        synchronized (lock) {
+            boolean done = false;
+            try {
+                long first = appendLocked(tx, events);
+                done = true;
+                return first;
+            } catch (StoreException e) {
+                throw AuditFaults.of(e);
+            } finally {
+                if (!done) {
+                    forget();
+                }
+            }
+        }
+    }
+
+    /**
+     * Appends durably in a transaction of its own, which appends of other threads may share. Not to be called inside a
+     * transaction.
+     *
+     * @return the record's number
+     */
+    public long append(AuditEvent event) {
+        return append(List.of(event));
+    }
+
+    /**
+     * Appends several records durably, all or none, in order and next to one another. Not to be called inside a
+     * transaction.
+     *
+     * @return the first one's number
+     */
+    public long append(List<AuditEvent> events) {
+        return queue.append(events);
+    }
+
+    public Refusals refusals() {
+        return refusals;
+    }
+
+    /** From now on, {@code listener} sees each record. It runs inside the transaction and must not block. */
+    public void onRecord(Consumer<AuditEvent> listener) {
+        recordListener = listener;
+    }
+
+    /** The log's identity. */
+    public UUID id() {
+        return store.read(this::withState).log();
+    }
+
+    /** The key by which MACs from the current epoch on can be checked where the first key is not at hand. */
+    public VerificationKey currentKey() {
+        return store.read(this::withState);
+    }
+
+    /** Refuses what is new by throwing {@link org.ferrohsm.core.fault.HsmException}. */
+    @FunctionalInterface
+    public interface Admission {
+        void check(StoreReader tx);
+    }
+
+    /**
+     * From now on nothing new is begun without {@code check}. What has happened already, refusals and what ends something are
+     * recorded all the same.
+     */
+    public void admitBy(Admission check) {
+        admission = check;
+    }
+
+    /** The log's end, its MAC checked. */
+    AuditHead head(StoreReader tx) {
+        synchronized (lock) {
+            return current(tx).head();
+        }
+    }
+
+    LogSummary savedSummary(StoreReader tx) {
+        return LogSummary.load(tx, head(tx).log(), settings.key());
+    }
+
+    private VerificationKey withState(StoreReader tx) {
+        synchronized (lock) {
+            ChainState state = current(tx);
+            return new VerificationKey(state.log(), state.key().copy());
+        }
+    }
+
+    private List<Long> commit(List<List<AuditEvent>> batches) {
+        List<Long> firsts;
+        try {
+            firsts = store.write(tx -> {
+                List<Long> numbers = new ArrayList<>(batches.size());
+                long next = append(tx, batches.stream().flatMap(List::stream).toList());
+                for (List<AuditEvent> batch : batches) {
+                    numbers.add(next);
+                    next += batch.size();
+                }
+                return numbers;
+            });
+        } catch (StoreException e) {
+            throw AuditFaults.of(e);
+        }
+        synchronized (lock) {
+            startConfirmed = true;
+        }
+        return firsts;
+    }
+
+    private long appendLocked(StoreWriter tx, List<AuditEvent> events) {
+        ChainState state = current(tx);
+        if (events.stream().anyMatch(AuditLog::isNew)) {
+            admission.check(tx);
+        }
+        long epoch = state.key().epoch();
+        if (!startIsWritten(tx, state)) {
+            startSeq = state.count();
+            long before = timeOfLastRecord(tx, state);
+            state = add(tx, state, start(AuditAction.LOG_START));
+            lastMillis = before;
+        }
+        long setBack = lastMillis - settings.clock().millis();
+        if (setBack > CLOCK_TOLERANCE.toMillis()) {
+            state = add(
+                    tx,
+                    state,
+                    AuditEvent.of(AuditAction.CLOCK_SET)
+                            .detail("back-ms", setBack)
+                            .build());
+        }
+        long first = state.count();
+        for (AuditEvent event : events) {
+            state = add(tx, state, event);
+            recordListener.accept(event);
+        }
+        if (state.key().epoch() != epoch) {
+            state.saveKey(tx, settings.key(), settings.random());
+        }
+        state.saveHead(tx);
+        return first;
+    }
+
+    /** 0 if another node wrote it, or if it is damaged, which is for the verifier to report. */
+    private long timeOfLastRecord(StoreReader tx, ChainState state) {
+        return tx.audit(state.count() - 1, 1).stream()
+                .findFirst()
+                .flatMap(AuditRecord::of)
+                .filter(record -> record.node().equals(settings.origin().node()))
+                .map(AuditRecord::wallMillis)
+                .orElse(0L);
+    }
+
+    private static boolean isNew(AuditEvent event) {
+        return event.result().equals(AuditEvent.OK) && !NOT_NEW.contains(event.operation());
+    }
+
+    private ChainState add(StoreWriter tx, ChainState state, AuditEvent event) {
+        lastMillis = settings.clock().millis();
+        byte[] record = new AuditRecord(
+                        state.log(),
+                        state.count(),
+                        settings.origin().node(),
+                        settings.origin().boot(),
+                        lastMillis,
+                        settings.nanos().getAsLong() - openedNanos,
+                        event,
+                        state.last())
+                .encode();
+        byte[] leaf = TreeHash.leaf(record);
+        try {
+            tx.appendAudit(new AuditRow(state.count(), record, state.key().mac(leaf)));
+        } catch (StoreConflictException e) {
+            throw Fault.DEVICE_ERROR.because("the audit log does not end where its head says", e);
+        }
+        cached = state.after(leaf, epochLength);
+        return cached;
+    }
+
+    private AuditEvent start(AuditAction action) {
+        return AuditEvent.of(action)
+                .detail("program", settings.origin().program())
+                .build();
+    }
+
+    /** The end of the chain in the store, from memory if it is still there. */
+    private ChainState current(StoreReader tx) {
+        if (closed) {
+            throw Fault.CRYPTOKI_NOT_INITIALIZED.because("the audit log is closed");
+        }
+        byte[] head = tx.entry(Scopes.STORE, AuditHead.ENTRY)
+                .orElseThrow(() -> Fault.DEVICE_ERROR.because("the audit log's head is missing"));
+        ChainState known = cached;
+        if (known == null || !known.isCurrent(head)) {
+            forget();
+            known = ChainState.load(tx, head, settings.key(), epochLength);
+            cached = known;
+        }
+        return known;
+    }
+
+    private boolean startIsWritten(StoreReader tx, ChainState state) {
+        if (startConfirmed) {
+            return true;
+        }
+        if (startSeq < 0 || startSeq >= state.count()) {
+            return false;
+        }
+        try {
+            List<AuditRow> rows = tx.audit(startSeq, 1);
+            return !rows.isEmpty()
+                    && AuditRecord.parse(rows.get(0).record())
+                            .boot()
+                            .equals(settings.origin().boot());
+        } catch (CborException e) {
+            throw Fault.DEVICE_ERROR.because("record " + startSeq + " of the audit log is damaged", e);
+        }
+    }
+
+    private void create() {
+        List<Path> written = new ArrayList<>(1);
+        try {
+            store.write(tx -> {
+                createIn(tx, written);
+                return true;
+            });
+        } catch (RuntimeException e) {
+            if (!StoreException.isInDoubt(e)) {
+                written.forEach(VerificationKey::delete);
+            }
+            throw e;
+        }
+    }
+
+    private void createIn(StoreWriter tx, List<Path> written) {
+        if (tx.entry(Scopes.STORE, AuditHead.ENTRY).isPresent()) {
+            return;
+        }
+        if (tx.lastAudit().isPresent()) {
+            throw Fault.DEVICE_ERROR.because("the store has audit records, but the log's head is missing");
+        }
+        byte[] id = new byte[16];
+        settings.random().nextBytes(id);
+        ByteBuffer halves = ByteBuffer.wrap(id);
+        SecretBytes first = SecretBytes.random(KEY_LENGTH, settings.random());
+        ChainState empty = ChainState.empty(new UUID(halves.getLong(), halves.getLong()), new EpochKey(0, first));
+        try (VerificationKey key = new VerificationKey(empty.log(), empty.key().copy())) {
+            written.add(key.write(settings.keyFolder()));
+        }
+        synchronized (lock) {
+            startSeq = 0;
+            empty.saveKey(tx, settings.key(), settings.random());
+            add(tx, empty, start(AuditAction.LOG_CREATE)).saveHead(tx);
+        }
+    }
+
+    /** Lets go of what is known of the chain's end, so that it is read again. */
+    private void forget() {
+        if (cached != null) {
+            cached.close();
+            cached = null;
+        }
+    }
+
+    /** Wipes the key in memory; what is stored stays. Idempotent. */
+    @Override
+    public void close() {
+        synchronized (lock) {
+            closed = true;
+            forget();
+        }
+    }
+}

@@ -1,0 +1,225 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.audit.log;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import org.ferrohsm.audit.cbor.CborException;
+import org.ferrohsm.audit.record.AuditAction;
+import org.ferrohsm.audit.record.AuditEvent;
+import org.ferrohsm.audit.record.AuditRecord;
+import org.ferrohsm.audit.tlog.NoteException;
+import org.ferrohsm.audit.tlog.NoteKey;
+import org.ferrohsm.audit.tlog.SignedNote;
+import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.crypto.engine.Engines;
+import org.ferrohsm.store.api.AuditRow;
+import org.ferrohsm.store.api.Scopes;
+import org.ferrohsm.store.api.StoreException;
+import org.ferrohsm.store.api.StoreReader;
+import org.ferrohsm.store.api.StoreWriter;
+import org.ferrohsm.store.api.TokenStore;
+
+/**
+ * Makes checkpoints: signed statements of how many records the log has and what they are. Each record is hashed for them
+ * once, when the first checkpoint that covers it is made; that it follows the one before it, up to the log's head, is
+ * checked on the way. Any process may make the next one.
+ *
+ * <p>Methods throw {@link org.ferrohsm.core.fault.HsmException}: DEVICE_MEMORY or DEVICE_ERROR where the store cannot be
+ * written or the log is not as it was left.
+ */
+public final class Checkpoints {
+    /** The name of the newest checkpoint among the store's own entries. */
+    static final String ENTRY = "audit.checkpoint";
+
+    /** So many records may follow a checkpoint before the next is due. */
+    static final long MAX_RECORDS = 4096;
+
+    /** So long may a record wait for its checkpoint. */
+    static final long MAX_MILLIS = 60_000;
+
+    private static final int PAGE = 512;
+
+    private final TokenStore store;
+    private final AuditLog log;
+    private final AuditSettings settings;
+    private final Engines engines;
+    private final Listener listener;
+
+    /** Is told of each new checkpoint, in the transaction that saves it. */
+    @FunctionalInterface
+    public interface Listener {
+        void made(StoreWriter tx, SignedNote checkpoint);
+    }
+
+    /** For {@code log} in {@code store}; all stay the caller's. */
+    public Checkpoints(TokenStore store, AuditLog log, AuditSettings settings, Engines engines, Listener listener) {
+        this.store = store;
+        this.log = log;
+        this.settings = settings;
+        this.engines = engines;
+        this.listener = listener;
+    }
+
+    /** What a log is called in its checkpoints. */
+    public static String origin(UUID log) {
+        return CheckpointKeys.origin(log);
+    }
+
+    /** The newest checkpoint. */
+    public Optional<SignedNote> latest() {
+        return read(Checkpoints::stored);
+    }
+
+    static Optional<SignedNote> stored(StoreReader tx) {
+        return tx.entry(Scopes.STORE, ENTRY).map(bytes -> {
+            try {
+                return SignedNote.parse(new String(bytes, UTF_8));
+            } catch (NoteException e) {
+                throw Fault.DEVICE_ERROR.because("the audit log's checkpoint is damaged", e);
+            }
+        });
+    }
+
+    /** The keys by which checkpoints are verified; empty before the first one. */
+    public List<NoteKey> publicKeys() {
+        return read(tx -> CheckpointKeys.load(tx, log.head(tx).log(), settings.key(), engines))
+                .map(CheckpointKeys::publicKeys)
+                .orElseGet(List::of);
+    }
+
+    /** Whether 4096 records or 60 seconds have gone by since the last checkpoint, and there is something new. */
+    public boolean isDue() {
+        return read(tx -> {
+            AuditHead head = log.head(tx);
+            TreeState state = TreeState.load(tx, head.log(), settings.key());
+            if (head.count() <= state.size()) {
+                return false;
+            }
+            long since = state.size() == 0 ? firstMillis(tx) : state.madeMillis();
+            return head.count() - state.size() >= MAX_RECORDS
+                    || Math.abs(settings.clock().millis() - since) >= MAX_MILLIS;
+        });
+    }
+
+    /** Makes a checkpoint of all records that there are; the newest one again if none has been added since. */
+    public SignedNote make() {
+        return write(this::finish);
+    }
+
+    /** The end of a segment: its checkpoint, and the head that the log had there. */
+    record SegmentEnd(SignedNote checkpoint, AuditHead head) {}
+
+    /** Makes a checkpoint and starts a new segment right after it. */
+    SegmentEnd endSegment() {
+        return write((tx, draft) -> {
+            // Writes LOG_START if this run has none yet, which would otherwise come between the checkpoint and the
+            // segment.
+            log.append(tx, List.of());
+            SegmentEnd end = new SegmentEnd(finish(tx, draft), log.head(tx));
+            if (!draft.summary.advanceTo(tx, end.head) || !draft.summary.isComplete()) {
+                throw Fault.DEVICE_ERROR.because("the audit log is damaged: run `ferrohsm audit verify`");
+            }
+            List<AuditEvent> events = new ArrayList<>();
+            events.add(
+                    Segments.start(TreeState.load(tx, draft.id, settings.key()).frontier(), keys(tx, draft)));
+            events.addAll(draft.summary.events());
+            if (log.append(tx, events) != end.head.count()) {
+                throw Fault.FUNCTION_FAILED.because("the clock has just been set back: try again");
+            }
+            return end;
+        });
+    }
+
+    /** The work that is done before the write transaction, so that other writers need not wait for it. */
+    private record Draft(UUID id, TreeState tree, LogSummary summary, CheckpointKeys keys) {}
+
+    private <T> T write(BiFunction<StoreWriter, Draft, T> work) {
+        try {
+            UUID id = log.id();
+            TreeState tree = store.read(tx -> TreeState.load(tx, id, settings.key()));
+            CheckpointKeys keys = store.read(tx -> CheckpointKeys.load(tx, id, settings.key(), engines))
+                    .orElseGet(() -> CheckpointKeys.generate(engines, id));
+            LogSummary summary = store.read(log::savedSummary);
+            store.read(tx -> summary.advanceTo(tx, log.head(tx)));
+            catchUp(tree);
+            return store.write(tx -> work.apply(tx, new Draft(id, tree, summary, keys)));
+        } catch (StoreException e) {
+            throw AuditFaults.of(e);
+        }
+    }
+
+    /** All but the last few records, so that writers need not wait meanwhile. */
+    private void catchUp(TreeState state) {
+        List<AuditRow> page = store.read(tx -> tx.audit(state.size(), PAGE));
+        while (page.size() == PAGE) {
+            state.add(page);
+            page = store.read(tx -> tx.audit(state.size(), PAGE));
+        }
+    }
+
+    private CheckpointKeys keys(StoreWriter tx, Draft draft) {
+        return CheckpointKeys.load(tx, draft.id, settings.key(), engines).orElseGet(() -> {
+            draft.keys.save(tx, draft.id, settings.key(), settings.random());
+            log.append(tx, draft.keys.event(AuditAction.CHECKPOINT_KEY).build());
+            return draft.keys;
+        });
+    }
+
+    private SignedNote finish(StoreWriter tx, Draft draft) {
+        UUID id = draft.id;
+        CheckpointKeys keys = keys(tx, draft);
+        AuditHead head = log.head(tx);
+        TreeState stored = TreeState.load(tx, id, settings.key());
+        if (stored.size() > head.count()) {
+            throw Fault.DEVICE_ERROR.because("the audit log has " + head.count() + " records and a checkpoint of "
+                    + stored.size() + ": an old one has been put back");
+        }
+        Optional<SignedNote> latest = stored(tx);
+        if (stored.size() == head.count() && latest.isPresent()) {
+            return latest.get();
+        }
+        TreeState state = stored.size() > draft.tree.size() ? stored : draft.tree;
+        List<AuditRow> page = tx.audit(state.size(), PAGE);
+        while (!page.isEmpty()) {
+            state.add(page);
+            page = tx.audit(state.size(), PAGE);
+        }
+        if (state.size() != head.count() || !Arrays.equals(state.last(), head.last())) {
+            throw Fault.DEVICE_ERROR.because(
+                    "the audit log's records do not match its head: run `ferrohsm audit verify`");
+        }
+        long now = settings.clock().millis();
+        SignedNote note = keys.sign(state.size(), state.frontier().root(), now / 1000);
+        tx.putEntry(Scopes.STORE, ENTRY, note.format().getBytes(UTF_8));
+        state.save(tx, id, now, settings.key(), settings.random());
+        if (draft.summary.advanceTo(tx, head)) {
+            draft.summary.saveIfDue(tx, id, settings.key(), settings.random());
+        }
+        listener.made(tx, note);
+        return note;
+    }
+
+    private static long firstMillis(StoreReader tx) {
+        try {
+            return AuditRecord.parse(tx.audit(0, 1).get(0).record()).wallMillis();
+        } catch (CborException | IndexOutOfBoundsException e) {
+            throw Fault.DEVICE_ERROR.because("the audit log's first record is damaged", e);
+        }
+    }
+
+    private <T> T read(Function<? super StoreReader, T> work) {
+        try {
+            return store.read(work);
+        } catch (StoreException e) {
+            throw AuditFaults.of(e);
+        }
+    }
+}

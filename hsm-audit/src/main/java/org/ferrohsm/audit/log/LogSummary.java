@@ -1,0 +1,152 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.audit.log;
+
+import java.nio.ByteBuffer;
+import java.security.SecureRandom;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.UUID;
+import org.ferrohsm.audit.cbor.RecordFields;
+import org.ferrohsm.audit.record.AuditAction;
+import org.ferrohsm.audit.record.AuditEvent;
+import org.ferrohsm.audit.record.AuditRecord;
+import org.ferrohsm.audit.tlog.TreeHash;
+import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.core.secret.SecretBytes;
+import org.ferrohsm.store.api.AuditRow;
+import org.ferrohsm.store.api.StoreReader;
+import org.ferrohsm.store.api.StoreWriter;
+
+/**
+ * What the log says about each token, up to some record. It is saved with checkpoints, so that nobody has to read the whole
+ * log. Putting back an older summary gains nothing: it counts only once the chain has been followed from it to the head.
+ */
+final class LogSummary {
+    private static final SealedEntry ENTRY = new SealedEntry("audit.summary");
+    private static final byte VERSION = 1;
+    private static final int HEADER = 2 + Long.BYTES + TreeHash.LENGTH;
+    private static final int ROW = 4 * Long.BYTES + 1 + TreeHash.LENGTH;
+    private static final int PAGE = 512;
+
+    private final Map<UUID, TokenSummary> tokens = new TreeMap<>();
+    private final long loadedAt;
+    private long next;
+    private byte[] last;
+
+    /** False after a break in the chain: the head does not vouch for the records before it. */
+    private boolean complete;
+
+    private LogSummary(long next, byte[] last, boolean complete) {
+        this.loadedAt = next;
+        this.next = next;
+        this.last = last;
+        this.complete = complete;
+    }
+
+    /** The saved summary or, if there is no usable one, a summary that starts at the log's first record. */
+    static LogSummary load(StoreReader tx, UUID log, SecretBytes root) {
+        long first = Segments.first(tx);
+        LogSummary empty = new LogSummary(first, new byte[TreeHash.LENGTH], first == 0);
+        try {
+            return ENTRY.loadBytes(tx, log, root)
+                    .map(ByteBuffer::wrap)
+                    .filter(rows -> rows.get() == VERSION)
+                    .map(LogSummary::decode)
+                    .filter(saved -> saved.next >= first)
+                    .orElse(empty);
+        } catch (HsmException e) {
+            // The log has everything that a damaged summary had.
+            return empty;
+        }
+    }
+
+    private static LogSummary decode(ByteBuffer rows) {
+        byte[] last = new byte[TreeHash.LENGTH];
+        rows.get(last);
+        LogSummary summary = new LogSummary(rows.getLong(), last, rows.get() == 1);
+        while (rows.hasRemaining()) {
+            UUID token = new UUID(rows.getLong(), rows.getLong());
+            byte[] stateRoot = new byte[rows.get()];
+            rows.get(stateRoot);
+            summary.tokens.put(token, new TokenSummary(stateRoot, rows.getLong(), rows.getLong()));
+        }
+        return summary;
+    }
+
+    /** Saves it once there are as many new records as tokens, which keeps the cost per record constant. */
+    void saveIfDue(StoreWriter tx, UUID log, SecretBytes root, SecureRandom random) {
+        if (next - loadedAt < tokens.size()) {
+            return;
+        }
+        ByteBuffer rows = ByteBuffer.allocate(HEADER + tokens.size() * ROW);
+        rows.put(VERSION).put(last).putLong(next).put((byte) (complete ? 1 : 0));
+        tokens.forEach((token, summary) -> rows.put(RecordFields.bytes(token))
+                .put((byte) summary.stateRoot().length)
+                .put(summary.stateRoot())
+                .putLong(summary.change())
+                .putLong(summary.changeSeq()));
+        ENTRY.saveBytes(tx, log, Arrays.copyOf(rows.array(), rows.position()), root, random);
+    }
+
+    /** A copy that can only be asked about {@code token}. */
+    LogSummary copyFor(UUID token) {
+        LogSummary copy = new LogSummary(next, last, complete);
+        copy.tokens.put(token, of(token));
+        return copy;
+    }
+
+    TokenSummary of(UUID token) {
+        return tokens.getOrDefault(token, TokenSummary.NONE);
+    }
+
+    /** The number of the first record that it does not cover. */
+    long next() {
+        return next;
+    }
+
+    boolean isComplete() {
+        return complete;
+    }
+
+    /** A TOKEN_STATE record for each token. */
+    List<AuditEvent> events() {
+        return tokens.entrySet().stream()
+                .map(entry -> entry.getValue().event(entry.getKey()))
+                .toList();
+    }
+
+    /** Reads the remaining records; returns whether they end at {@code head}. */
+    boolean advanceTo(StoreReader tx, AuditHead head) {
+        while (next < head.count()) {
+            List<AuditRow> page = tx.audit(next, PAGE);
+            if (page.isEmpty()) {
+                return false;
+            }
+            page.forEach(this::add);
+        }
+        return next == head.count() && Arrays.equals(last, head.last());
+    }
+
+    private void add(AuditRow row) {
+        AuditRecord record = AuditRecord.of(row).orElse(null);
+        boolean startsSegment = record != null && record.event().is(AuditAction.LOG_SEGMENT);
+        if (startsSegment || record == null || !Arrays.equals(record.previous(), last)) {
+            tokens.clear();
+            complete = startsSegment;
+        }
+        next = row.seq() + 1;
+        last = TreeHash.leaf(row.record());
+        if (record != null && record.event().token() != null) {
+            UUID token = record.event().token();
+            TokenSummary after = of(token).after(record);
+            if (after.isEmpty()) {
+                tokens.remove(token);
+            } else {
+                tokens.put(token, after);
+            }
+        }
+    }
+}

@@ -1,0 +1,108 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.audit.record;
+
+/** What a record is about. The names are what records hold: one may be added, none is ever renamed or removed. */
+public enum AuditAction {
+    /** The first record of a log. */
+    LOG_CREATE,
+    /** The first record of a process that writes to a log it did not create. */
+    LOG_START,
+    /** The first record of a segment, from which the log can be verified without the records before it. */
+    LOG_SEGMENT,
+    /** Repeats, at the start of a segment, what earlier records last said about a token. */
+    TOKEN_STATE,
+    /** The records before a segment were moved to an archive. */
+    LOG_PRUNE,
+    /** The machine's clock was set back. */
+    CLOCK_SET,
+
+    TOKEN_INIT,
+    /** A token was removed with everything in it. */
+    TOKEN_DESTROY,
+    TOKEN_CHANGE,
+    LOGIN,
+    LOGOUT,
+    PIN_INIT,
+    PIN_SET,
+    PIN_REMOVE,
+    PIN_UNLOCK,
+
+    OBJECT_CREATE,
+    OBJECT_COPY,
+    OBJECT_CHANGE,
+    OBJECT_DESTROY,
+    /** A stored object was refused because it is not as it was written. */
+    OBJECT_DAMAGED,
+    KEY_GENERATE,
+    /** A key has another state. */
+    KEY_STATE,
+    /** A job over the keys of a token was started, paused, resumed, cancelled or finished. */
+    KEY_JOB,
+    KEY_DERIVE,
+    KEY_WRAP,
+    KEY_UNWRAP,
+    KEY_ENCAPSULATE,
+    KEY_DECAPSULATE,
+
+    /** A usage lease begins: a known upper bound of the uses to come. */
+    KEY_USE_OPEN,
+    /** A usage lease ends: the exact count of its uses. */
+    KEY_USE_CLOSE,
+
+    SIGN,
+    VERIFY,
+    ENCRYPT,
+    DECRYPT,
+    DIGEST_KEY,
+    /** The secret value of a key was read. */
+    KEY_READ,
+    /** The public keys by which the log's checkpoints are verified from here on. */
+    CHECKPOINT_KEY,
+    /** A checkpoint could not be made. */
+    CHECKPOINT,
+    /** An anchor cannot be reached; what it has not got is kept for it. */
+    ANCHOR_AWAY,
+    /** The anchor has what it had missed, or as much of it as was kept. */
+    ANCHOR_BACK,
+
+    /** Somebody's operation waits for its approval. */
+    APPROVAL_REQUEST,
+    /** An approver has approved. */
+    APPROVAL_APPROVE,
+    /** An approver has denied. */
+    APPROVAL_DENY,
+    /** An approver has taken an approval back. */
+    APPROVAL_REVOKE,
+    /** A request was not decided, or not used, in time. */
+    APPROVAL_EXPIRE,
+    /** A request was opened under what holds no more. */
+    APPROVAL_SUPERSEDE,
+    /** What was approved is done. */
+    APPROVAL_USE,
+    /** A governed token has another policy. */
+    POLICY_CHANGE,
+    /** A token has other approvers. */
+    PEOPLE_CHANGE,
+    /** A client of the HTTP service, or one of its credentials, was added, changed or removed. */
+    CLIENT_CHANGE,
+    /** A client tried something that its rights do not allow. */
+    CLIENT_CALL,
+    /** A client began a request that is part of a distributed trace. */
+    CLIENT_TRACE,
+    /** A JWT was accepted or refused. Identical records are counted, as refusals are. */
+    JWT_CHECK,
+    /** A client fetched the result of an approved call again. */
+    RESULT_READ,
+    /** A JWT issuer or its keys changed. */
+    ISSUER_CHANGE,
+    /** A seal of the store was added, rotated or removed. */
+    SEAL_CHANGE,
+    /** People opened a sealed daemon with a passphrase or shares. */
+    UNSEAL,
+
+    /** All tokens were written to a file. */
+    BACKUP,
+    /** A token is here again as a backup had it; the log that it was in ended there. */
+    RESTORE
+}

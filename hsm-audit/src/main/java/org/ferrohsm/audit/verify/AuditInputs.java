@@ -1,0 +1,64 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.audit.verify;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.ArrayList;
+import java.util.List;
+import org.ferrohsm.audit.log.AuditExport;
+import org.ferrohsm.audit.log.AuditSource;
+import org.ferrohsm.audit.tlog.NoteKey;
+import org.ferrohsm.audit.tlog.NoteVerifier;
+import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.crypto.engine.Engines;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An auditor's evidence as open streams, so that the process that verifies never opens a path that a client names.
+ *
+ * @param key the log's verification key, null if it was not given
+ * @param checkpointKeys the keys that must have signed checkpoints; empty to trust those that the log names
+ * @param anchors checkpoints that were kept elsewhere
+ * @param exports archives and other exports, oldest first
+ */
+public record AuditInputs(@Nullable Input key, List<NoteKey> checkpointKeys, List<Input> anchors, List<Input> exports) {
+    /** A stream that its opener closes, and what messages call it. */
+    public record Input(String name, InputStream bytes) {}
+
+    /** The exports, followed by {@code rest}, as one log. */
+    public AuditSource log(List<AuditSource> rest) {
+        List<AuditSource> pieces = new ArrayList<>();
+        for (Input input : exports) {
+            try {
+                AuditExport export = AuditExport.open(input.name, input.bytes);
+                if (!export.isExport()) {
+                    throw Fault.ARGUMENTS_BAD.because(
+                            input.name + " is not a log: it has none of the lines that `ferrohsm audit export` writes");
+                }
+                pieces.add(export);
+            } catch (IOException e) {
+                throw unreadable(input.name, e);
+            }
+        }
+        pieces.addAll(rest);
+        return new JoinedSource(pieces);
+    }
+
+    public Evidence evidence() {
+        List<CheckpointFile> files = new ArrayList<>();
+        for (Input anchor : anchors) {
+            try {
+                files.add(new CheckpointFile(anchor.name, anchor.bytes));
+            } catch (IOException e) {
+                throw unreadable(anchor.name, e);
+            }
+        }
+        return new Evidence(new NoteVerifier(new Engines()), checkpointKeys, files);
+    }
+
+    static HsmException unreadable(String name, Exception cause) {
+        return Fault.ARGUMENTS_BAD.because("cannot read " + name + ": check its path and permissions", cause);
+    }
+}

@@ -1,0 +1,80 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.audit.verify;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.ferrohsm.audit.tlog.SignedNote;
+import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.core.text.TextLines;
+import org.jspecify.annotations.Nullable;
+
+/** The checkpoints that an auditor got from an anchor. Reading throws {@link UncheckedIOException}. */
+public final class CheckpointFile implements AutoCloseable {
+    private final TextLines lines;
+    private final NoteScanner notes;
+    private @Nullable SignedNote first;
+
+    /**
+     * Opens a file.
+     *
+     * @throws HsmException ARGUMENTS_BAD if it has no checkpoint, which says nothing about the log
+     */
+    public CheckpointFile(Path file) throws IOException {
+        this(file.toString(), Files.newInputStream(file));
+    }
+
+    /** The same for a stream, which is closed with this object. */
+    public CheckpointFile(String name, InputStream in) throws IOException {
+        this.lines = TextLines.openDamaged(name, in, SignedNote.MAX_LENGTH);
+        this.notes = new NoteScanner(lines);
+        boolean opened = false;
+        try {
+            this.first = notes.next();
+            if (first == null) {
+                throw Fault.ARGUMENTS_BAD.because(name + (notes.skipped() == 0 ? " is empty" : " has no checkpoint")
+                        + ", so it proves nothing: fetch it from the anchor again");
+            }
+            opened = true;
+        } finally {
+            if (!opened) {
+                lines.close();
+            }
+        }
+    }
+
+    /** The file's name, for messages. */
+    String name() {
+        return lines.name();
+    }
+
+    /** The next one, null at the end. */
+    @Nullable
+    SignedNote next() {
+        try {
+            SignedNote note = first == null ? notes.next() : first;
+            first = null;
+            return note;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** How many pieces of text so far were not checkpoints. */
+    long skipped() {
+        return notes.skipped();
+    }
+
+    @Override
+    public void close() {
+        try {
+            lines.close();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}
