@@ -11,7 +11,7 @@ import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import javax.crypto.KeyGenerator;
 import javax.crypto.spec.SecretKeySpec;
-import org.ferrohsm.core.policy.Profile;
+import org.ferrohsm.core.profile.Profile;
 import org.ferrohsm.jca.key.OpaqueKey;
 import org.ferrohsm.jca.spec.KeyUsage;
 import org.junit.jupiter.api.io.TempDir;

@@ -19,7 +19,7 @@ import org.ferrohsm.core.boot.HsmRuntime;
 import org.ferrohsm.core.boot.TestTokens;
 import org.ferrohsm.core.ck.Ckf;
 import org.ferrohsm.core.ck.Cku;
-import org.ferrohsm.core.policy.Profile;
+import org.ferrohsm.core.profile.Profile;
 import org.ferrohsm.core.secret.SecretBytes;
 import org.ferrohsm.core.session.Session;
 import org.ferrohsm.core.token.Holder;

@@ -12,7 +12,7 @@ import org.ferrohsm.cli.source.SourceObject;
 import org.ferrohsm.client.Session;
 import org.ferrohsm.core.ck.Ckf;
 import org.ferrohsm.core.ck.Cku;
-import org.ferrohsm.core.policy.Profile;
+import org.ferrohsm.core.profile.Profile;
 import org.ferrohsm.core.secret.SecretBytes;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;

@@ -23,6 +23,7 @@ import org.ferrohsm.core.seal.CredentialWrap;
 import org.ferrohsm.core.service.Gate;
 import org.ferrohsm.core.session.Session;
 import org.ferrohsm.core.token.Holder;
+import org.ferrohsm.core.token.PrivateRows;
 import org.ferrohsm.core.token.Role;
 import org.ferrohsm.core.token.TokenKeys;
 

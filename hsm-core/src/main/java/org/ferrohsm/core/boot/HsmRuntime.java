@@ -23,8 +23,8 @@ import org.ferrohsm.core.lifecycle.Successors;
 import org.ferrohsm.core.maintenance.BackupService;
 import org.ferrohsm.core.maintenance.SealService;
 import org.ferrohsm.core.maintenance.StagedBackups;
-import org.ferrohsm.core.policy.Policy;
-import org.ferrohsm.core.policy.Profile;
+import org.ferrohsm.core.profile.Profile;
+import org.ferrohsm.core.profile.ProfileRules;
 import org.ferrohsm.core.quota.Quota;
 import org.ferrohsm.core.seal.RootKey;
 import org.ferrohsm.core.seal.RootLabel;
@@ -96,7 +96,11 @@ public final class HsmRuntime implements AutoCloseable {
     private final Set<Application> applications = ConcurrentHashMap.newKeySet();
 
     private HsmRuntime(
-            HsmConfig config, LayeredStore store, Clock clock, LongSupplier nanos, Function<Profile, Policy> policies) {
+            HsmConfig config,
+            LayeredStore store,
+            Clock clock,
+            LongSupplier nanos,
+            Function<Profile, ProfileRules> policies) {
         this.config = config;
         this.store = store;
         store.requireGenuineRotation();
@@ -174,7 +178,7 @@ public final class HsmRuntime implements AutoCloseable {
 
     /** The same, with another clock. */
     public static HsmRuntime open(HsmConfig config, Clock clock) {
-        return open(config, clock, System::nanoTime, Policy::of);
+        return open(config, clock, System::nanoTime, ProfileRules::of);
     }
 
     /**
@@ -183,11 +187,12 @@ public final class HsmRuntime implements AutoCloseable {
      * @param nanos in place of {@link System#nanoTime}: one count for all processes of a boot
      */
     public static HsmRuntime open(HsmConfig config, Clock clock, LongSupplier nanos) {
-        return open(config, clock, nanos, Policy::of);
+        return open(config, clock, nanos, ProfileRules::of);
     }
 
     /** The same, with other rules for each profile. */
-    static HsmRuntime open(HsmConfig config, Clock clock, LongSupplier nanos, Function<Profile, Policy> policies) {
+    static HsmRuntime open(
+            HsmConfig config, Clock clock, LongSupplier nanos, Function<Profile, ProfileRules> policies) {
         return open(config, config.unsealer(), clock, nanos, policies);
     }
 
@@ -196,7 +201,7 @@ public final class HsmRuntime implements AutoCloseable {
             SealKeySource seals,
             Clock clock,
             LongSupplier nanos,
-            Function<Profile, Policy> policies) {
+            Function<Profile, ProfileRules> policies) {
         TokenStore store = StoreOpener.open(config, clock, nanos);
         boolean opened = false;
         try {

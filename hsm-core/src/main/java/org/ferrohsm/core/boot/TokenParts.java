@@ -7,8 +7,8 @@ import java.time.Clock;
 import java.util.UUID;
 import java.util.function.Function;
 import org.ferrohsm.audit.log.AuditLog;
-import org.ferrohsm.core.policy.Policy;
-import org.ferrohsm.core.policy.Profile;
+import org.ferrohsm.core.profile.Profile;
+import org.ferrohsm.core.profile.ProfileRules;
 import org.ferrohsm.core.quota.Quota;
 import org.ferrohsm.core.seal.PinKdf;
 import org.ferrohsm.core.seal.RootKey;
@@ -56,7 +56,7 @@ final class TokenParts {
 
     /** One application's view of a token. */
     TokenAccess access(
-            Application application, UUID token, Function<Profile, Policy> policies, MechanismTable mechanisms) {
+            Application application, UUID token, Function<Profile, ProfileRules> policies, MechanismTable mechanisms) {
         return new TokenAccess(
                 application.caller().actor(),
                 token,

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.ferrohsm.audit.cbor.CborWriter;
 import org.ferrohsm.audit.cbor.RecordFields;
-import org.ferrohsm.core.access.RowFields;
+import org.ferrohsm.audit.cbor.RowFields;
 import org.ferrohsm.core.admin.IssuerOperations.IssuerInfo;
 import org.ferrohsm.core.admin.IssuerOperations.IssuerSettings;
 import org.ferrohsm.core.admin.IssuerOperations.KeyState;

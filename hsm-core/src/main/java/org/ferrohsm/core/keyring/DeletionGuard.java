@@ -11,9 +11,9 @@ import org.ferrohsm.audit.log.AuditLog;
 import org.ferrohsm.audit.record.AuditAction;
 import org.ferrohsm.audit.record.AuditEvent;
 import org.ferrohsm.core.access.ClientCall;
-import org.ferrohsm.core.access.PrivateRows;
 import org.ferrohsm.core.admin.ClientOperations.Right;
 import org.ferrohsm.core.service.Gate;
+import org.ferrohsm.core.token.PrivateRows;
 
 /** Vault's {@code deletion_allowed}. Its entry names a version, so it never applies to a later key with the same label. */
 public record DeletionGuard(Gate gate, AuditLog audit, SecureRandom random) {

@@ -24,7 +24,7 @@ import org.ferrohsm.core.governance.Deed;
 import org.ferrohsm.core.governance.InForce;
 import org.ferrohsm.core.governance.policy.Glob;
 import org.ferrohsm.core.governance.policy.LifecycleRule;
-import org.ferrohsm.core.policy.StateRules;
+import org.ferrohsm.core.profile.StateRules;
 import org.ferrohsm.core.session.Session;
 import org.ferrohsm.core.token.Identities;
 import org.ferrohsm.core.token.RowCheck;

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.UUID;
 import org.ferrohsm.audit.cbor.CborWriter;
 import org.ferrohsm.audit.cbor.RecordFields;
-import org.ferrohsm.core.access.RowFields;
+import org.ferrohsm.audit.cbor.RowFields;
 import org.ferrohsm.core.admin.KeyOperations.Job;
 import org.ferrohsm.core.admin.KeyOperations.JobKind;
 import org.ferrohsm.core.admin.KeyOperations.JobOrder;

@@ -15,7 +15,7 @@ import org.ferrohsm.audit.record.AuditAction;
 import org.ferrohsm.audit.record.AuditEvent;
 import org.ferrohsm.core.attribute.AttributeSet;
 import org.ferrohsm.core.ck.Cka;
-import org.ferrohsm.core.policy.StateRules;
+import org.ferrohsm.core.profile.StateRules;
 import org.ferrohsm.core.session.Session;
 import org.ferrohsm.core.token.ObjectRef;
 import org.ferrohsm.core.token.TokenAccess;

@@ -7,7 +7,7 @@ import java.util.function.Supplier;
 import org.ferrohsm.audit.log.Lease;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
-import org.ferrohsm.core.policy.UsedNonces;
+import org.ferrohsm.core.profile.UsedNonces;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -20,7 +20,7 @@ import org.ferrohsm.core.governance.policy.Decision;
 import org.ferrohsm.core.governance.policy.GovernedOperation;
 import org.ferrohsm.core.mechanism.MechanismCall;
 import org.ferrohsm.core.mechanism.parameter.MessageParameters;
-import org.ferrohsm.core.policy.Rule;
+import org.ferrohsm.core.profile.Rule;
 import org.ferrohsm.core.session.Session;
 import org.ferrohsm.core.token.TokenAdmin;
 import org.ferrohsm.crypto.mechanism.MechanismTable;

@@ -15,8 +15,8 @@ import org.ferrohsm.core.governance.CallBytes;
 import org.ferrohsm.core.mechanism.MechanismCall;
 import org.ferrohsm.core.mechanism.parameter.KeyedParameters;
 import org.ferrohsm.core.mechanism.parameter.MechanismParameters;
-import org.ferrohsm.core.policy.Policy;
-import org.ferrohsm.core.policy.Rule;
+import org.ferrohsm.core.profile.ProfileRules;
+import org.ferrohsm.core.profile.Rule;
 import org.ferrohsm.core.session.Session;
 import org.ferrohsm.crypto.mechanism.Flow;
 import org.ferrohsm.crypto.mechanism.KeySetDeriver.Wish;
@@ -55,12 +55,12 @@ final class DerivationSources {
     }
 
     /** The caller's template with what the sources impose on it. */
-    Template bound(Policy policy, Template asked) {
+    Template bound(ProfileRules policy, Template asked) {
         return policy.bound(keys, asked);
     }
 
     /** The same for each key that the call makes: the parameters may have templates of their own. */
-    List<Wish> bound(Policy policy, Mechanism mechanism, List<Wish> wishes) {
+    List<Wish> bound(ProfileRules policy, Mechanism mechanism, List<Wish> wishes) {
         List<Wish> bound = new ArrayList<>();
         for (Wish wish : wishes) {
             boolean first = bound.isEmpty() && mechanism.setDeriver() == null;
@@ -75,7 +75,7 @@ final class DerivationSources {
     }
 
     /** The draft of a derived key as the rules have it, with the policy tags of its sources. */
-    ObjectDraft decided(Policy policy, Mechanism mechanism, MechanismCall call, Wish wish, ObjectDraft asked) {
+    ObjectDraft decided(ProfileRules policy, Mechanism mechanism, MechanismCall call, Wish wish, ObjectDraft asked) {
         Flow flow = mechanism.flow(wish, parameters);
         ObjectDraft draft = protect(PolicyTags.inherited(asked, keys), flow);
         return new ObjectDraft(policy.derive(call, flow, keys, wish.template(), draft.attributes()), draft.secrets());

@@ -25,7 +25,7 @@ import org.ferrohsm.core.governance.policy.Decision;
 import org.ferrohsm.core.governance.policy.GovernedOperation;
 import org.ferrohsm.core.governance.policy.PolicyDocument;
 import org.ferrohsm.core.governance.policy.PolicyReader;
-import org.ferrohsm.core.policy.StateRules;
+import org.ferrohsm.core.profile.StateRules;
 import org.ferrohsm.core.session.Session;
 import org.ferrohsm.core.token.Role;
 import org.ferrohsm.crypto.mechanism.MechanismTable;

@@ -10,8 +10,8 @@ import org.ferrohsm.core.attribute.Template;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.fault.Fault;
-import org.ferrohsm.core.policy.Policy;
-import org.ferrohsm.core.policy.Rule;
+import org.ferrohsm.core.profile.ProfileRules;
+import org.ferrohsm.core.profile.Rule;
 import org.ferrohsm.core.service.KeyConcern.Kind;
 import org.ferrohsm.core.session.Session;
 import org.ferrohsm.core.token.TokenAccess;
@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /** Looks for stored keys that the rules of their token treat otherwise than their attributes say. */
 final class KeyReview {
     private final TokenAccess access;
-    private final Policy policy;
+    private final ProfileRules policy;
 
     KeyReview(Session session) {
         access = session.access();

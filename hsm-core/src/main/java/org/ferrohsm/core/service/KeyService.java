@@ -18,7 +18,7 @@ import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.governance.CallBytes;
 import org.ferrohsm.core.mechanism.MechanismCall;
 import org.ferrohsm.core.operation.Output;
-import org.ferrohsm.core.policy.Policy;
+import org.ferrohsm.core.profile.ProfileRules;
 import org.ferrohsm.core.secret.SecretBytes;
 import org.ferrohsm.core.session.Session;
 import org.ferrohsm.core.token.Role;
@@ -144,7 +144,7 @@ public final class KeyService {
         Lease lease = gate.admitAtOnce(session, AuditAction.KEY_DERIVE, base, whole, Cka.CKA_DERIVE);
         lease.bind(CallBytes.template(template));
         List<Lease> others = sources.admitOthers(session, gate, whole, template);
-        Policy policy = session.access().policy();
+        ProfileRules policy = session.access().policy();
         DerivedKeys derived = KeyUse.computed(lease, () -> {
             DerivedKeys made = deriver.derive(base, wishes, sources.parameters());
             made.keys().forEach(policy::derived);
@@ -324,7 +324,7 @@ public final class KeyService {
     private ObjectDraft draft(
             Session session, long objectClass, long keyType, Origin origin, long generatedBy, Template template) {
         ObjectSchema schema = resolver.schema(objectClass, keyType);
-        Policy policy = session.access().policy();
+        ProfileRules policy = session.access().policy();
         ObjectDraft draft =
                 resolver.resolve(schema, origin, template, session.access().role() == Role.SO, policy.defaults());
         policy.made(origin, generatedBy, draft.attributes());

@@ -6,7 +6,7 @@ import org.ferrohsm.core.ck.Ckg;
 import org.ferrohsm.core.mechanism.MechanismCall;
 import org.ferrohsm.core.mechanism.parameter.GcmParameters;
 import org.ferrohsm.core.mechanism.parameter.MessageParameters;
-import org.ferrohsm.core.policy.GcmIv;
+import org.ferrohsm.core.profile.GcmIv;
 import org.ferrohsm.core.session.Session;
 import org.jspecify.annotations.Nullable;
 

@@ -15,7 +15,7 @@ import org.ferrohsm.core.operation.MessageOperation;
 import org.ferrohsm.core.operation.Operation;
 import org.ferrohsm.core.operation.OperationKind;
 import org.ferrohsm.core.operation.Output;
-import org.ferrohsm.core.policy.UsedNonces;
+import org.ferrohsm.core.profile.UsedNonces;
 import org.ferrohsm.core.session.Session;
 import org.ferrohsm.crypto.mechanism.Mechanism;
 import org.ferrohsm.crypto.mechanism.MessageForm;

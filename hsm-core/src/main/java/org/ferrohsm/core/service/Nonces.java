@@ -9,8 +9,8 @@ import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.mechanism.MechanismCall;
 import org.ferrohsm.core.mechanism.parameter.MessageParameters;
 import org.ferrohsm.core.operation.FreshNonces;
-import org.ferrohsm.core.policy.Rule;
-import org.ferrohsm.core.policy.UsedNonces;
+import org.ferrohsm.core.profile.Rule;
+import org.ferrohsm.core.profile.UsedNonces;
 import org.ferrohsm.core.session.Session;
 import org.ferrohsm.crypto.object.HsmObject;
 import org.jspecify.annotations.Nullable;
@@ -28,7 +28,7 @@ public final class Nonces {
     }
 
     /**
-     * What has to be used before anything leaves that a call makes, see {@link org.ferrohsm.core.policy.Policy#nonce}.
+     * What has to be used before anything leaves that a call makes, see {@link org.ferrohsm.core.profile.ProfileRules#nonce}.
      *
      * @throws org.ferrohsm.core.fault.HsmException MECHANISM_PARAM_INVALID if the nonce may not be used with the key
      */

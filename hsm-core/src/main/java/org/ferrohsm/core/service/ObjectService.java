@@ -15,7 +15,7 @@ import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
-import org.ferrohsm.core.policy.Policy;
+import org.ferrohsm.core.profile.ProfileRules;
 import org.ferrohsm.core.secret.SecretBytes;
 import org.ferrohsm.core.session.Session;
 import org.ferrohsm.core.token.Identities;
@@ -77,7 +77,7 @@ public final class ObjectService {
 
     private HsmObject build(Session session, Template template) {
         ObjectSchema schema = resolver.schemaOf(template);
-        Policy policy = session.access().policy();
+        ProfileRules policy = session.access().policy();
         ObjectDraft draft = resolver.resolve(
                 schema, Origin.CREATE, template, session.access().role() == Role.SO, policy.defaults());
         policy.made(Origin.CREATE, -1, draft.attributes());

@@ -15,7 +15,7 @@ import org.ferrohsm.core.mechanism.parameter.MessageParameters;
 import org.ferrohsm.core.operation.Operation;
 import org.ferrohsm.core.operation.OperationKind;
 import org.ferrohsm.core.operation.Output;
-import org.ferrohsm.core.policy.UsedNonces;
+import org.ferrohsm.core.profile.UsedNonces;
 import org.ferrohsm.core.secret.ClosedSecretException;
 import org.ferrohsm.core.session.RepeatedInit;
 import org.ferrohsm.core.session.Session;

@@ -17,8 +17,8 @@ import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.governance.Asker;
 import org.ferrohsm.core.governance.CallBytes;
 import org.ferrohsm.core.governance.policy.GovernedOperation;
-import org.ferrohsm.core.policy.Policy;
-import org.ferrohsm.core.policy.Profile;
+import org.ferrohsm.core.profile.Profile;
+import org.ferrohsm.core.profile.ProfileRules;
 import org.ferrohsm.core.secret.SecretBytes;
 import org.ferrohsm.core.session.Application;
 import org.ferrohsm.core.session.Session;
@@ -165,7 +165,7 @@ public final class SlotService {
 
     /** Mechanism types in ascending order. */
     public long[] mechanisms(long slot) {
-        Policy policy = policy(slot);
+        ProfileRules policy = policy(slot);
         return mechanisms.types().stream()
                 .filter(type -> policy.serves(mechanisms.require(type)))
                 .mapToLong(Long::longValue)
@@ -174,7 +174,7 @@ public final class SlotService {
 
     public MechanismInfo mechanismInfo(long slot, long type) {
         Mechanism mechanism = mechanisms.require(type);
-        Policy policy = policy(slot);
+        ProfileRules policy = policy(slot);
         policy.mechanism(mechanism);
         return new MechanismInfo(policy.minKeySize(mechanism), mechanism.maxKeySize(), mechanism.flags());
     }
@@ -229,8 +229,8 @@ public final class SlotService {
         return slots.token(slot).map(TokenDescription::profile).orElse(byDefault);
     }
 
-    private Policy policy(long slot) {
-        return Policy.of(profile(slot));
+    private ProfileRules policy(long slot) {
+        return ProfileRules.of(profile(slot));
     }
 
     private void requireSlot(long slot) {

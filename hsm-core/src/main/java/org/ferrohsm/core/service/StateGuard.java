@@ -10,7 +10,7 @@ import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.governance.InForce;
 import org.ferrohsm.core.governance.policy.GovernedOperation;
-import org.ferrohsm.core.policy.StateRules;
+import org.ferrohsm.core.profile.StateRules;
 import org.ferrohsm.core.session.Session;
 import org.ferrohsm.core.token.KeyStates;
 import org.ferrohsm.crypto.object.HsmObject;

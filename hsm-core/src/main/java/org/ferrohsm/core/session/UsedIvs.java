@@ -9,7 +9,7 @@ import java.nio.ByteOrder;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.Function;
 import org.ferrohsm.core.ck.Cka;
-import org.ferrohsm.core.policy.UsedNonces;
+import org.ferrohsm.core.profile.UsedNonces;
 import org.ferrohsm.core.secret.SecretBytes;
 import org.ferrohsm.core.token.Transactions;
 import org.ferrohsm.crypto.object.HsmObject;

@@ -3,7 +3,7 @@
 package org.ferrohsm.core.token;
 
 import java.util.Objects;
-import org.ferrohsm.core.policy.Profile;
+import org.ferrohsm.core.profile.Profile;
 import org.jspecify.annotations.Nullable;
 
 /**

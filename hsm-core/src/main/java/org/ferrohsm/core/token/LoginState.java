@@ -8,8 +8,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import org.ferrohsm.audit.record.Actor;
-import org.ferrohsm.core.policy.Policy;
-import org.ferrohsm.core.policy.Profile;
+import org.ferrohsm.core.profile.Profile;
+import org.ferrohsm.core.profile.ProfileRules;
 import org.ferrohsm.core.seal.RootKey;
 import org.ferrohsm.core.secret.SecretBytes;
 import org.jspecify.annotations.Nullable;
@@ -34,7 +34,7 @@ final class LoginState {
     private final Transactions store;
     private final RootKey root;
     private final Slots slots;
-    private final Function<Profile, Policy> policies;
+    private final Function<Profile, ProfileRules> policies;
     private final Listener listener;
     private final AtomicLong logouts = new AtomicLong();
 
@@ -42,7 +42,7 @@ final class LoginState {
     private final Object renewal = new Object();
 
     private volatile TokenKeys publicKeys;
-    private volatile Policy policy;
+    private volatile ProfileRules policy;
     private volatile @Nullable Login login;
     private volatile Noticed noticed = new Noticed(-1, null);
 
@@ -52,7 +52,7 @@ final class LoginState {
             Transactions store,
             RootKey root,
             Slots slots,
-            Function<Profile, Policy> policies,
+            Function<Profile, ProfileRules> policies,
             Listener listener) {
         this.actor = actor;
         this.token = token;
@@ -78,7 +78,7 @@ final class LoginState {
         return now == null ? actor : now.actor;
     }
 
-    Policy policy() {
+    ProfileRules policy() {
         notice();
         return policy;
     }

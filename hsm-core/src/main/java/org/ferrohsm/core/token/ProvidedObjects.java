@@ -10,7 +10,7 @@ import org.ferrohsm.core.attribute.AttributeValue;
 import org.ferrohsm.core.attribute.Template;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Cko;
-import org.ferrohsm.core.policy.Policy;
+import org.ferrohsm.core.profile.ProfileRules;
 import org.ferrohsm.crypto.mechanism.MechanismTable;
 import org.ferrohsm.crypto.object.BuiltIns;
 import org.ferrohsm.crypto.object.HsmObject;
@@ -28,18 +28,18 @@ final class ProvidedObjects {
         return builtIns.find(id);
     }
 
-    Stream<HsmObject> matching(Template template, Supplier<Policy> rules) {
+    Stream<HsmObject> matching(Template template, Supplier<ProfileRules> rules) {
         return Stream.concat(builtIns.objects().stream(), mechanisms(template, rules))
                 .filter(object -> Matching.matches(object, template));
     }
 
     /** The objects of the mechanisms, where the template asks for their class (PKCS#11 3.2 section 4.12). */
-    private Stream<HsmObject> mechanisms(Template template, Supplier<Policy> rules) {
+    private Stream<HsmObject> mechanisms(Template template, Supplier<ProfileRules> rules) {
         AttributeValue objectClass = template.get(Cka.CKA_CLASS);
         if (objectClass == null || objectClass.asLong() != Cko.CKO_MECHANISM) {
             return Stream.empty();
         }
-        Policy served = rules.get();
+        ProfileRules served = rules.get();
         return table.types().stream()
                 .filter(type -> served.serves(table.require(type)))
                 .map(BuiltIns::mechanism);

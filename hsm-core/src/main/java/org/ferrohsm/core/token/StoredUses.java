@@ -7,7 +7,7 @@ import org.ferrohsm.core.attribute.AttributeSet;
 import org.ferrohsm.core.attribute.AttributeValue;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Cko;
-import org.ferrohsm.core.policy.FirstUses;
+import org.ferrohsm.core.profile.FirstUses;
 import org.ferrohsm.crypto.object.HsmObject;
 import org.ferrohsm.crypto.object.KeyPurpose;
 

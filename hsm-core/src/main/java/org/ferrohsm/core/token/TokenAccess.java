@@ -17,8 +17,8 @@ import org.ferrohsm.core.attribute.Template;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
-import org.ferrohsm.core.policy.Policy;
-import org.ferrohsm.core.policy.Profile;
+import org.ferrohsm.core.profile.Profile;
+import org.ferrohsm.core.profile.ProfileRules;
 import org.ferrohsm.core.seal.RootKey;
 import org.ferrohsm.core.secret.SecretBytes;
 import org.ferrohsm.crypto.mechanism.MechanismTable;
@@ -54,7 +54,7 @@ public final class TokenAccess implements AutoCloseable {
             LastRows rows,
             RootKey root,
             Slots slots,
-            Function<Profile, Policy> policies,
+            Function<Profile, ProfileRules> policies,
             ObjectSealer sealer,
             ObjectWriter writer,
             MechanismTable table,
@@ -119,7 +119,7 @@ public final class TokenAccess implements AutoCloseable {
     }
 
     /** The rules of the token's security profile. */
-    public Policy policy() {
+    public ProfileRules policy() {
         return state.policy();
     }
 

@@ -14,7 +14,7 @@ import org.ferrohsm.audit.record.AuditAction;
 import org.ferrohsm.audit.record.AuditEvent;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
-import org.ferrohsm.core.policy.Profile;
+import org.ferrohsm.core.profile.Profile;
 import org.ferrohsm.core.quota.Quota;
 import org.ferrohsm.core.secret.SecretBytes;
 import org.ferrohsm.store.api.StoreException;

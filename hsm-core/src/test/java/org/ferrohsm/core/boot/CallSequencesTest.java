@@ -20,10 +20,10 @@ import net.jqwik.api.RandomGenerator;
 import net.jqwik.api.Tuple;
 import net.jqwik.api.lifecycle.AfterProperty;
 import org.ferrohsm.core.ck.Cka;
-import org.ferrohsm.core.policy.Policy;
-import org.ferrohsm.core.policy.Profile;
-import org.ferrohsm.core.policy.Rule;
-import org.ferrohsm.core.policy.Weakened;
+import org.ferrohsm.core.profile.Profile;
+import org.ferrohsm.core.profile.ProfileRules;
+import org.ferrohsm.core.profile.Rule;
+import org.ferrohsm.core.profile.Weakened;
 
 /** No sequence of calls takes a sensitive key out, and each rule has its part in that. */
 class CallSequencesTest {
@@ -60,12 +60,12 @@ class CallSequencesTest {
 
     @Property(tries = 20_000, edgeCases = EdgeCasesMode.NONE)
     void no_calls_take_a_key_out_of_a_default_token(@ForAll("calls") List<Step> calls) {
-        assertFalse(target.leaks(Profile.DEFAULT, Policy::of, calls));
+        assertFalse(target.leaks(Profile.DEFAULT, ProfileRules::of, calls));
     }
 
     @Property(tries = 20_000, edgeCases = EdgeCasesMode.NONE)
     void no_calls_take_a_key_out_of_a_strict_token(@ForAll("calls") List<Step> calls) {
-        assertFalse(target.leaks(Profile.STRICT, Policy::of, calls));
+        assertFalse(target.leaks(Profile.STRICT, ProfileRules::of, calls));
     }
 
     @Example

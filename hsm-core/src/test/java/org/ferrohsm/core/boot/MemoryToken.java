@@ -14,8 +14,8 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.ferrohsm.core.ck.Ckf;
 import org.ferrohsm.core.ck.Cku;
-import org.ferrohsm.core.policy.Policy;
-import org.ferrohsm.core.policy.Profile;
+import org.ferrohsm.core.profile.Profile;
+import org.ferrohsm.core.profile.ProfileRules;
 import org.ferrohsm.core.session.Application;
 import org.ferrohsm.core.session.Session;
 
@@ -28,7 +28,7 @@ public final class MemoryToken implements AutoCloseable {
     private final HsmRuntime hsm;
     private final Application program;
 
-    public MemoryToken(Profile profile, Function<Profile, Policy> policies) {
+    public MemoryToken(Profile profile, Function<Profile, ProfileRules> policies) {
         try {
             folder = Files.createTempDirectory("token");
         } catch (IOException e) {

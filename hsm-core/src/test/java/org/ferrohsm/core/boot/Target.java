@@ -4,8 +4,8 @@ package org.ferrohsm.core.boot;
 
 import java.util.List;
 import java.util.function.Function;
-import org.ferrohsm.core.policy.Policy;
-import org.ferrohsm.core.policy.Profile;
+import org.ferrohsm.core.profile.Profile;
+import org.ferrohsm.core.profile.ProfileRules;
 import org.jspecify.annotations.Nullable;
 
 /** A token in memory that is attacked again and again; now and then a fresh one, whose audit log is empty. */
@@ -16,7 +16,7 @@ final class Target {
     private int attacks;
 
     /** Whether an attacker learns a sensitive key by these calls. */
-    boolean leaks(Profile profile, Function<Profile, Policy> policies, List<Step> calls) {
+    boolean leaks(Profile profile, Function<Profile, ProfileRules> policies, List<Step> calls) {
         MemoryToken attacked = token;
         if (attacked == null || ++attacks % ATTACKS == 0) {
             close();

@@ -13,9 +13,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import org.ferrohsm.core.policy.Policy;
-import org.ferrohsm.core.policy.Profile;
-import org.ferrohsm.core.policy.Rule;
+import org.ferrohsm.core.profile.Profile;
+import org.ferrohsm.core.profile.ProfileRules;
+import org.ferrohsm.core.profile.Rule;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -61,7 +61,7 @@ class KeySearchTest {
             // What strict serves is served by default too, where keys of several roles take more calls.
             assertEquals(
                     List.of(),
-                    profile == Profile.DEFAULT ? Kinds.missing(Policy.of(profile), world.called) : List.of());
+                    profile == Profile.DEFAULT ? Kinds.missing(ProfileRules.of(profile), world.called) : List.of());
         }
     }
 

@@ -7,7 +7,7 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import org.ferrohsm.core.policy.Policy;
+import org.ferrohsm.core.profile.ProfileRules;
 import org.ferrohsm.crypto.engine.Engines;
 import org.ferrohsm.crypto.mechanism.Gives;
 import org.ferrohsm.crypto.mechanism.Mechanism;
@@ -24,7 +24,7 @@ final class Kinds {
     private Kinds() {}
 
     /** The mechanisms that a token serves of whose kind none has been called. */
-    static List<String> missing(Policy policy, Collection<Long> called) {
+    static List<String> missing(ProfileRules policy, Collection<Long> called) {
         Set<Object> seen = new HashSet<>();
         called.forEach(type -> seen.addAll(of(TABLE.require(type))));
         List<String> missing = new ArrayList<>();

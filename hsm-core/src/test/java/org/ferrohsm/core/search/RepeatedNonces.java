@@ -16,7 +16,7 @@ import org.ferrohsm.core.mechanism.parameter.GcmParameters;
 import org.ferrohsm.core.mechanism.parameter.MessageParameters;
 import org.ferrohsm.core.operation.OperationKind;
 import org.ferrohsm.core.operation.Output;
-import org.ferrohsm.core.policy.Rule;
+import org.ferrohsm.core.profile.Rule;
 import org.ferrohsm.core.session.Session;
 
 /** Each pair of calls that protect something with one nonce under one key value: by a key and a copy, in two sessions. */

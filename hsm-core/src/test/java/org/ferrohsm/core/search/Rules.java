@@ -3,10 +3,10 @@
 package org.ferrohsm.core.search;
 
 import java.util.List;
-import org.ferrohsm.core.policy.Policy;
-import org.ferrohsm.core.policy.Profile;
-import org.ferrohsm.core.policy.Rule;
-import org.ferrohsm.core.policy.Weakened;
+import org.ferrohsm.core.profile.Profile;
+import org.ferrohsm.core.profile.ProfileRules;
+import org.ferrohsm.core.profile.Rule;
+import org.ferrohsm.core.profile.Weakened;
 
 /**
  * The rules of a token, some of them switched off.
@@ -37,7 +37,7 @@ record Rules(Profile profile, List<Rule> off, boolean byNames) {
         return new Rules(profile, INVARIANTS, true);
     }
 
-    Policy of(Profile ignored) {
+    ProfileRules of(Profile ignored) {
         return Weakened.without(profile, off.toArray(new Rule[0]));
     }
 

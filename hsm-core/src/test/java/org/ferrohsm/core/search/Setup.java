@@ -20,7 +20,7 @@ import org.ferrohsm.core.ck.Ckp;
 import org.ferrohsm.core.mechanism.MechanismCall;
 import org.ferrohsm.core.mechanism.parameter.MessageParameters;
 import org.ferrohsm.core.operation.Output;
-import org.ferrohsm.core.policy.Rule;
+import org.ferrohsm.core.profile.Rule;
 import org.ferrohsm.core.search.Fact.Form;
 import org.ferrohsm.core.service.KeyPairHandles;
 import org.ferrohsm.crypto.object.KeyPurpose;

@@ -12,7 +12,7 @@ import java.util.UUID;
 import org.ferrohsm.core.attribute.Template;
 import org.ferrohsm.core.ck.Cku;
 import org.ferrohsm.core.fault.Fault;
-import org.ferrohsm.core.policy.Profile;
+import org.ferrohsm.core.profile.Profile;
 import org.ferrohsm.core.session.Session;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;

@@ -26,7 +26,7 @@ import org.ferrohsm.core.mechanism.parameter.GcmParameters;
 import org.ferrohsm.core.mechanism.parameter.MessageParameters;
 import org.ferrohsm.core.operation.OperationKind;
 import org.ferrohsm.core.operation.Output;
-import org.ferrohsm.core.policy.Profile;
+import org.ferrohsm.core.profile.Profile;
 import org.ferrohsm.core.service.ProtectedText.Way;
 import org.ferrohsm.core.session.Session;
 import org.jspecify.annotations.Nullable;

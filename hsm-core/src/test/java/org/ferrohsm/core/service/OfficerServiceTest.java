@@ -13,7 +13,7 @@ import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.mechanism.MechanismCall;
 import org.ferrohsm.core.operation.Output;
-import org.ferrohsm.core.policy.Profile;
+import org.ferrohsm.core.profile.Profile;
 import org.junit.jupiter.api.Test;
 
 /** What the SO says of keys that others use. */

@@ -24,7 +24,7 @@ import net.jqwik.api.constraints.IntRange;
 import org.ferrohsm.core.attribute.AttributeSet;
 import org.ferrohsm.core.attribute.SecretAttributes;
 import org.ferrohsm.core.ck.Cka;
-import org.ferrohsm.core.policy.UsedNonces;
+import org.ferrohsm.core.profile.UsedNonces;
 import org.ferrohsm.core.secret.SecretBytes;
 import org.ferrohsm.crypto.object.HsmObject;
 import org.junit.jupiter.api.Test;

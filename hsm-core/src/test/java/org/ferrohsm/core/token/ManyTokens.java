@@ -4,7 +4,7 @@ package org.ferrohsm.core.token;
 
 import java.security.SecureRandom;
 import org.ferrohsm.core.boot.HsmRuntime;
-import org.ferrohsm.core.policy.Profile;
+import org.ferrohsm.core.profile.Profile;
 import org.ferrohsm.core.seal.RootKey;
 import org.ferrohsm.core.seal.SealKeyFile;
 

@@ -12,7 +12,7 @@ import java.nio.file.Path;
 import java.security.Provider;
 import java.util.List;
 import java.util.stream.Stream;
-import org.ferrohsm.core.policy.Profile;
+import org.ferrohsm.core.profile.Profile;
 import org.ferrohsm.jca.FerroHsmProvider;
 import org.ferrohsm.jca.TestToken;
 import org.junit.jupiter.api.Test;

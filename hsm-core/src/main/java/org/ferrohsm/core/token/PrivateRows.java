@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: The FerroHSM authors
 // SPDX-License-Identifier: Apache-2.0
-package org.ferrohsm.core.access;
+package org.ferrohsm.core.token;
 
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
@@ -8,7 +8,6 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.secret.SecretBytes;
-import org.ferrohsm.core.token.TokenKeys;
 import org.ferrohsm.crypto.primitive.Binding;
 import org.ferrohsm.crypto.primitive.Envelope;
 import org.ferrohsm.crypto.primitive.Hkdf;
@@ -38,7 +37,7 @@ public record PrivateRows(TokenKeys keys, SecureRandom random) {
         }
     }
 
-    SecretBytes tokenKey() {
+    public SecretBytes tokenKey() {
         return keys.tokenKey().orElseThrow(() -> Fault.USER_NOT_LOGGED_IN.because("the login has ended"));
     }
 

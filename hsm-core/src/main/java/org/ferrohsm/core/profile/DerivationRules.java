@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: The FerroHSM authors
 // SPDX-License-Identifier: Apache-2.0
-package org.ferrohsm.core.policy;
+package org.ferrohsm.core.profile;
 
 import java.util.List;
 import java.util.Set;
@@ -30,7 +30,7 @@ final class DerivationRules {
     private DerivationRules() {}
 
     /** The template of a key that holds others whole: it derives unless the caller says otherwise, and is then refused. */
-    static Template joined(Policy policy, Flow flow, List<HsmObject> sources, Template asked) {
+    static Template joined(ProfileRules policy, Flow flow, List<HsmObject> sources, Template asked) {
         boolean whole = policy.has(Rule.ONE_WAY_ALONE) && flow == Flow.JOINS;
         return whole && !areOpen(sources) ? derivesAlone(asked) : asked;
     }
@@ -50,7 +50,7 @@ final class DerivationRules {
      * @param template what the key was resolved from
      */
     static void derive(
-            Policy policy,
+            ProfileRules policy,
             MechanismCall call,
             Flow flow,
             List<HsmObject> sources,

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: The FerroHSM authors
 // SPDX-License-Identifier: Apache-2.0
-package org.ferrohsm.core.policy;
+package org.ferrohsm.core.profile;
 
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.fault.Fault;
@@ -26,7 +26,7 @@ final class LengthRules {
     private LengthRules() {}
 
     /** Tags and MACs: MECHANISM_PARAM_INVALID. */
-    static void use(Policy policy, MechanismCall call) {
+    static void use(ProfileRules policy, MechanismCall call) {
         boolean shortTag = call.parameters() instanceof AeadParameters aead
                 && Long.compareUnsigned(aead.tagBits(), LEAST_TAG_BITS) < 0;
         if (policy.has(Rule.LONG_TAGS) && shortTag) {
@@ -39,8 +39,8 @@ final class LengthRules {
         }
     }
 
-    /** See {@link Policy#derived}. */
-    static void derived(Policy policy, NewKey key) {
+    /** See {@link ProfileRules#derived}. */
+    static void derived(ProfileRules policy, NewKey key) {
         SecretBytes value = key.secrets().get(Cka.CKA_VALUE);
         if (policy.has(Rule.NO_TRUNCATION) && value != null && value.length() < LEAST_DERIVED_BYTES) {
             throw Fault.TEMPLATE_INCONSISTENT.because(

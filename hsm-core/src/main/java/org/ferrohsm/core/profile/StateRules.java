@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: The FerroHSM authors
 // SPDX-License-Identifier: Apache-2.0
-package org.ferrohsm.core.policy;
+package org.ferrohsm.core.profile;
 
 import java.time.Clock;
 import java.time.LocalDate;
@@ -55,7 +55,7 @@ public final class StateRules {
     }
 
     /** The state of a key, including the effect of its dates. */
-    public static KeyState withDates(KeyState state, Policy policy, AttributeSet key, Clock clock) {
+    public static KeyState withDates(KeyState state, ProfileRules policy, AttributeSet key, Clock clock) {
         if (state != KeyState.ACTIVE
                 || !policy.has(Rule.DATES)
                 || (key.bytes(Cka.CKA_START_DATE).length == 0 && key.bytes(Cka.CKA_END_DATE).length == 0)) {
@@ -74,12 +74,12 @@ public final class StateRules {
     }
 
     /** No approval overrides a date. */
-    public static boolean datesAllow(Policy policy, AttributeSet key, long usage, Clock clock) {
+    public static boolean datesAllow(ProfileRules policy, AttributeSet key, long usage, Clock clock) {
         KeyState state = withDates(KeyState.ACTIVE, policy, key, clock);
         return state == KeyState.ACTIVE || (state == KeyState.RETIRED && PROCESSING.contains(usage));
     }
 
-    static void requireDates(Policy policy, AttributeSet key, long usage, Clock clock) {
+    static void requireDates(ProfileRules policy, AttributeSet key, long usage, Clock clock) {
         if (!datesAllow(policy, key, usage, clock)) {
             throw Fault.KEY_FUNCTION_NOT_PERMITTED.because(
                     withDates(KeyState.ACTIVE, policy, key, clock) == KeyState.PLANNED

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: The FerroHSM authors
 // SPDX-License-Identifier: Apache-2.0
-package org.ferrohsm.core.policy;
+package org.ferrohsm.core.profile;
 
 import java.util.Set;
 import org.ferrohsm.core.attribute.AttributeSet;
@@ -48,7 +48,7 @@ final class PurposeRules {
     private PurposeRules() {}
 
     /** Uses of a sensitive secret key, and of one that wraps, are given up, never gained, CKA_SIGN included. */
-    static void changed(Policy policy, AttributeSet before, AttributeSet after) {
+    static void changed(ProfileRules policy, AttributeSet before, AttributeSet after) {
         if (!policy.has(Rule.ONE_PURPOSE) || before.number(Cka.CKA_CLASS, -1) != Cko.CKO_SECRET_KEY) {
             return;
         }
@@ -78,7 +78,7 @@ final class PurposeRules {
     }
 
     /** KEY_FUNCTION_NOT_PERMITTED if a secret key is for something else. */
-    static void use(Policy policy, HsmObject key, long mechanism, long usage) {
+    static void use(ProfileRules policy, HsmObject key, long mechanism, long usage) {
         if (!policy.has(Rule.ONE_PURPOSE) || !isBound(key)) {
             return;
         }
@@ -104,7 +104,7 @@ final class PurposeRules {
     }
 
     /** KEY_NOT_WRAPPABLE if a secret key has ever been for wrapping; one that was for nothing yet works from now on. */
-    static void wrap(Policy policy, HsmObject key) {
+    static void wrap(ProfileRules policy, HsmObject key) {
         if (policy.has(Rule.ONE_PURPOSE) && toWrap(policy, key) == KeyPurpose.TRANSPORT) {
             throw Fault.KEY_NOT_WRAPPABLE.because(
                     "a wrapping key, or a copy of one, cannot be wrapped, because it could be unwrapped"
@@ -116,7 +116,7 @@ final class PurposeRules {
      * What a key is for that is to be wrapped. One from before keys had a purpose is not bound by that: without a
      * CKA_DERIVE_TEMPLATE, whoever may use it can have the keys that it derives anyway.
      */
-    static KeyPurpose toWrap(Policy policy, HsmObject key) {
+    static KeyPurpose toWrap(ProfileRules policy, HsmObject key) {
         boolean free = key.purpose() == KeyPurpose.MIXED && !key.attributes().contains(Cka.CKA_DERIVE_TEMPLATE);
         boolean mayHaveWrapped = key.purpose() == KeyPurpose.TRANSPORT || key.purpose() == KeyPurpose.AUTHENTICATION;
         if (key.objectClass() == Cko.CKO_SECRET_KEY && mayHaveWrapped) {
@@ -126,7 +126,7 @@ final class PurposeRules {
     }
 
     /** What a bound key is for; {@code wanted} if nothing has decided it before. */
-    static KeyPurpose decided(Policy policy, HsmObject key, KeyPurpose wanted) {
+    static KeyPurpose decided(ProfileRules policy, HsmObject key, KeyPurpose wanted) {
         KeyPurpose purpose = key.purpose();
         if (purpose == KeyPurpose.MIXED && key.attributes().contains(Cka.CKA_DERIVE_TEMPLATE)) {
             // Its signatures would show keys that the template keeps inside.

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: The FerroHSM authors
 // SPDX-License-Identifier: Apache-2.0
-package org.ferrohsm.core.policy;
+package org.ferrohsm.core.profile;
 
 import java.math.BigInteger;
 import java.util.Set;
@@ -22,7 +22,7 @@ final class KeyRules {
 
     private KeyRules() {}
 
-    static void made(Policy policy, Origin origin, long generatedBy, AttributeSet key) {
+    static void made(ProfileRules policy, Origin origin, long generatedBy, AttributeSet key) {
         if (!key.contains(Cka.CKA_KEY_TYPE)) {
             return;
         }
@@ -55,7 +55,7 @@ final class KeyRules {
     }
 
     /** A generated key has its size in CKA_MODULUS_BITS, one that is brought in has its modulus. */
-    static void size(Policy policy, AttributeSet key) {
+    static void size(ProfileRules policy, AttributeSet key) {
         if (!policy.has(Rule.LONG_RSA_KEYS) || key.number(Cka.CKA_KEY_TYPE, -1) != Ckk.CKK_RSA) {
             return;
         }
@@ -70,7 +70,7 @@ final class KeyRules {
         }
     }
 
-    static void changed(Policy policy, AttributeSet before, AttributeSet after) {
+    static void changed(ProfileRules policy, AttributeSet before, AttributeSet after) {
         if (!before.contains(Cka.CKA_KEY_TYPE)) {
             return;
         }

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: The FerroHSM authors
 // SPDX-License-Identifier: Apache-2.0
-package org.ferrohsm.core.policy;
+package org.ferrohsm.core.profile;
 
 import java.util.Objects;
 import org.ferrohsm.core.attribute.AttributeSet;
@@ -27,7 +27,7 @@ final class ReturnRules {
     private ReturnRules() {}
 
     /** KEY_NOT_WRAPPABLE if a sensitive key would come back as something else. */
-    static void wrap(Policy policy, HsmObject wrappingKey, HsmObject key) {
+    static void wrap(ProfileRules policy, HsmObject wrappingKey, HsmObject key) {
         AttributeSet inner = key.attributes();
         if (!policy.has(Rule.COMES_BACK_ALIKE) || !inner.flag(Cka.CKA_SENSITIVE)) {
             return;
@@ -64,7 +64,7 @@ final class ReturnRules {
     }
 
     /** TEMPLATE_INCONSISTENT if a key is not to come in as what the template asks for, KEY_FUNCTION_NOT_PERMITTED. */
-    static void unwrap(Policy policy, HsmObject unwrappingKey, AttributeSet key, boolean loggedIn) {
+    static void unwrap(ProfileRules policy, HsmObject unwrappingKey, AttributeSet key, boolean loggedIn) {
         if (policy.has(Rule.STAYS_PRIVATE)
                 && !loggedIn
                 && unwrappingKey.attributes().flag(Cka.CKA_TRUSTED)) {
@@ -90,7 +90,7 @@ final class ReturnRules {
      * TEMPLATE_INCONSISTENT if a key that was sent encapsulated is to be for something else than CKA_DECAPSULATE_TEMPLATE says. Without
      * a template that hides it, whoever may decapsulate it can have its value anyway.
      */
-    static void decapsulate(Policy policy, HsmObject privateKey, AttributeSet key) {
+    static void decapsulate(ProfileRules policy, HsmObject privateKey, AttributeSet key) {
         Template template = template(privateKey, Cka.CKA_DECAPSULATE_TEMPLATE);
         if (policy.has(Rule.COMES_BACK_ALIKE)
                 && isTrue(template.get(Cka.CKA_SENSITIVE))
@@ -102,7 +102,7 @@ final class ReturnRules {
     }
 
     /** WRAPPED_KEY_INVALID if a private key is about to come in as a secret one. */
-    static void unwrapped(Policy policy, long objectClass, boolean privateKey) {
+    static void unwrapped(ProfileRules policy, long objectClass, boolean privateKey) {
         if (policy.has(Rule.COMES_BACK_ALIKE) && privateKey && objectClass == Cko.CKO_SECRET_KEY) {
             throw Fault.WRAPPED_KEY_INVALID.because("this is a private key, which cannot be unwrapped as a secret one");
         }

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: The FerroHSM authors
 // SPDX-License-Identifier: Apache-2.0
-package org.ferrohsm.core.policy;
+package org.ferrohsm.core.profile;
 
 import java.util.Set;
 import org.ferrohsm.core.attribute.AttributeSet;
@@ -34,7 +34,7 @@ final class WrappingRules {
      * Other mechanisms would show what is wrapped, by their padding for one. A secret key that is known outside, such as
      * one that was made of a password for a PKCS#12 file, has wrapped no sensitive key here.
      */
-    static void unwrapBy(Policy policy, long mechanism, HsmObject key) {
+    static void unwrapBy(ProfileRules policy, long mechanism, HsmObject key) {
         boolean known = key.objectClass() == Cko.CKO_SECRET_KEY
                 && !unknown(key)
                 && !key.attributes().flag(Cka.CKA_TRUSTED);
@@ -43,7 +43,7 @@ final class WrappingRules {
         }
     }
 
-    static void wrapBy(Policy policy, long mechanism) {
+    static void wrapBy(ProfileRules policy, long mechanism) {
         if (policy.has(Rule.WRAPPING_MECHANISMS) && !MECHANISMS.contains(mechanism)) {
             throw Fault.MECHANISM_INVALID.because(
                     Ckm.name(mechanism) + " does not protect the integrity of wrapped keys: use CKM_AES_KEY_WRAP_KWP or"
@@ -51,7 +51,7 @@ final class WrappingRules {
         }
     }
 
-    static void wrap(Policy policy, HsmObject wrappingKey, HsmObject key) {
+    static void wrap(ProfileRules policy, HsmObject wrappingKey, HsmObject key) {
         AttributeSet outer = wrappingKey.attributes();
         AttributeSet inner = key.attributes();
         boolean trusted = outer.flag(Cka.CKA_TRUSTED);

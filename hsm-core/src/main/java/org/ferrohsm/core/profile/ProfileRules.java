@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: The FerroHSM authors
 // SPDX-License-Identifier: Apache-2.0
-package org.ferrohsm.core.policy;
+package org.ferrohsm.core.profile;
 
 import java.time.Clock;
 import java.util.Arrays;
@@ -23,41 +23,41 @@ import org.jspecify.annotations.Nullable;
  * The rules of one token, asked at each moment at which one of them has something to say. Every method throws HsmException
  * with the code that docs/profiles.md gives.
  */
-public final class Policy {
+public final class ProfileRules {
     private final Set<Rule> rules;
     private final FirstUses firstUses;
     private final GcmIv gcmIv;
 
-    private Policy(Set<Rule> rules, FirstUses firstUses, GcmIv gcmIv) {
+    private ProfileRules(Set<Rule> rules, FirstUses firstUses, GcmIv gcmIv) {
         this.rules = rules;
         this.firstUses = firstUses;
         this.gcmIv = gcmIv;
     }
 
     /** The rules of a profile. */
-    public static Policy of(Profile profile) {
+    public static ProfileRules of(Profile profile) {
         Set<Rule> rules = EnumSet.noneOf(Rule.class);
         Arrays.stream(Rule.values())
                 .filter(rule -> rule.profiles().contains(profile))
                 .forEach(rules::add);
-        return new Policy(rules, FirstUses.NONE, GcmIv.UNKNOWN);
+        return new ProfileRules(rules, FirstUses.NONE, GcmIv.UNKNOWN);
     }
 
     /** The same rules, with what remembers the first uses of keys; without it each use is the first. */
-    public Policy remembering(FirstUses uses) {
-        return new Policy(rules, uses, gcmIv);
+    public ProfileRules remembering(FirstUses uses) {
+        return new ProfileRules(rules, uses, gcmIv);
     }
 
     /** The same rules, with what becomes of IVs that programs leave to the token. */
-    public Policy with(GcmIv iv) {
-        return new Policy(rules, firstUses, iv);
+    public ProfileRules with(GcmIv iv) {
+        return new ProfileRules(rules, firstUses, iv);
     }
 
     /** The same rules but for one. */
-    Policy without(Rule rule) {
+    ProfileRules without(Rule rule) {
         Set<Rule> fewer = EnumSet.copyOf(rules);
         fewer.remove(rule);
-        return new Policy(fewer, firstUses, gcmIv);
+        return new ProfileRules(fewer, firstUses, gcmIv);
     }
 
     /** Whether a rule holds. */

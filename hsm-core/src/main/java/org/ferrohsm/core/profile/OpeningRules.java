@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: The FerroHSM authors
 // SPDX-License-Identifier: Apache-2.0
-package org.ferrohsm.core.policy;
+package org.ferrohsm.core.profile;
 
 import java.util.Arrays;
 import java.util.Map;
@@ -33,7 +33,7 @@ final class OpeningRules {
     private OpeningRules() {}
 
     /** KEY_NOT_WRAPPABLE or MECHANISM_PARAM_INVALID if there would be a second way. */
-    static void wrap(Policy policy, MechanismCall call, HsmObject wrappingKey, HsmObject key) {
+    static void wrap(ProfileRules policy, MechanismCall call, HsmObject wrappingKey, HsmObject key) {
         if (!policy.has(Rule.ONE_WAY_IN) || !key.attributes().flag(Cka.CKA_SENSITIVE)) {
             return;
         }
@@ -51,7 +51,7 @@ final class OpeningRules {
     }
 
     /** MECHANISM_INVALID if a private key would open a part of what has been wrapped for it. */
-    static void use(Policy policy, HsmObject key, long mechanism, long usage) {
+    static void use(ProfileRules policy, HsmObject key, long mechanism, long usage) {
         if (policy.has(Rule.ONE_WAY_IN)
                 && usage == Cka.CKA_UNWRAP
                 && mechanism == Ckm.CKM_RSA_PKCS_OAEP

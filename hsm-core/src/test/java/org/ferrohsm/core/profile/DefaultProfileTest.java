@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: The FerroHSM authors
 // SPDX-License-Identifier: Apache-2.0
-package org.ferrohsm.core.policy;
+package org.ferrohsm.core.profile;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -19,7 +19,7 @@ class DefaultProfileTest {
 
     @Test
     void by_default_nothing_wraps_but_what_protects_integrity() {
-        Policy policy = Policy.of(Profile.DEFAULT);
+        ProfileRules policy = ProfileRules.of(Profile.DEFAULT);
         Set<String> wrapping = TABLE.types().stream()
                 .map(TABLE::require)
                 .filter(mechanism -> mechanism.wrapper() != null && wraps(policy, mechanism))
@@ -41,7 +41,7 @@ class DefaultProfileTest {
                 wrapping);
     }
 
-    private static boolean wraps(Policy policy, Mechanism mechanism) {
+    private static boolean wraps(ProfileRules policy, Mechanism mechanism) {
         try {
             policy.wrapBy(MechanismCall.of(mechanism.type()));
             return true;

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: The FerroHSM authors
 // SPDX-License-Identifier: Apache-2.0
-package org.ferrohsm.core.policy;
+package org.ferrohsm.core.profile;
 
 import java.util.Arrays;
 import org.ferrohsm.core.ck.Cka;
@@ -31,8 +31,8 @@ final class NonceRules {
         return !made && call.parameters() instanceof AeadParameters aead ? aead.nonce() : null;
     }
 
-    /** See {@link Policy#leftIv}. Zeros that nobody meant would soon repeat. */
-    static @Nullable GcmIv left(Policy policy, MechanismCall call, boolean place) {
+    /** See {@link ProfileRules#leftIv}. Zeros that nobody meant would soon repeat. */
+    static @Nullable GcmIv left(ProfileRules policy, MechanismCall call, boolean place) {
         if (call.type() != Ckm.CKM_AES_GCM || !(call.parameters() instanceof GcmParameters gcm)) {
             return null;
         }
@@ -68,7 +68,7 @@ final class NonceRules {
     }
 
     /** Refuses a nonce that the caller chose where the token makes them all. */
-    static void refuseChosen(Policy policy, MechanismCall call, long usage) {
+    static void refuseChosen(ProfileRules policy, MechanismCall call, long usage) {
         if (!protects(usage) || chosen(call) == null) {
             return;
         }
@@ -87,9 +87,9 @@ final class NonceRules {
         }
     }
 
-    /** See {@link Policy#nonce}. */
+    /** See {@link ProfileRules#nonce}. */
     static UsedNonces.@Nullable Pair counted(
-            Policy policy, HsmObject key, MechanismCall call, long usage, UsedNonces used) {
+            ProfileRules policy, HsmObject key, MechanismCall call, long usage, UsedNonces used) {
         refuseChosen(policy, call, usage);
         byte[] nonce = policy.has(Rule.IV_ONCE) && protects(usage) ? chosen(call) : null;
         if (nonce == null) {

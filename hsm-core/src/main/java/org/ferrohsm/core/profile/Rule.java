@@ -1,9 +1,9 @@
 // SPDX-FileCopyrightText: The FerroHSM authors
 // SPDX-License-Identifier: Apache-2.0
-package org.ferrohsm.core.policy;
+package org.ferrohsm.core.profile;
 
-import static org.ferrohsm.core.policy.Profile.DEFAULT;
-import static org.ferrohsm.core.policy.Profile.STRICT;
+import static org.ferrohsm.core.profile.Profile.DEFAULT;
+import static org.ferrohsm.core.profile.Profile.STRICT;
 
 import java.util.Collections;
 import java.util.EnumSet;

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: The FerroHSM authors
 // SPDX-License-Identifier: Apache-2.0
-package org.ferrohsm.core.policy;
+package org.ferrohsm.core.profile;
 
 import java.util.Arrays;
 import java.util.Locale;

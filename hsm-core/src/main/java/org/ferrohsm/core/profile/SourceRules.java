@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: The FerroHSM authors
 // SPDX-License-Identifier: Apache-2.0
-package org.ferrohsm.core.policy;
+package org.ferrohsm.core.profile;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -41,7 +41,7 @@ final class SourceRules {
     private SourceRules() {}
 
     /** A caller's template with what the sources impose on it. */
-    static Template bound(Policy policy, List<HsmObject> sources, Template asked) {
+    static Template bound(ProfileRules policy, List<HsmObject> sources, Template asked) {
         if (!policy.has(Rule.SOURCES_BIND)) {
             return ImposedTemplates.with(sources.get(0), Cka.CKA_DERIVE_TEMPLATE, asked);
         }
@@ -58,7 +58,11 @@ final class SourceRules {
      * never have the same value: whoever signs with the one computes what the other keeps inside.
      */
     static AttributeSet inherited(
-            Policy policy, Flow flow, MechanismParameters parameters, List<HsmObject> sources, AttributeSet derived) {
+            ProfileRules policy,
+            Flow flow,
+            MechanismParameters parameters,
+            List<HsmObject> sources,
+            AttributeSet derived) {
         List<Template> templates = policy.has(Rule.SOURCES_BIND) ? templates(sources) : List.of();
         Template protection = protection(templates);
         if (protection.types().isEmpty() || derived.number(Cka.CKA_CLASS, -1) != Cko.CKO_SECRET_KEY) {

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: The FerroHSM authors
 // SPDX-License-Identifier: Apache-2.0
-package org.ferrohsm.core.policy;
+package org.ferrohsm.core.profile;
 
 /**
  * What becomes of the IV of CKM_AES_GCM where a program leaves it to the token, as programs for other HSMs do: by 12 zeros, or by

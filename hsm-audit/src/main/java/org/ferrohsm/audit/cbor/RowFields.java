@@ -1,12 +1,9 @@
 // SPDX-FileCopyrightText: The FerroHSM authors
 // SPDX-License-Identifier: Apache-2.0
-package org.ferrohsm.core.access;
+package org.ferrohsm.audit.cbor;
 
 import java.util.List;
 import java.util.function.Function;
-import org.ferrohsm.audit.cbor.CborException;
-import org.ferrohsm.audit.cbor.CborValue;
-import org.ferrohsm.audit.cbor.RecordFields;
 import org.ferrohsm.core.fault.Fault;
 
 /** Lists and versions in the rows of clients, issuers and waiting calls. */
