@@ -8,7 +8,7 @@
 #define MARK "\xEF\xBB\xBF"
 #define HARD_BLANK "\xC2\xA0"
 
-/* All that org.ferrohsm.core.boot.ConfigKey has besides those that are read here. */
+/* All that org.ferrohsm.core.config.ConfigKey has besides those that are read here. */
 static const char *const others[] = {
     "audit.mode", "audit.lease.uses", "audit.lease.seconds", "audit.anchor.spool", "audit.anchor.when-away",
     "audit.anchor.git.remote", "audit.anchor.s3.region", "audit.anchor.s3.days", "approval.wait", "approval.purpose",

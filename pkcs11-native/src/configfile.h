@@ -12,7 +12,7 @@ struct config_value {
     char value[PATH_MAX];
 };
 
-/* The settings that the C library needs. org.ferrohsm.core.boot.ConfigFile reads all of them. */
+/* The settings that the C library needs. org.ferrohsm.core.config.ConfigFile reads all of them. */
 struct config_file {
     struct config_value mode;
     struct config_value socket;

@@ -6,7 +6,7 @@
 #include <limits.h>
 #include <stdbool.h>
 
-/* Which files a configuration means, as org.ferrohsm.core.boot.Places and Folders read it. All are false where Java will say what is wrong. */
+/* Which files a configuration means, as org.ferrohsm.core.config.Places and Folders read it. All are false where Java will say what is wrong. */
 
 /* The folder that a variable names, if it is absolute, else `below` in the home folder; with /ferrohsm behind it. */
 bool places_folder(char path[PATH_MAX], const char *variable, const char *below);

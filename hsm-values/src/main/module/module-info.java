@@ -4,15 +4,11 @@
 module org.ferrohsm.values {
     exports org.ferrohsm.core.admin;
     exports org.ferrohsm.core.attribute;
-    exports org.ferrohsm.core.boot;
+    exports org.ferrohsm.core.call;
     exports org.ferrohsm.core.ck;
+    exports org.ferrohsm.core.config;
     exports org.ferrohsm.core.fault;
-    exports org.ferrohsm.core.mechanism;
     exports org.ferrohsm.core.mechanism.parameter;
-    exports org.ferrohsm.core.object;
-    exports org.ferrohsm.core.operation;
     exports org.ferrohsm.core.secret;
-    exports org.ferrohsm.core.service;
-    exports org.ferrohsm.core.session;
     exports org.ferrohsm.core.text;
 }

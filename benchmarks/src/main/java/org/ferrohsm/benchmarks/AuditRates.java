@@ -18,9 +18,9 @@ import org.ferrohsm.audit.record.AuditEvent;
 import org.ferrohsm.audit.verify.AuditEvidence;
 import org.ferrohsm.audit.verify.VerifyReport;
 import org.ferrohsm.core.boot.HsmAudit;
+import org.ferrohsm.core.call.MechanismCall;
+import org.ferrohsm.core.call.Output;
 import org.ferrohsm.core.ck.Ckm;
-import org.ferrohsm.core.mechanism.MechanismCall;
-import org.ferrohsm.core.operation.Output;
 import org.ferrohsm.core.session.Session;
 
 /** What the audit log costs, on SQLite: a lease, a durable record for each use, and verification. Prints a line for each. */

@@ -11,10 +11,10 @@ import java.security.Signature;
 import java.util.Arrays;
 import java.util.Locale;
 import org.ferrohsm.core.attribute.Template;
+import org.ferrohsm.core.call.MechanismCall;
+import org.ferrohsm.core.call.Output;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Ckm;
-import org.ferrohsm.core.mechanism.MechanismCall;
-import org.ferrohsm.core.operation.Output;
 import org.ferrohsm.crypto.engine.Engines;
 
 /**

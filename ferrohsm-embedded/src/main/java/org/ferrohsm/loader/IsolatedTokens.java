@@ -8,7 +8,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.ferrohsm.client.Cryptoki;
 import org.ferrohsm.client.EmbeddedTokens;
-import org.ferrohsm.core.boot.ConfigValues;
+import org.ferrohsm.core.config.ConfigValues;
 import org.ferrohsm.core.fault.Fault;
 import org.jspecify.annotations.Nullable;
 

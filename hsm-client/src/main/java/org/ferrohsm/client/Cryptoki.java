@@ -4,7 +4,7 @@ package org.ferrohsm.client;
 
 import java.util.List;
 import org.ferrohsm.core.admin.Administration;
-import org.ferrohsm.core.service.TokenInfo;
+import org.ferrohsm.core.call.TokenInfo;
 
 /**
  * A way to tokens, and one application there, which has a login of its own. Nothing is opened before it is needed. Safe for

@@ -4,7 +4,7 @@ package org.ferrohsm.client;
 
 import java.util.ServiceLoader;
 import java.util.function.Supplier;
-import org.ferrohsm.core.boot.ConfigValues;
+import org.ferrohsm.core.config.ConfigValues;
 import org.ferrohsm.core.fault.Fault;
 
 /** Tokens that run in this process. Their jars are optional, so a client looks them up at run time. */

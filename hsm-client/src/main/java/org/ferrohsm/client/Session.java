@@ -3,15 +3,15 @@
 package org.ferrohsm.client;
 
 import org.ferrohsm.core.attribute.Template;
+import org.ferrohsm.core.call.Encapsulated;
+import org.ferrohsm.core.call.KeyPairHandles;
+import org.ferrohsm.core.call.MechanismCall;
+import org.ferrohsm.core.call.MessageOutcome;
+import org.ferrohsm.core.call.OperationKind;
+import org.ferrohsm.core.call.Output;
 import org.ferrohsm.core.ck.Cku;
-import org.ferrohsm.core.mechanism.MechanismCall;
 import org.ferrohsm.core.mechanism.parameter.MessageParameters;
-import org.ferrohsm.core.operation.OperationKind;
-import org.ferrohsm.core.operation.Output;
 import org.ferrohsm.core.secret.SecretBytes;
-import org.ferrohsm.core.service.Encapsulated;
-import org.ferrohsm.core.service.KeyPairHandles;
-import org.ferrohsm.core.service.MessageOutcome;
 
 /**
  * A read-write session with a token, for one thread at a time. Object handles are the application's: any of its sessions

@@ -10,9 +10,9 @@ import org.ferrohsm.client.TokenInSlot;
 import org.ferrohsm.core.admin.Administration;
 import org.ferrohsm.core.admin.local.LocalAdministration;
 import org.ferrohsm.core.boot.HsmConfig;
+import org.ferrohsm.core.call.TokenInfo;
 import org.ferrohsm.core.ck.Ckf;
 import org.ferrohsm.core.fault.Fault;
-import org.ferrohsm.core.service.TokenInfo;
 import org.jspecify.annotations.Nullable;
 
 /** An application of the core in this process. */

@@ -5,8 +5,8 @@ package org.ferrohsm.embedded;
 import java.util.function.Supplier;
 import org.ferrohsm.client.Cryptoki;
 import org.ferrohsm.client.EmbeddedTokens;
-import org.ferrohsm.core.boot.ConfigValues;
 import org.ferrohsm.core.boot.HsmConfig;
+import org.ferrohsm.core.config.ConfigValues;
 
 /** The entry point for clients that are compiled without hsm-core. */
 public final class LocalTokens implements EmbeddedTokens {

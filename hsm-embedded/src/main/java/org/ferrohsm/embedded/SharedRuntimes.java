@@ -5,9 +5,9 @@ package org.ferrohsm.embedded;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import org.ferrohsm.core.boot.ConfigKey;
 import org.ferrohsm.core.boot.HsmConfig;
 import org.ferrohsm.core.boot.HsmRuntime;
+import org.ferrohsm.core.config.ConfigKey;
 
 /**
  * The cores that run in this process: one for each configuration, whoever uses it. It is closed with its last user, and

@@ -10,9 +10,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import java.nio.ByteBuffer;
 import java.util.function.Consumer;
 import org.ferrohsm.bridge.client.Bytes;
+import org.ferrohsm.core.call.Output;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
-import org.ferrohsm.core.operation.Output;
 import org.junit.jupiter.api.Test;
 
 class WireReaderTest {

@@ -14,7 +14,7 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
 import org.ferrohsm.bridge.client.Bytes;
-import org.ferrohsm.core.operation.Output;
+import org.ferrohsm.core.call.Output;
 import org.junit.jupiter.api.Test;
 
 class WireWriterTest {

@@ -5,10 +5,10 @@ package org.ferrohsm.wire;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import org.ferrohsm.core.call.Output;
+import org.ferrohsm.core.call.Version;
 import org.ferrohsm.core.fault.Fault;
-import org.ferrohsm.core.operation.Output;
 import org.ferrohsm.core.secret.SecretBytes;
-import org.ferrohsm.core.service.Version;
 import org.jspecify.annotations.Nullable;
 
 /**

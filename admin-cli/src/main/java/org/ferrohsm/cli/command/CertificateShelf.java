@@ -10,10 +10,10 @@ import org.ferrohsm.cli.pki.X509Text;
 import org.ferrohsm.client.Session;
 import org.ferrohsm.core.attribute.AttributeValue;
 import org.ferrohsm.core.attribute.Template;
+import org.ferrohsm.core.call.CertificateTemplate;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.fault.Fault;
-import org.ferrohsm.core.object.CertificateTemplate;
 
 /** Certificates as objects of the token: a key's own has its CKA_ID and label, its issuers have neither. */
 final class CertificateShelf {

@@ -13,7 +13,7 @@ import org.ferrohsm.cli.input.Account;
 import org.ferrohsm.cli.output.CliException;
 import org.ferrohsm.cli.output.ExitCode;
 import org.ferrohsm.core.admin.ClientOperations.NewCredential;
-import org.ferrohsm.core.boot.ConfigKey;
+import org.ferrohsm.core.config.ConfigKey;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 

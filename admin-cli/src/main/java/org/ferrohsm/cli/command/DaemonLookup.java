@@ -11,8 +11,8 @@ import java.util.Arrays;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.ferrohsm.client.daemon.DaemonCryptoki;
-import org.ferrohsm.core.boot.ConfigKey;
 import org.ferrohsm.core.boot.HsmConfig;
+import org.ferrohsm.core.config.ConfigKey;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 

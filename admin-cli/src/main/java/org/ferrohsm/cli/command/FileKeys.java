@@ -6,16 +6,16 @@ import java.util.Arrays;
 import org.ferrohsm.cli.output.CliException;
 import org.ferrohsm.cli.output.ExitCode;
 import org.ferrohsm.client.Session;
+import org.ferrohsm.core.call.MechanismCall;
+import org.ferrohsm.core.call.MessageOutcome;
 import org.ferrohsm.core.ck.Ckg;
 import org.ferrohsm.core.ck.Ckk;
 import org.ferrohsm.core.ck.Ckm;
 import org.ferrohsm.core.ck.Ckz;
 import org.ferrohsm.core.fault.Fault;
-import org.ferrohsm.core.mechanism.MechanismCall;
 import org.ferrohsm.core.mechanism.parameter.GcmParameters;
 import org.ferrohsm.core.mechanism.parameter.MessageParameters;
 import org.ferrohsm.core.mechanism.parameter.OaepParameters;
-import org.ferrohsm.core.service.MessageOutcome;
 
 /** The keys of files, which a key of the token protects (docs/spec/file.md). */
 final class FileKeys {

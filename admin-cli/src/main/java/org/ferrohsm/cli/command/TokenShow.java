@@ -6,8 +6,8 @@ import java.util.Arrays;
 import java.util.Map;
 import org.ferrohsm.cli.input.Token;
 import org.ferrohsm.cli.output.ExitCode;
+import org.ferrohsm.core.call.TokenInfo;
 import org.ferrohsm.core.ck.Ckm;
-import org.ferrohsm.core.service.TokenInfo;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 

@@ -5,8 +5,8 @@ package org.ferrohsm.cli.input;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.ferrohsm.cli.output.PlainText;
+import org.ferrohsm.core.call.TokenInfo;
 import org.ferrohsm.core.ck.Ckf;
-import org.ferrohsm.core.service.TokenInfo;
 
 /** A token and where it is. */
 public record Token(long slot, TokenInfo info) {

@@ -2,9 +2,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.client.daemon;
 
+import org.ferrohsm.core.call.TokenInfo;
+import org.ferrohsm.core.call.Version;
 import org.ferrohsm.core.ck.Ckf;
-import org.ferrohsm.core.service.TokenInfo;
-import org.ferrohsm.core.service.Version;
 import org.ferrohsm.wire.WireReader;
 
 /** Reads the answer to C_GetTokenInfo, {@code ssssuuuuuuuuuuuvvs}. */

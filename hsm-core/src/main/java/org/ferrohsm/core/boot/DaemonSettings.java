@@ -3,6 +3,7 @@
 package org.ferrohsm.core.boot;
 
 import java.nio.file.Path;
+import org.ferrohsm.core.config.ConfigKey;
 
 /**
  * How the daemon serves its clients.

@@ -15,6 +15,8 @@ import org.ferrohsm.audit.log.AuditSettings;
 import org.ferrohsm.audit.log.LeaseTerms;
 import org.ferrohsm.audit.record.AuditOrigin;
 import org.ferrohsm.core.anchor.AnchorSettings;
+import org.ferrohsm.core.config.ConfigKey;
+import org.ferrohsm.core.config.ConfigValues;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.profile.GcmIv;
 import org.ferrohsm.core.profile.Profile;

@@ -17,10 +17,10 @@ import org.ferrohsm.core.access.ClientCall;
 import org.ferrohsm.core.admin.ClientOperations.Right;
 import org.ferrohsm.core.attribute.AttributeSet;
 import org.ferrohsm.core.attribute.Template;
+import org.ferrohsm.core.call.CertificateTemplate;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.fault.Fault;
-import org.ferrohsm.core.object.CertificateTemplate;
 import org.ferrohsm.core.service.ObjectService;
 import org.ferrohsm.core.token.TokenAccess;
 

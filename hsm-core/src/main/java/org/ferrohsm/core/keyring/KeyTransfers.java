@@ -9,10 +9,10 @@ import java.util.stream.LongStream;
 import org.ferrohsm.core.access.ClientCall;
 import org.ferrohsm.core.admin.ServiceOperations.KeyCall;
 import org.ferrohsm.core.attribute.Template;
+import org.ferrohsm.core.call.Output;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.fault.Fault;
-import org.ferrohsm.core.operation.Output;
 import org.ferrohsm.core.service.KeyService;
 import org.ferrohsm.crypto.primitive.HostJce;
 

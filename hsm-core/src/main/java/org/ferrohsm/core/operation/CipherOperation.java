@@ -3,6 +3,7 @@
 package org.ferrohsm.core.operation;
 
 import org.ferrohsm.audit.log.Lease;
+import org.ferrohsm.core.call.Output;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.crypto.mechanism.CipherStream;
 

@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.operation;
 
+import org.ferrohsm.core.call.MechanismCall;
 import org.ferrohsm.core.fault.Fault;
-import org.ferrohsm.core.mechanism.MechanismCall;
 import org.ferrohsm.crypto.mechanism.Mechanism;
 import org.jspecify.annotations.Nullable;
 

@@ -5,6 +5,7 @@ package org.ferrohsm.core.operation;
 import java.util.Arrays;
 import java.util.function.Supplier;
 import org.ferrohsm.audit.log.Lease;
+import org.ferrohsm.core.call.Output;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.profile.UsedNonces;

@@ -3,6 +3,7 @@
 package org.ferrohsm.core.operation;
 
 import org.ferrohsm.audit.log.Lease;
+import org.ferrohsm.core.call.Output;
 import org.ferrohsm.crypto.mechanism.Signer;
 
 /** A signature or MAC being made. */

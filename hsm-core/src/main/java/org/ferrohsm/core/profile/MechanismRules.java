@@ -2,10 +2,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.profile;
 
+import org.ferrohsm.core.call.MechanismCall;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Ckm;
 import org.ferrohsm.core.fault.Fault;
-import org.ferrohsm.core.mechanism.MechanismCall;
 import org.ferrohsm.crypto.mechanism.Mechanism;
 
 /** Which mechanisms a token serves, and with what parameters. */

@@ -4,11 +4,11 @@ package org.ferrohsm.core.profile;
 
 import java.util.Arrays;
 import java.util.Map;
+import org.ferrohsm.core.call.MechanismCall;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Ckm;
 import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.fault.Fault;
-import org.ferrohsm.core.mechanism.MechanismCall;
 import org.ferrohsm.core.mechanism.parameter.RawParameters;
 import org.ferrohsm.crypto.object.HsmObject;
 

@@ -3,20 +3,20 @@
 package org.ferrohsm.core.service;
 
 import org.ferrohsm.audit.record.AuditAction;
+import org.ferrohsm.core.call.MechanismCall;
+import org.ferrohsm.core.call.OperationKind;
+import org.ferrohsm.core.call.Output;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Ckf;
 import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.governance.CallBytes;
-import org.ferrohsm.core.mechanism.MechanismCall;
 import org.ferrohsm.core.mechanism.parameter.AeadParameters;
 import org.ferrohsm.core.mechanism.parameter.GcmParameters;
 import org.ferrohsm.core.operation.CipherOperation;
 import org.ferrohsm.core.operation.DigestOperation;
 import org.ferrohsm.core.operation.Operation;
-import org.ferrohsm.core.operation.OperationKind;
-import org.ferrohsm.core.operation.Output;
 import org.ferrohsm.core.operation.SignOperation;
 import org.ferrohsm.core.operation.SignedOperation;
 import org.ferrohsm.core.operation.TrailedStream;

@@ -4,12 +4,13 @@ package org.ferrohsm.core.service;
 
 import org.ferrohsm.audit.log.Lease;
 import org.ferrohsm.audit.record.AuditAction;
+import org.ferrohsm.core.call.MechanismCall;
+import org.ferrohsm.core.call.MessageOutcome;
+import org.ferrohsm.core.call.Output;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.governance.CallBytes;
-import org.ferrohsm.core.mechanism.MechanismCall;
 import org.ferrohsm.core.mechanism.parameter.MessageParameters;
-import org.ferrohsm.core.operation.Output;
 import org.ferrohsm.core.operation.TrailedStream;
 import org.ferrohsm.core.secret.SecretBytes;
 import org.ferrohsm.core.session.Session;

@@ -3,18 +3,19 @@
 package org.ferrohsm.core.service;
 
 import java.util.Arrays;
+import org.ferrohsm.core.call.MechanismCall;
+import org.ferrohsm.core.call.MessageOutcome;
+import org.ferrohsm.core.call.OperationKind;
+import org.ferrohsm.core.call.Output;
 import org.ferrohsm.core.ck.Ckg;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.governance.CallBytes;
-import org.ferrohsm.core.mechanism.MechanismCall;
 import org.ferrohsm.core.mechanism.parameter.MechanismParameters;
 import org.ferrohsm.core.mechanism.parameter.MessageParameters;
 import org.ferrohsm.core.mechanism.parameter.NoParameters;
 import org.ferrohsm.core.operation.MessageCipher;
 import org.ferrohsm.core.operation.MessageOperation;
 import org.ferrohsm.core.operation.Operation;
-import org.ferrohsm.core.operation.OperationKind;
-import org.ferrohsm.core.operation.Output;
 import org.ferrohsm.core.profile.UsedNonces;
 import org.ferrohsm.core.session.Session;
 import org.ferrohsm.crypto.mechanism.Mechanism;

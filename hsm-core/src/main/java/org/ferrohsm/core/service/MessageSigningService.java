@@ -3,13 +3,13 @@
 package org.ferrohsm.core.service;
 
 import java.util.Objects;
+import org.ferrohsm.core.call.MechanismCall;
+import org.ferrohsm.core.call.OperationKind;
+import org.ferrohsm.core.call.Output;
 import org.ferrohsm.core.fault.Fault;
-import org.ferrohsm.core.mechanism.MechanismCall;
 import org.ferrohsm.core.mechanism.parameter.MechanismParameters;
 import org.ferrohsm.core.mechanism.parameter.NoParameters;
 import org.ferrohsm.core.operation.MessageOperation;
-import org.ferrohsm.core.operation.OperationKind;
-import org.ferrohsm.core.operation.Output;
 import org.ferrohsm.core.operation.SignOperation;
 import org.ferrohsm.core.operation.VerifyOperation;
 import org.ferrohsm.core.session.Session;

@@ -4,9 +4,9 @@ package org.ferrohsm.core.service;
 
 import java.security.SecureRandom;
 import java.util.function.BiFunction;
+import org.ferrohsm.core.call.MechanismCall;
 import org.ferrohsm.core.ck.Ckg;
 import org.ferrohsm.core.fault.Fault;
-import org.ferrohsm.core.mechanism.MechanismCall;
 import org.ferrohsm.core.mechanism.parameter.MessageParameters;
 import org.ferrohsm.core.operation.FreshNonces;
 import org.ferrohsm.core.profile.Rule;

@@ -4,8 +4,8 @@ package org.ferrohsm.core.session;
 
 import java.util.UUID;
 import java.util.function.Supplier;
-import org.ferrohsm.core.operation.OperationKind;
-import org.ferrohsm.core.operation.Output;
+import org.ferrohsm.core.call.OperationKind;
+import org.ferrohsm.core.call.Output;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -3,8 +3,8 @@
 package org.ferrohsm.core.session;
 
 import java.util.Objects;
-import org.ferrohsm.core.mechanism.MechanismCall;
-import org.ferrohsm.core.operation.OperationKind;
+import org.ferrohsm.core.call.MechanismCall;
+import org.ferrohsm.core.call.OperationKind;
 import org.ferrohsm.core.token.TokenAccess;
 import org.jspecify.annotations.Nullable;
 

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.ferrohsm.core.config.ConfigKey;
 import org.junit.jupiter.api.Test;
 
 class ConfigurationDocTest {

@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.ferrohsm.core.call.MechanismCall;
 import org.ferrohsm.core.fault.HsmException;
-import org.ferrohsm.core.mechanism.MechanismCall;
 import org.ferrohsm.crypto.engine.Engines;
 import org.ferrohsm.crypto.mechanism.Mechanism;
 import org.ferrohsm.crypto.mechanism.MechanismTable;

@@ -5,7 +5,7 @@ package org.ferrohsm.core.search;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
-import org.ferrohsm.core.mechanism.MechanismCall;
+import org.ferrohsm.core.call.MechanismCall;
 import org.jspecify.annotations.Nullable;
 
 /** Something that a program has: a key in the token, a wrapped key, or bytes. */

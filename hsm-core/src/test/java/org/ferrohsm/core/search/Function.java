@@ -4,12 +4,12 @@ package org.ferrohsm.core.search;
 
 import java.util.List;
 import org.ferrohsm.core.attribute.Template;
+import org.ferrohsm.core.call.MechanismCall;
 import org.ferrohsm.core.ck.Ck;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Ckd;
 import org.ferrohsm.core.ck.Ckf;
 import org.ferrohsm.core.ck.Ckm;
-import org.ferrohsm.core.mechanism.MechanismCall;
 import org.ferrohsm.core.mechanism.parameter.CbcDataParameters;
 import org.ferrohsm.core.mechanism.parameter.EcdhParameters;
 import org.ferrohsm.core.mechanism.parameter.HkdfParameters;

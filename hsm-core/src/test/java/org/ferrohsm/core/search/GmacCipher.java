@@ -4,8 +4,8 @@ package org.ferrohsm.core.search;
 
 import java.nio.ByteBuffer;
 import java.util.function.BiFunction;
+import org.ferrohsm.core.call.MechanismCall;
 import org.ferrohsm.core.ck.Ckm;
-import org.ferrohsm.core.mechanism.MechanismCall;
 import org.ferrohsm.core.mechanism.parameter.GcmParameters;
 
 /**

@@ -4,9 +4,9 @@ package org.ferrohsm.core.search;
 
 import java.util.Arrays;
 import java.util.Map;
+import org.ferrohsm.core.call.MechanismCall;
 import org.ferrohsm.core.ck.Ckk;
 import org.ferrohsm.core.ck.Ckm;
-import org.ferrohsm.core.mechanism.MechanismCall;
 import org.ferrohsm.core.mechanism.parameter.CtrParameters;
 import org.ferrohsm.core.mechanism.parameter.MessageParameters;
 import org.ferrohsm.core.mechanism.parameter.StreamCipherParameters;

@@ -10,11 +10,11 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.ferrohsm.core.attribute.Template;
+import org.ferrohsm.core.call.MechanismCall;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Ckk;
 import org.ferrohsm.core.ck.Ckm;
 import org.ferrohsm.core.ck.Cko;
-import org.ferrohsm.core.mechanism.MechanismCall;
 import org.ferrohsm.core.search.Fact.Form;
 import org.ferrohsm.core.search.Fact.Known;
 

@@ -7,15 +7,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import org.ferrohsm.core.attribute.Template;
+import org.ferrohsm.core.call.MechanismCall;
+import org.ferrohsm.core.call.OperationKind;
+import org.ferrohsm.core.call.Output;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Ckg;
 import org.ferrohsm.core.ck.Ckm;
 import org.ferrohsm.core.fault.HsmException;
-import org.ferrohsm.core.mechanism.MechanismCall;
 import org.ferrohsm.core.mechanism.parameter.GcmParameters;
 import org.ferrohsm.core.mechanism.parameter.MessageParameters;
-import org.ferrohsm.core.operation.OperationKind;
-import org.ferrohsm.core.operation.Output;
 import org.ferrohsm.core.profile.Rule;
 import org.ferrohsm.core.session.Session;
 

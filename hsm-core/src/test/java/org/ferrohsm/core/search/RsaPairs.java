@@ -19,10 +19,10 @@ import javax.crypto.Cipher;
 import javax.crypto.spec.OAEPParameterSpec;
 import javax.crypto.spec.PSource;
 import org.ferrohsm.core.attribute.Template;
+import org.ferrohsm.core.call.KeyPairHandles;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Ckk;
 import org.ferrohsm.core.ck.Cko;
-import org.ferrohsm.core.service.KeyPairHandles;
 
 /** RSA pairs, which take too long to make for each token anew. */
 final class RsaPairs {

@@ -12,17 +12,17 @@ import java.util.Objects;
 import java.util.Set;
 import org.ferrohsm.core.attribute.AttributeValue;
 import org.ferrohsm.core.attribute.Template;
+import org.ferrohsm.core.call.KeyPairHandles;
+import org.ferrohsm.core.call.MechanismCall;
+import org.ferrohsm.core.call.Output;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Ckg;
 import org.ferrohsm.core.ck.Ckk;
 import org.ferrohsm.core.ck.Ckm;
 import org.ferrohsm.core.ck.Ckp;
-import org.ferrohsm.core.mechanism.MechanismCall;
 import org.ferrohsm.core.mechanism.parameter.MessageParameters;
-import org.ferrohsm.core.operation.Output;
 import org.ferrohsm.core.profile.Rule;
 import org.ferrohsm.core.search.Fact.Form;
-import org.ferrohsm.core.service.KeyPairHandles;
 import org.ferrohsm.crypto.object.KeyPurpose;
 
 /** What is there when the program begins: keys that others have made, keys that arrive wrapped, and keys of its own. */

@@ -5,17 +5,17 @@ package org.ferrohsm.core.search;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.ferrohsm.core.call.MechanismCall;
+import org.ferrohsm.core.call.OperationKind;
+import org.ferrohsm.core.call.Output;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Ckk;
 import org.ferrohsm.core.ck.Ckm;
 import org.ferrohsm.core.ck.Cko;
-import org.ferrohsm.core.mechanism.MechanismCall;
 import org.ferrohsm.core.mechanism.parameter.CtrParameters;
 import org.ferrohsm.core.mechanism.parameter.RawParameters;
 import org.ferrohsm.core.mechanism.parameter.StreamCipherParameters;
 import org.ferrohsm.core.mechanism.parameter.TlsMacParameters;
-import org.ferrohsm.core.operation.OperationKind;
-import org.ferrohsm.core.operation.Output;
 import org.ferrohsm.core.search.Fact.Known;
 
 /** C_Sign, C_Encrypt and C_Digest of data for which a derivation gives the same bytes as a key ({@link Function}). */

@@ -6,12 +6,12 @@ import static org.ferrohsm.core.fault.FaultAssertions.assertFault;
 
 import java.nio.file.Path;
 import org.ferrohsm.core.attribute.Template;
+import org.ferrohsm.core.call.MechanismCall;
+import org.ferrohsm.core.call.Output;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Ckm;
 import org.ferrohsm.core.fault.Fault;
-import org.ferrohsm.core.mechanism.MechanismCall;
 import org.ferrohsm.core.mechanism.parameter.RawParameters;
-import org.ferrohsm.core.operation.Output;
 import org.ferrohsm.core.session.Session;
 import org.ferrohsm.crypto.object.PolicyTags;
 import org.junit.jupiter.api.AfterEach;

@@ -9,6 +9,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import org.ferrohsm.core.attribute.Template;
+import org.ferrohsm.core.call.MechanismCall;
+import org.ferrohsm.core.call.Output;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Ckm;
 import org.ferrohsm.core.ck.Cku;
@@ -17,8 +19,6 @@ import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.governance.Voter;
 import org.ferrohsm.core.governance.approval.Dossier;
 import org.ferrohsm.core.governance.approval.Verdict;
-import org.ferrohsm.core.mechanism.MechanismCall;
-import org.ferrohsm.core.operation.Output;
 import org.ferrohsm.core.session.Session;
 import org.ferrohsm.crypto.object.PolicyTags;
 

@@ -6,12 +6,12 @@ import static org.ferrohsm.core.fault.FaultAssertions.assertFault;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import org.ferrohsm.core.attribute.Template;
+import org.ferrohsm.core.call.MechanismCall;
+import org.ferrohsm.core.call.Output;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Ckm;
 import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.fault.Fault;
-import org.ferrohsm.core.mechanism.MechanismCall;
-import org.ferrohsm.core.operation.Output;
 import org.ferrohsm.core.profile.Profile;
 import org.ferrohsm.core.session.Session;
 import org.ferrohsm.crypto.object.KeyPurpose;

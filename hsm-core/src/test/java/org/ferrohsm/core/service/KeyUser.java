@@ -11,14 +11,14 @@ import org.ferrohsm.core.admin.KeyOperations.JobState;
 import org.ferrohsm.core.admin.KeyOperations.Transition;
 import org.ferrohsm.core.attribute.AttributeValue;
 import org.ferrohsm.core.attribute.Template;
+import org.ferrohsm.core.call.MechanismCall;
+import org.ferrohsm.core.call.Output;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Ckm;
 import org.ferrohsm.core.governance.policy.Decision;
 import org.ferrohsm.core.governance.policy.GovernedOperation;
 import org.ferrohsm.core.lifecycle.Jobs;
-import org.ferrohsm.core.mechanism.MechanismCall;
 import org.ferrohsm.core.mechanism.parameter.RawParameters;
-import org.ferrohsm.core.operation.Output;
 import org.ferrohsm.core.session.Session;
 import org.ferrohsm.crypto.object.KeyState;
 

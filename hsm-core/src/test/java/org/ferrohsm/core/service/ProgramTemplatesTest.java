@@ -11,6 +11,9 @@ import java.security.KeyPairGenerator;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import org.ferrohsm.core.attribute.Template;
+import org.ferrohsm.core.call.KeyPairHandles;
+import org.ferrohsm.core.call.MechanismCall;
+import org.ferrohsm.core.call.Output;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Ckd;
 import org.ferrohsm.core.ck.Ckk;
@@ -19,11 +22,9 @@ import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.ck.Ckp;
 import org.ferrohsm.core.ck.Ckz;
 import org.ferrohsm.core.fault.Fault;
-import org.ferrohsm.core.mechanism.MechanismCall;
 import org.ferrohsm.core.mechanism.parameter.EcdhParameters;
 import org.ferrohsm.core.mechanism.parameter.Pbkd2Parameters;
 import org.ferrohsm.core.mechanism.parameter.RawParameters;
-import org.ferrohsm.core.operation.Output;
 import org.junit.jupiter.api.Test;
 
 /** The templates of programs that ask for more uses than they need, in a token with the usual profile. */

@@ -6,13 +6,13 @@ import static org.ferrohsm.core.fault.FaultAssertions.assertFault;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.nio.file.Path;
+import org.ferrohsm.core.call.MechanismCall;
+import org.ferrohsm.core.call.Output;
 import org.ferrohsm.core.ck.Ckm;
 import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.ck.Cks;
 import org.ferrohsm.core.ck.Cku;
 import org.ferrohsm.core.fault.Fault;
-import org.ferrohsm.core.mechanism.MechanismCall;
-import org.ferrohsm.core.operation.Output;
 import org.ferrohsm.core.session.Session;
 import org.ferrohsm.core.token.Holder;
 import org.ferrohsm.core.token.Role;

@@ -5,8 +5,8 @@ package org.ferrohsm.core.admin;
 import java.util.List;
 import java.util.Optional;
 import org.ferrohsm.core.attribute.Template;
+import org.ferrohsm.core.call.KeyPairHandles;
 import org.ferrohsm.core.secret.SecretBytes;
-import org.ferrohsm.core.service.KeyPairHandles;
 
 /** What PKCS#11 has no function for: importing a key file, policy tags, and the SO's decisions about users' keys. */
 public interface KeyOperations {

@@ -8,7 +8,7 @@ import java.security.InvalidKeyException;
 import java.security.Key;
 import java.security.spec.AlgorithmParameterSpec;
 import javax.crypto.Cipher;
-import org.ferrohsm.core.mechanism.MechanismCall;
+import org.ferrohsm.core.call.MechanismCall;
 import org.ferrohsm.jca.key.KeyKind;
 import org.ferrohsm.jca.key.ObjectReference;
 import org.ferrohsm.jca.key.OpaqueSecretKey;

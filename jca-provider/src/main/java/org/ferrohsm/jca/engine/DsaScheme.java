@@ -8,7 +8,7 @@ import java.security.interfaces.DSAKey;
 import java.security.interfaces.ECKey;
 import java.security.spec.AlgorithmParameterSpec;
 import java.security.spec.ECParameterSpec;
-import org.ferrohsm.core.mechanism.MechanismCall;
+import org.ferrohsm.core.call.MechanismCall;
 import org.ferrohsm.jca.key.KeyKind;
 import org.jspecify.annotations.Nullable;
 

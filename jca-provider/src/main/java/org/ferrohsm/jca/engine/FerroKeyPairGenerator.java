@@ -8,7 +8,7 @@ import java.security.KeyPair;
 import java.security.KeyPairGeneratorSpi;
 import java.security.SecureRandom;
 import java.security.spec.AlgorithmParameterSpec;
-import org.ferrohsm.core.mechanism.MechanismCall;
+import org.ferrohsm.core.call.MechanismCall;
 import org.ferrohsm.jca.key.KeyMaker;
 import org.ferrohsm.jca.spec.FerroKeySpec;
 import org.ferrohsm.jca.token.Faults;

@@ -4,8 +4,8 @@ package org.ferrohsm.jca.engine;
 
 import java.security.MessageDigestSpi;
 import org.ferrohsm.client.Session;
-import org.ferrohsm.core.mechanism.MechanismCall;
-import org.ferrohsm.core.operation.OperationKind;
+import org.ferrohsm.core.call.MechanismCall;
+import org.ferrohsm.core.call.OperationKind;
 import org.ferrohsm.jca.token.Faults;
 import org.ferrohsm.jca.token.Token;
 import org.ferrohsm.jca.token.TokenSource;

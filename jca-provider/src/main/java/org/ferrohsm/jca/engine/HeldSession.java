@@ -5,8 +5,8 @@ package org.ferrohsm.jca.engine;
 import java.lang.ref.Cleaner;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.ferrohsm.client.Session;
+import org.ferrohsm.core.call.OperationKind;
 import org.ferrohsm.core.fault.HsmException;
-import org.ferrohsm.core.operation.OperationKind;
 import org.ferrohsm.jca.token.Token;
 
 /**

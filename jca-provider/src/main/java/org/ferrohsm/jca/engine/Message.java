@@ -6,7 +6,7 @@ import java.util.Arrays;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.ferrohsm.client.Session;
-import org.ferrohsm.core.operation.OperationKind;
+import org.ferrohsm.core.call.OperationKind;
 import org.ferrohsm.jca.token.Token;
 import org.jspecify.annotations.Nullable;
 

@@ -5,7 +5,7 @@ package org.ferrohsm.jca.engine;
 import java.security.InvalidAlgorithmParameterException;
 import java.security.Key;
 import java.security.spec.AlgorithmParameterSpec;
-import org.ferrohsm.core.mechanism.MechanismCall;
+import org.ferrohsm.core.call.MechanismCall;
 import org.ferrohsm.jca.key.KeyKind;
 import org.jspecify.annotations.Nullable;
 

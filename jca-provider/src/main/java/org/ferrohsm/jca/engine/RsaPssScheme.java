@@ -9,7 +9,7 @@ import java.security.spec.AlgorithmParameterSpec;
 import java.security.spec.MGF1ParameterSpec;
 import java.security.spec.PSSParameterSpec;
 import java.util.Optional;
-import org.ferrohsm.core.mechanism.MechanismCall;
+import org.ferrohsm.core.call.MechanismCall;
 import org.ferrohsm.core.mechanism.parameter.PssParameters;
 import org.ferrohsm.jca.key.KeyKind;
 import org.ferrohsm.jca.key.Platform;

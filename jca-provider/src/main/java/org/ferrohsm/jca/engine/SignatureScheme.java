@@ -8,7 +8,7 @@ import java.security.Key;
 import java.security.PublicKey;
 import java.security.SignatureException;
 import java.security.spec.AlgorithmParameterSpec;
-import org.ferrohsm.core.mechanism.MechanismCall;
+import org.ferrohsm.core.call.MechanismCall;
 import org.ferrohsm.jca.key.KeyKind;
 import org.jspecify.annotations.Nullable;
 

@@ -13,10 +13,10 @@ import java.util.List;
 import java.util.Optional;
 import org.ferrohsm.client.Session;
 import org.ferrohsm.core.attribute.Template;
+import org.ferrohsm.core.call.CertificateTemplate;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.fault.Fault;
-import org.ferrohsm.core.object.CertificateTemplate;
 import org.ferrohsm.jca.key.ObjectAttributes;
 import org.ferrohsm.jca.key.Platform;
 

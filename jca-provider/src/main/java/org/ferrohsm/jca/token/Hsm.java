@@ -12,8 +12,8 @@ import org.ferrohsm.client.Cryptoki;
 import org.ferrohsm.client.EmbeddedTokens;
 import org.ferrohsm.client.TokenInSlot;
 import org.ferrohsm.client.daemon.DaemonCryptoki;
-import org.ferrohsm.core.boot.ConfigKey;
-import org.ferrohsm.core.boot.ConfigValues;
+import org.ferrohsm.core.config.ConfigKey;
+import org.ferrohsm.core.config.ConfigValues;
 import org.ferrohsm.core.fault.Fault;
 
 /** A way to tokens, and those of them that the provider uses. */

@@ -4,8 +4,8 @@ package org.ferrohsm.bridge.handler;
 
 import java.util.function.Function;
 import java.util.function.Supplier;
-import org.ferrohsm.core.operation.OperationKind;
-import org.ferrohsm.core.operation.Output;
+import org.ferrohsm.core.call.OperationKind;
+import org.ferrohsm.core.call.Output;
 import org.ferrohsm.core.service.AwaitedCalls.AwaitedFunction;
 import org.ferrohsm.core.session.AwaitedCall.Completed;
 import org.ferrohsm.core.session.Session;

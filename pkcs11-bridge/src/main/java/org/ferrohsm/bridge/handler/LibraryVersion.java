@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.Properties;
-import org.ferrohsm.core.service.Version;
+import org.ferrohsm.core.call.Version;
 
 /** The version that the build wrote into {@code version.properties}. */
 final class LibraryVersion {

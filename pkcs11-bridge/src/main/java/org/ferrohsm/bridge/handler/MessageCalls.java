@@ -3,13 +3,13 @@
 package org.ferrohsm.bridge.handler;
 
 import java.util.Map;
+import org.ferrohsm.core.call.MessageOutcome;
+import org.ferrohsm.core.call.OperationKind;
+import org.ferrohsm.core.call.Output;
 import org.ferrohsm.core.ck.Ckf;
 import org.ferrohsm.core.mechanism.parameter.MechanismParameters;
 import org.ferrohsm.core.mechanism.parameter.NoParameters;
 import org.ferrohsm.core.mechanism.parameter.RawParameters;
-import org.ferrohsm.core.operation.OperationKind;
-import org.ferrohsm.core.operation.Output;
-import org.ferrohsm.core.service.MessageOutcome;
 import org.ferrohsm.core.service.MessageService;
 import org.ferrohsm.core.service.MessageSigningService;
 import org.ferrohsm.core.session.Session;

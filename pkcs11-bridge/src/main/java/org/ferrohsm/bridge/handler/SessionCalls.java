@@ -4,10 +4,10 @@ package org.ferrohsm.bridge.handler;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
+import org.ferrohsm.core.call.SessionInfo;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.secret.SecretBytes;
 import org.ferrohsm.core.session.Session;
-import org.ferrohsm.core.session.SessionInfo;
 import org.ferrohsm.wire.Call;
 import org.ferrohsm.wire.WireReader;
 import org.ferrohsm.wire.WireWriter;

@@ -3,11 +3,11 @@
 package org.ferrohsm.bridge.handler;
 
 import java.util.Map;
+import org.ferrohsm.core.call.MechanismInfo;
+import org.ferrohsm.core.call.SlotInfo;
+import org.ferrohsm.core.call.TokenInfo;
 import org.ferrohsm.core.ck.Ckf;
 import org.ferrohsm.core.secret.SecretBytes;
-import org.ferrohsm.core.service.MechanismInfo;
-import org.ferrohsm.core.service.SlotInfo;
-import org.ferrohsm.core.service.TokenInfo;
 import org.ferrohsm.wire.Call;
 import org.ferrohsm.wire.WireReader;
 import org.ferrohsm.wire.WireWriter;

@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.function.Function;
 import org.ferrohsm.bridge.platform.Accounts;
 import org.ferrohsm.bridge.platform.Peer;
-import org.ferrohsm.core.boot.ConfigKey;
+import org.ferrohsm.core.config.ConfigKey;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.session.Caller;
 

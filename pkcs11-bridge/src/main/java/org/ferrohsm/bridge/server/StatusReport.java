@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import org.ferrohsm.core.boot.ConfigKey;
 import org.ferrohsm.core.boot.HsmConfig;
+import org.ferrohsm.core.config.ConfigKey;
 
 /** Where programs of this user find the tokens, and why; what {@code ferrohsm daemon --status} prints. */
 final class StatusReport {

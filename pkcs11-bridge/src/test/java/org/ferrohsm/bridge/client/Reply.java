@@ -4,8 +4,8 @@ package org.ferrohsm.bridge.client;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import org.ferrohsm.core.call.Output;
 import org.ferrohsm.core.ck.Ckr;
-import org.ferrohsm.core.operation.Output;
 import org.ferrohsm.wire.Call;
 
 /** An answer, read as the C library reads it: its signature must be that of the call, or ERROR's. */

@@ -6,9 +6,9 @@ import java.util.ArrayList;
 import java.util.List;
 import org.ferrohsm.core.attribute.AttributeValue;
 import org.ferrohsm.core.attribute.Template;
+import org.ferrohsm.core.call.AttributeReading;
+import org.ferrohsm.core.call.AttributeReading.State;
 import org.ferrohsm.core.ck.Ckr;
-import org.ferrohsm.core.service.AttributeReading;
-import org.ferrohsm.core.service.AttributeReading.State;
 import org.ferrohsm.wire.AttributeKind;
 import org.ferrohsm.wire.WireWriter;
 

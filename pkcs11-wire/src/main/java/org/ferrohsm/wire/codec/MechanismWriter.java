@@ -4,9 +4,9 @@ package org.ferrohsm.wire.codec;
 
 import java.util.EnumMap;
 import java.util.Map;
+import org.ferrohsm.core.call.MechanismCall;
 import org.ferrohsm.core.ck.Ckm;
 import org.ferrohsm.core.fault.Fault;
-import org.ferrohsm.core.mechanism.MechanismCall;
 import org.ferrohsm.core.mechanism.parameter.NoParameters;
 import org.ferrohsm.wire.ParameterLayout;
 import org.ferrohsm.wire.WireWriter;

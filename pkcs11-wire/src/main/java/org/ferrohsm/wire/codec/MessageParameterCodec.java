@@ -2,14 +2,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.wire.codec;
 
+import org.ferrohsm.core.call.MechanismCall;
+import org.ferrohsm.core.call.MessageOutcome;
+import org.ferrohsm.core.call.Output;
 import org.ferrohsm.core.fault.Fault;
-import org.ferrohsm.core.mechanism.MechanismCall;
 import org.ferrohsm.core.mechanism.parameter.MechanismParameters;
 import org.ferrohsm.core.mechanism.parameter.MessageParameters;
 import org.ferrohsm.core.mechanism.parameter.NoParameters;
 import org.ferrohsm.core.mechanism.parameter.RawParameters;
-import org.ferrohsm.core.operation.Output;
-import org.ferrohsm.core.service.MessageOutcome;
 import org.ferrohsm.wire.WireReader;
 import org.ferrohsm.wire.WireWriter;
 import org.jspecify.annotations.Nullable;

@@ -15,7 +15,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.ferrohsm.client.Cryptoki;
 import org.ferrohsm.client.daemon.DaemonCryptoki;
-import org.ferrohsm.core.boot.ConfigValues;
+import org.ferrohsm.core.config.ConfigValues;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.rest.watch.Log;
 

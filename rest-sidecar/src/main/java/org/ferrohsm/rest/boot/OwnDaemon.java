@@ -8,8 +8,8 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import org.ferrohsm.core.boot.ConfigKey;
-import org.ferrohsm.core.boot.ConfigValues;
+import org.ferrohsm.core.config.ConfigKey;
+import org.ferrohsm.core.config.ConfigValues;
 import org.jspecify.annotations.Nullable;
 
 /** The daemon that the service starts if the machine has none, so that keys are never in the process that speaks HTTP. */

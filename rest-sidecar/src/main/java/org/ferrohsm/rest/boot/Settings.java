@@ -8,8 +8,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
-import org.ferrohsm.core.boot.ConfigKey;
-import org.ferrohsm.core.boot.ConfigValues;
+import org.ferrohsm.core.config.ConfigKey;
+import org.ferrohsm.core.config.ConfigValues;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.rest.tls.AcmeServer;
 

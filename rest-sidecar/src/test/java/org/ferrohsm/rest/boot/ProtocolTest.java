@@ -18,7 +18,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.ferrohsm.core.boot.ConfigValues;
+import org.ferrohsm.core.config.ConfigValues;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.rest.http.Router;
 import org.junit.jupiter.api.BeforeAll;

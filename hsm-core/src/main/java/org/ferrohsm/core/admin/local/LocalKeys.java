@@ -6,10 +6,10 @@ import java.util.List;
 import org.ferrohsm.core.admin.KeyOperations;
 import org.ferrohsm.core.attribute.AttributeSet;
 import org.ferrohsm.core.attribute.Template;
+import org.ferrohsm.core.call.KeyPairHandles;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.secret.SecretBytes;
-import org.ferrohsm.core.service.KeyPairHandles;
 
 /** Keys in this process. */
 record LocalKeys(LocalAdministration hsm) implements KeyOperations {

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The FerroHSM authors
 // SPDX-License-Identifier: Apache-2.0
-/** Reads the configuration. The rest of this package is in hsm-core. */
+/** The settings, and reading them from files and the environment. */
 @NullMarked
-package org.ferrohsm.core.boot;
+package org.ferrohsm.core.config;
 
 import org.jspecify.annotations.NullMarked;

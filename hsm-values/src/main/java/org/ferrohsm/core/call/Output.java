@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: The FerroHSM authors
 // SPDX-License-Identifier: Apache-2.0
-package org.ferrohsm.core.operation;
+package org.ferrohsm.core.call;
 
 import org.jspecify.annotations.Nullable;
 

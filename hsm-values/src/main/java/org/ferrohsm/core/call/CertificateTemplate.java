@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: The FerroHSM authors
 // SPDX-License-Identifier: Apache-2.0
-package org.ferrohsm.core.object;
+package org.ferrohsm.core.call;
 
 import java.math.BigInteger;
 import java.security.cert.CertificateEncodingException;

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: The FerroHSM authors
 // SPDX-License-Identifier: Apache-2.0
-package org.ferrohsm.core.service;
+package org.ferrohsm.core.call;
 
 /** CK_TOKEN_INFO; texts without padding, and whether there is a token at all. */
 public record TokenInfo(

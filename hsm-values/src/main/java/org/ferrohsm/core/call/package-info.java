@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The FerroHSM authors
 // SPDX-License-Identifier: Apache-2.0
-/** What the services return. The rest of this package is in hsm-core. */
+/** What callers pass to a token, and what they get back. */
 @NullMarked
-package org.ferrohsm.core.service;
+package org.ferrohsm.core.call;
 
 import org.jspecify.annotations.NullMarked;

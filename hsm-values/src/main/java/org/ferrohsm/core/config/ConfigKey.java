@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: The FerroHSM authors
 // SPDX-License-Identifier: Apache-2.0
-package org.ferrohsm.core.boot;
+package org.ferrohsm.core.config;
 
 /** Every key of the configuration file, its default and what it means. */
 public enum ConfigKey {

@@ -1,8 +1,7 @@
 // SPDX-FileCopyrightText: The FerroHSM authors
 // SPDX-License-Identifier: Apache-2.0
-package org.ferrohsm.core.service;
+package org.ferrohsm.core.call;
 
-import org.ferrohsm.core.operation.Output;
 import org.jspecify.annotations.Nullable;
 
 /**
