@@ -27,7 +27,8 @@
     <module>hsm-crypto</module>
     <module>hsm-audit</module>
     <module>hsm-core</module>
-    <module>hsm-embedded</module>
+    <module>hsm-local</module>
+    <module>hsm-local/relocation</module>
     <module>ferrohsm-embedded</module>
     <module>jca-provider</module>
     <module>pkcs11-bridge</module>
@@ -167,7 +168,7 @@
       </dependency>
       <dependency>
         <groupId>org.ferrohsm</groupId>
-        <artifactId>hsm-embedded</artifactId>
+        <artifactId>hsm-local</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -20,7 +20,7 @@
   <dependencies>
     <dependency>
       <groupId>org.ferrohsm</groupId>
-      <artifactId>hsm-embedded</artifactId>
+      <artifactId>hsm-local</artifactId>
     </dependency>
     <dependency>
       <groupId>info.picocli</groupId>

@@ -16,7 +16,7 @@
   <dependencies>
     <dependency>
       <groupId>org.ferrohsm</groupId>
-      <artifactId>hsm-embedded</artifactId>
+      <artifactId>hsm-local</artifactId>
     </dependency>
     <dependency>
       <groupId>org.ferrohsm</groupId>

@@ -52,6 +52,12 @@
       </dependency>
       <dependency>
         <groupId>org.ferrohsm</groupId>
+        <artifactId>hsm-local</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <!-- Relocated to hsm-local. -->
+      <dependency>
+        <groupId>org.ferrohsm</groupId>
         <artifactId>hsm-embedded</artifactId>
         <version>${project.version}</version>
       </dependency>

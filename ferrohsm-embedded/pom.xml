@@ -25,7 +25,7 @@
     <!-- Nested in the jar with its libraries, so that Maven has no versions to mediate. -->
     <dependency>
       <groupId>org.ferrohsm</groupId>
-      <artifactId>hsm-embedded</artifactId>
+      <artifactId>hsm-local</artifactId>
       <scope>provided</scope>
       <exclusions>
         <!-- Applications reach a PostgreSQL store through a daemon, and never hold its credentials. -->

@@ -62,7 +62,7 @@
     </dependency>
     <dependency>
       <groupId>org.ferrohsm</groupId>
-      <artifactId>hsm-embedded</artifactId>
+      <artifactId>hsm-local</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -13,5 +13,5 @@ trap 'rm -f target/built ./*/target/*.jar' EXIT
 deploy() {
     mvn -q -B -ntp -Dmaven.test.skip -Dmaven.install.skip -Dmaven.jar.forceCreation -Dspotless.check.skip "-DaltDeploymentRepository=ferrohsm::$url" "$@" deploy
 }
-deploy -pl :ferrohsm,ferrohsm-bom "$@"
-deploy -Ppublish -pl hsm-values,pkcs11-wire,hsm-client,token-store,hsm-crypto,hsm-audit,hsm-core,hsm-embedded,ferrohsm-embedded,jca-provider "$@"
+deploy -pl :ferrohsm,ferrohsm-bom,:hsm-embedded "$@"
+deploy -Ppublish -pl hsm-values,pkcs11-wire,hsm-client,token-store,hsm-crypto,hsm-audit,hsm-core,hsm-local,ferrohsm-embedded,jca-provider "$@"

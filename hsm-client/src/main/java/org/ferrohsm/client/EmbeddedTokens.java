@@ -9,7 +9,7 @@ import org.ferrohsm.core.fault.Fault;
 
 /** Tokens that run in this process. Their jars are optional, so a client looks them up at run time. */
 public interface EmbeddedTokens {
-    /** The implementation in hsm-embedded. */
+    /** The implementation in hsm-local. */
     String IMPLEMENTATION = "org.ferrohsm.embedded.LocalTokens";
 
     /**

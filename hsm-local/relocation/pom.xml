@@ -8,20 +8,17 @@
     <groupId>org.ferrohsm</groupId>
     <artifactId>ferrohsm</artifactId>
     <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
 
   <artifactId>hsm-embedded</artifactId>
-  <description>The client's interface, implemented by a token model in the same process</description>
+  <packaging>pom</packaging>
+  <description>Sends projects that depend on these coordinates to hsm-local</description>
 
-  <dependencies>
-    <dependency>
-      <groupId>org.ferrohsm</groupId>
-      <artifactId>hsm-client</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.ferrohsm</groupId>
-      <artifactId>hsm-core</artifactId>
-    </dependency>
-  </dependencies>
+  <distributionManagement>
+    <relocation>
+      <artifactId>hsm-local</artifactId>
+    </relocation>
+  </distributionManagement>
 
 </project>
