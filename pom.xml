@@ -146,6 +146,13 @@
       </dependency>
       <dependency>
         <groupId>org.ferrohsm</groupId>
+        <artifactId>pkcs11-wire</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+        <scope>test</scope>
+      </dependency>
+      <dependency>
+        <groupId>org.ferrohsm</groupId>
         <artifactId>hsm-core</artifactId>
         <version>${project.version}</version>
       </dependency>

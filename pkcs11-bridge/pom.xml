@@ -71,6 +71,27 @@
   </build>
 
   <profiles>
+    <!-- A build without tests makes no jar of fixtures, and Maven would still look for it. -->
+    <profile>
+      <id>tests</id>
+      <activation>
+        <property>
+          <name>!maven.test.skip</name>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>org.ferrohsm</groupId>
+          <artifactId>pkcs11-wire</artifactId>
+          <type>test-jar</type>
+        </dependency>
+        <dependency>
+          <groupId>org.ferrohsm</groupId>
+          <artifactId>hsm-values</artifactId>
+          <type>test-jar</type>
+        </dependency>
+      </dependencies>
+    </profile>
     <!-- make fuzz: the tests run without the fuzzer. -->
     <profile>
       <id>fuzz</id>

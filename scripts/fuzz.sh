@@ -18,8 +18,8 @@ link       pkcs11-native/fuzz/corpus/link       -
 settings   pkcs11-native/fuzz/corpus/settings   -
 message    pkcs11-bridge/src/test/fuzz/message   org.ferrohsm.bridge.MessageFuzzTest
 frame      pkcs11-bridge/src/test/fuzz/frame     org.ferrohsm.bridge.server.FrameFuzzTest
-template   pkcs11-bridge/src/test/fuzz/template  org.ferrohsm.wire.codec.TemplateFuzzTest
-mechanism  pkcs11-bridge/src/test/fuzz/mechanism org.ferrohsm.wire.codec.MechanismFuzzTest
+template   pkcs11-wire/src/test/fuzz/template    org.ferrohsm.wire.codec.TemplateFuzzTest
+mechanism  pkcs11-wire/src/test/fuzz/mechanism   org.ferrohsm.wire.codec.MechanismFuzzTest
 softhsm    admin-cli/src/test/fuzz/softhsm       org.ferrohsm.cli.softhsm.SoftHsmFuzzTest
 nss        admin-cli/src/test/fuzz/nss           org.ferrohsm.cli.nss.NssFuzzTest
 object     hsm-core/src/test/fuzz/object         org.ferrohsm.core.token.ObjectFuzzTest
@@ -31,7 +31,7 @@ policy     hsm-core/src/test/fuzz/policy         org.ferrohsm.core.governance.po
 approval   hsm-core/src/test/fuzz/approval       org.ferrohsm.core.governance.approval.ApprovalFuzzTest
 jwt        hsm-core/src/test/fuzz/jwt            org.ferrohsm.core.issuer.JwtFuzzTest
 '
-classes="pkcs11-bridge/target/test-classes:pkcs11-bridge/target/classes:hsm-values/target/test-classes:hsm-audit/target/test-classes:hsm-core/target/test-classes:$(
+classes="pkcs11-bridge/target/test-classes:pkcs11-bridge/target/classes:hsm-values/target/test-classes:pkcs11-wire/target/test-classes:hsm-audit/target/test-classes:hsm-core/target/test-classes:$(
     cat pkcs11-bridge/target/fuzz-classpath 2>/dev/null):admin-cli/target/test-classes:admin-cli/target/classes"
 
 # $1 target, $2 its class or -, then libFuzzer's words

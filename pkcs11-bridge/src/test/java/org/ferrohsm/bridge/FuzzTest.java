@@ -25,10 +25,10 @@ import net.jqwik.api.Provide;
 import net.jqwik.api.constraints.Size;
 import net.jqwik.api.lifecycle.AfterContainer;
 import net.jqwik.api.lifecycle.BeforeContainer;
-import org.ferrohsm.bridge.client.Bytes;
-import org.ferrohsm.bridge.client.Golden;
 import org.ferrohsm.bridge.client.Reply;
+import org.ferrohsm.wire.Bytes;
 import org.ferrohsm.wire.Call;
+import org.ferrohsm.wire.Golden;
 
 /** No message makes the bridge throw, answer something that is no answer, or take memory because a number says so. */
 class FuzzTest {

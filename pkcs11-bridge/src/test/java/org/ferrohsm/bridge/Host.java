@@ -12,7 +12,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
-import org.ferrohsm.bridge.client.Bytes;
 import org.ferrohsm.bridge.client.Reply;
 import org.ferrohsm.core.attribute.Template;
 import org.ferrohsm.core.call.Output;
@@ -20,6 +19,7 @@ import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Ckf;
 import org.ferrohsm.core.ck.Ckm;
 import org.ferrohsm.core.ck.Cku;
+import org.ferrohsm.wire.Bytes;
 import org.ferrohsm.wire.Call;
 
 /** A C program with the library loaded: it sends what the C library would send, to a bridge over a store in a folder. */

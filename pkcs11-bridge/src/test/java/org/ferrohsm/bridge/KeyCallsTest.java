@@ -8,7 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 
 import java.nio.file.Path;
 import java.util.Arrays;
-import org.ferrohsm.bridge.client.Bytes;
 import org.ferrohsm.bridge.client.Reply;
 import org.ferrohsm.core.attribute.Template;
 import org.ferrohsm.core.call.Output;
@@ -16,6 +15,7 @@ import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Ckk;
 import org.ferrohsm.core.ck.Ckm;
 import org.ferrohsm.core.ck.Cko;
+import org.ferrohsm.wire.Bytes;
 import org.ferrohsm.wire.Call;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;

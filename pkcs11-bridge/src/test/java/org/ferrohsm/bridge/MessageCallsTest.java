@@ -7,12 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 
 import java.nio.file.Path;
-import org.ferrohsm.bridge.client.Bytes;
 import org.ferrohsm.bridge.client.Reply;
 import org.ferrohsm.core.call.Output;
 import org.ferrohsm.core.ck.Ckf;
 import org.ferrohsm.core.ck.Ckg;
 import org.ferrohsm.core.ck.Ckm;
+import org.ferrohsm.wire.Bytes;
 import org.ferrohsm.wire.Call;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;

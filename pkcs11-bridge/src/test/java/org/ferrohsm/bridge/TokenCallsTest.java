@@ -8,12 +8,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
 import java.util.Arrays;
-import org.ferrohsm.bridge.client.Bytes;
 import org.ferrohsm.bridge.client.Reply;
 import org.ferrohsm.core.ck.Ckf;
 import org.ferrohsm.core.ck.Ckm;
 import org.ferrohsm.core.ck.Cks;
 import org.ferrohsm.core.ck.Cku;
+import org.ferrohsm.wire.Bytes;
 import org.ferrohsm.wire.Call;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;

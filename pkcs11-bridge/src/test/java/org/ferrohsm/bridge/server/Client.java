@@ -13,9 +13,9 @@ import java.nio.channels.Channels;
 import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import org.ferrohsm.bridge.client.Bytes;
 import org.ferrohsm.bridge.client.Reply;
 import org.ferrohsm.core.ck.Ckf;
+import org.ferrohsm.wire.Bytes;
 import org.ferrohsm.wire.Call;
 
 /** A program at the daemon's socket. */

@@ -9,7 +9,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import java.nio.ByteBuffer;
 import java.util.function.Consumer;
-import org.ferrohsm.bridge.client.Bytes;
 import org.ferrohsm.core.call.Output;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;

@@ -1,14 +1,12 @@
 // SPDX-FileCopyrightText: The FerroHSM authors
 // SPDX-License-Identifier: Apache-2.0
-package org.ferrohsm.bridge.client;
+package org.ferrohsm.wire;
 
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import org.ferrohsm.core.attribute.AttributeValue;
 import org.ferrohsm.core.attribute.Template;
-import org.ferrohsm.wire.AttributeKind;
-import org.ferrohsm.wire.WireReader;
 
 /** Bytes of a message, put together by hand. */
 public final class Bytes {

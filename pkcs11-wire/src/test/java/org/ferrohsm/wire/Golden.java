@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: The FerroHSM authors
 // SPDX-License-Identifier: Apache-2.0
-package org.ferrohsm.bridge.client;
+package org.ferrohsm.wire;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -9,8 +9,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.List;
-import org.ferrohsm.wire.Call;
-import org.ferrohsm.wire.WireReader;
 
 /** A request of pkcs11-native's golden file: what the C library really writes. */
 public record Golden(String name, byte[] bytes) {

@@ -8,8 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import java.nio.ByteBuffer;
 import java.util.List;
-import org.ferrohsm.bridge.client.Bytes;
-import org.ferrohsm.bridge.client.Golden;
 import org.ferrohsm.core.attribute.AttributeValue;
 import org.ferrohsm.core.attribute.Template;
 import org.ferrohsm.core.call.AttributeReading;
@@ -18,7 +16,9 @@ import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Ckr;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.wire.Bytes;
 import org.ferrohsm.wire.Call;
+import org.ferrohsm.wire.Golden;
 import org.ferrohsm.wire.WireReader;
 import org.ferrohsm.wire.WireWriter;
 import org.junit.jupiter.api.Test;

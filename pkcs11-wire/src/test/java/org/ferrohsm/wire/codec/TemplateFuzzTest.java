@@ -9,10 +9,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.ferrohsm.bridge.client.Bytes;
-import org.ferrohsm.bridge.client.Corpus;
 import org.ferrohsm.core.attribute.Template;
+import org.ferrohsm.core.fault.Corpus;
 import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.wire.Bytes;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 

@@ -13,7 +13,6 @@ import java.util.function.Consumer;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
-import org.ferrohsm.bridge.client.Bytes;
 import org.ferrohsm.core.call.Output;
 import org.junit.jupiter.api.Test;
 

@@ -9,7 +9,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import java.nio.ByteBuffer;
 import java.util.Objects;
-import org.ferrohsm.bridge.client.Bytes;
 import org.ferrohsm.core.attribute.AttributeValue;
 import org.ferrohsm.core.attribute.Template;
 import org.ferrohsm.core.ck.Cka;
@@ -17,6 +16,7 @@ import org.ferrohsm.core.ck.Ckm;
 import org.ferrohsm.core.ck.Ckp;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.wire.Bytes;
 import org.ferrohsm.wire.Call;
 import org.ferrohsm.wire.WireReader;
 import org.ferrohsm.wire.WireWriter;

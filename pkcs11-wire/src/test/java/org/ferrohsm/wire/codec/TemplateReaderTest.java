@@ -13,8 +13,6 @@ import net.jqwik.api.Arbitrary;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
-import org.ferrohsm.bridge.client.Bytes;
-import org.ferrohsm.bridge.client.Golden;
 import org.ferrohsm.core.attribute.AttributeValue;
 import org.ferrohsm.core.attribute.Template;
 import org.ferrohsm.core.ck.Cka;
@@ -23,6 +21,8 @@ import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.ck.Ckp;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.wire.Bytes;
+import org.ferrohsm.wire.Golden;
 import org.ferrohsm.wire.WireReader;
 import org.junit.jupiter.api.Test;
 
