@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
-import org.ferrohsm.cli.command.FerroHsm;
+import org.ferrohsm.cli.app.FerroHsm;
 import org.ferrohsm.cli.command.Invocation;
 import org.ferrohsm.cli.input.ConsoleTerminal;
 import org.ferrohsm.cli.input.Terminal;

@@ -12,7 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import org.ferrohsm.audit.verify.Damage;
-import org.ferrohsm.cli.command.FerroHsm;
+import org.ferrohsm.cli.app.FerroHsm;
 import org.ferrohsm.cli.command.Invocation;
 import org.ferrohsm.cli.input.ConsoleTerminal;
 import org.ferrohsm.cli.output.ExitCode;

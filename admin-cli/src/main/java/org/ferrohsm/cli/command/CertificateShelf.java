@@ -16,15 +16,15 @@ import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.fault.Fault;
 
 /** Certificates as objects of the token: a key's own has its CKA_ID and label, its issuers have neither. */
-final class CertificateShelf {
+public final class CertificateShelf {
     private final Session session;
 
-    CertificateShelf(Session session) {
+    public CertificateShelf(Session session) {
         this.session = session;
     }
 
     /** The certificate behind a stored object, in DER. */
-    byte[] read(StoredKey certificate) {
+    public byte[] read(StoredKey certificate) {
         AttributeValue value = session.read(certificate.handle(), Cka.CKA_VALUE).get(Cka.CKA_VALUE);
         if (value == null) {
             throw Fault.DATA_INVALID.because("the token stores only the certificate's URL");
@@ -33,7 +33,7 @@ final class CertificateShelf {
     }
 
     /** Stores a key's chain, the key's own certificate first wherever it stands; returns how many were new. */
-    int storeChain(StoredKey key, List<byte[]> chain) {
+    public int storeChain(StoredKey key, List<byte[]> chain) {
         int stored = 0;
         for (byte[] certificate : chain) {
             boolean isOwn = isOf(certificate, key);
@@ -45,7 +45,7 @@ final class CertificateShelf {
         return stored;
     }
 
-    static boolean isOf(byte[] certificate, StoredKey key) {
+    public static boolean isOf(byte[] certificate, StoredKey key) {
         return Arrays.equals(X509Text.read(certificate).getPublicKey().getEncoded(), key.publicKeyInfo());
     }
 
@@ -57,7 +57,7 @@ final class CertificateShelf {
     }
 
     /** Stores one certificate. */
-    void store(byte[] encoded, byte[] id, String label) {
+    public void store(byte[] encoded, byte[] id, String label) {
         try {
             session.create(CertificateTemplate.of(X509Text.read(encoded), id, label));
         } catch (CertificateEncodingException e) {

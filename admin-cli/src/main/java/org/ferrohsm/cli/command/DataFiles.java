@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** The options for data that comes in and a result that goes out, of any length. */
-final class DataFiles {
+public final class DataFiles {
     @Option(names = "--in", paramLabel = "FILE", description = "the data (default: standard input)")
     @Nullable
     Path in;
@@ -29,7 +29,7 @@ final class DataFiles {
     Path out;
 
     /** A result that goes to a new file, or to the standard output. */
-    static DataFiles to(@Nullable Path out) {
+    public static DataFiles to(@Nullable Path out) {
         DataFiles files = new DataFiles();
         files.out = out;
         return files;
@@ -37,17 +37,17 @@ final class DataFiles {
 
     /** Reads from a stream. */
     @FunctionalInterface
-    interface Reader<T> {
+    public interface Reader<T> {
         T read(InputStream in) throws IOException;
     }
 
     /** What a reader makes of the data. */
-    <T> T read(Reader<T> reader) {
+    public <T> T read(Reader<T> reader) {
         return read(in, reader);
     }
 
     /** The same with another file. */
-    static <T> T read(@Nullable Path file, Reader<T> reader) {
+    public static <T> T read(@Nullable Path file, Reader<T> reader) {
         // Not buffered: on Java 17 a BufferedInputStream cannot read a pipe, such as /dev/stdin.
         try (InputStream data = file == null ? System.in : Files.newInputStream(file)) {
             return reader.read(data);
@@ -63,7 +63,7 @@ final class DataFiles {
     }
 
     /** Writes a result: a new file whole or not at all. */
-    void write(Invocation invocation, NewFile.Bytes result) {
+    public void write(Invocation invocation, NewFile.Bytes result) {
         if (out != null) {
             NewFile.writeBytes(out, false, result);
             return;
@@ -77,7 +77,7 @@ final class DataFiles {
     }
 
     /** Writes one thing in PEM to a new file, or to the standard output. */
-    static void writePem(Invocation invocation, @Nullable Path out, String type, byte[] content) {
+    public static void writePem(Invocation invocation, @Nullable Path out, String type, byte[] content) {
         to(out).write(
                         invocation,
                         file -> file.write(PemText.write(type, content).getBytes(StandardCharsets.US_ASCII)));
@@ -98,5 +98,11 @@ final class DataFiles {
         public void close() throws IOException {
             out.flush();
         }
+    }
+
+    /** The file's name without its extension. */
+    public static String nameOf(Path file) {
+        Path last = file.getFileName();
+        return last == null ? "" : last.toString().replaceFirst("\\.[A-Za-z0-9]{1,4}$", "");
     }
 }

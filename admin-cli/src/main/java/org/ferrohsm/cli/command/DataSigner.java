@@ -11,14 +11,14 @@ import org.ferrohsm.cli.pki.SigningMethod;
 import org.ferrohsm.client.Session;
 
 /** Signs and verifies data of any length, part by part. */
-final class DataSigner {
+public final class DataSigner {
     private static final int PART = 1 << 16;
 
     private final Session session;
     private final StoredKey key;
     private final SigningMethod method;
 
-    DataSigner(Session session, StoredKey key, SigningMethod method) {
+    public DataSigner(Session session, StoredKey key, SigningMethod method) {
 
         this.session = session;
         this.key = key;
@@ -26,7 +26,7 @@ final class DataSigner {
     }
 
     /** The signature as other programs take it. */
-    byte[] sign(InputStream data) throws IOException {
+    public byte[] sign(InputStream data) throws IOException {
         session.signInit(method.call(), key.handle());
         byte[] part = new byte[PART];
         for (int length = data.read(part); length >= 0; length = data.read(part)) {
@@ -49,7 +49,7 @@ final class DataSigner {
      *
      * @throws org.ferrohsm.core.fault.HsmException SIGNATURE_INVALID
      */
-    void verify(InputStream data, byte[] signature) throws IOException {
+    public void verify(InputStream data, byte[] signature) throws IOException {
         byte[] inside = method.inside(signature, key.publicKeyInfo());
         session.verifyInit(method.call(), key.handle());
         byte[] part = new byte[PART];

@@ -45,7 +45,7 @@ public final class GlobalOptions {
     }
 
     /** Names the configuration and the store in an environment, as their variables do. */
-    void describe(Map<String, String> environment) {
+    public void describe(Map<String, String> environment) {
         if (config != null) {
             environment.put("FERROHSM_CONF", config.toString());
         }

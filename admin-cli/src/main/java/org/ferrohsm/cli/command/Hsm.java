@@ -33,7 +33,7 @@ public final class Hsm implements AutoCloseable {
     }
 
     /** Opens the store in this process. */
-    static Hsm open(HsmConfig config) {
+    public static Hsm open(HsmConfig config) {
         try {
             return new Hsm(new LocalCryptoki(config, actor()));
         } catch (HsmException e) {
@@ -42,12 +42,12 @@ public final class Hsm implements AutoCloseable {
     }
 
     /** C_Initialize must report an unusable seal as a general error, whose exit code would mean a bug. */
-    static HsmException openFailure(HsmException e) {
+    public static HsmException openFailure(HsmException e) {
         return e.fault() == Fault.GENERAL_ERROR ? Fault.DEVICE_ERROR.because(String.valueOf(e.getMessage()), e) : e;
     }
 
     /** What audit records call this run of the command. */
-    static String actor() {
+    public static String actor() {
         return "cli " + System.getProperty("user.name") + "["
                 + ProcessHandle.current().pid() + "]";
     }
@@ -88,7 +88,7 @@ public final class Hsm implements AutoCloseable {
         return new Token(slot, cryptoki.tokenInfo(slot));
     }
 
-    long freeSlot() {
+    public long freeSlot() {
         return admin.tokens().slots().stream()
                 .filter(slot -> !token(slot).info().initialized())
                 .findFirst()
@@ -96,7 +96,8 @@ public final class Hsm implements AutoCloseable {
     }
 
     /** Creates a token with both PINs; what was in the slot is destroyed. */
-    Token createToken(long slot, String label, Optional<String> profile, SecretBytes soPin, SecretBytes userPin) {
+    public Token createToken(
+            long slot, String label, Optional<String> profile, SecretBytes soPin, SecretBytes userPin) {
         // Checked first, so that no token is left without a user PIN.
         TokenAdmin.requireRolePin(userPin);
         admin.tokens().initialize(slot, soPin, label, profile);
@@ -104,23 +105,23 @@ public final class Hsm implements AutoCloseable {
         return token(slot);
     }
 
-    void setUserPin(Token token, SecretBytes soPin, SecretBytes userPin) {
+    public void setUserPin(Token token, SecretBytes soPin, SecretBytes userPin) {
         Session session = login(token, Cku.CKU_SO, soPin);
         session.initPin(userPin);
         session.logout();
     }
 
-    long[] mechanisms(Token token) {
+    public long[] mechanisms(Token token) {
         return cryptoki.mechanisms(token.slot());
     }
 
     /** Reads a policy, which must name only mechanisms that the tokens have. */
-    PolicyDocument checkPolicy(byte[] text) {
+    public PolicyDocument checkPolicy(byte[] text) {
         admin.governance().checkPolicy(text);
         return PolicyReader.read(text);
     }
 
-    Requests requests(Token token) {
+    public Requests requests(Token token) {
         return new Requests(admin.governance(), session(token).handle());
     }
 

@@ -72,7 +72,7 @@ public final class Invocation {
     }
 
     /** What runs the lines of a shell. */
-    LineRunner runner() {
+    public LineRunner runner() {
         return runner;
     }
 
@@ -102,7 +102,7 @@ public final class Invocation {
     }
 
     /** The daemon's tokens, for the caller to close; empty if the command is to open the store itself. */
-    Optional<Hsm> daemon() {
+    public Optional<Hsm> daemon() {
         return new DaemonLookup(config(), this::remark).find();
     }
 }

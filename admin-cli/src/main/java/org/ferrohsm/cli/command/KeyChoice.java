@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** The options that say which keys. */
-class KeyChoice {
+public class KeyChoice {
     private static final long[] CLASSES = {Cko.CKO_PRIVATE_KEY, Cko.CKO_PUBLIC_KEY, Cko.CKO_SECRET_KEY};
 
     @Option(names = "--label", paramLabel = "LABEL", description = "keys with this label")
@@ -40,17 +40,17 @@ class KeyChoice {
     /** Where keys are looked for: ARCHIVED, TRASHED, or any other state for the keys that programs see. */
     private List<KeyState> places = List.of(KeyState.ACTIVE);
 
-    final KeyChoice among(KeyState... states) {
+    public final KeyChoice among(KeyState... states) {
         places = List.of(states);
         return this;
     }
 
     /** The stored keys that fit and that the session may see: private and secret ones first, then by label. */
-    final List<StoredKey> all(Session session) {
+    public final List<StoredKey> all(Session session) {
         return all(session, CLASSES);
     }
 
-    final List<StoredKey> all(Session session, long... classes) {
+    public final List<StoredKey> all(Session session, long... classes) {
         List<StoredKey> keys = new ArrayList<>();
         for (long keyClass : classes) {
             for (KeyState place : places) {
@@ -64,12 +64,12 @@ class KeyChoice {
     }
 
     /** The one key, or the two halves of the one pair, that fits. */
-    final List<StoredKey> one(Session session) {
+    public final List<StoredKey> one(Session session) {
         return one(session, CLASSES);
     }
 
     /** The half of the one pair, or the one secret key, that fits and is of one of these classes. */
-    final StoredKey half(Session session, Long... classes) {
+    public final StoredKey half(Session session, Long... classes) {
         return one(session).stream()
                 .filter(half -> List.of(classes).contains(half.keyClass()))
                 .findFirst()
@@ -79,7 +79,7 @@ class KeyChoice {
     }
 
     /** The one certificate that fits. */
-    final List<StoredKey> oneCertificate(Session session) {
+    public final List<StoredKey> oneCertificate(Session session) {
         return one(session, Cko.CKO_CERTIFICATE);
     }
 

@@ -5,9 +5,9 @@ package org.ferrohsm.cli.command;
 import picocli.CommandLine.Parameters;
 
 /** Which keys, where the label may stand for itself: {@code ferrohsm key show release}. */
-final class KeyName extends KeyChoice {
+public final class KeyName extends KeyChoice {
     @Parameters(arity = "0..1", paramLabel = "NAME", description = "the key's label, as with --label")
-    void setName(String name) {
+    public void setName(String name) {
         label = name;
     }
 }

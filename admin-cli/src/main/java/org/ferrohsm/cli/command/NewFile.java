@@ -25,24 +25,24 @@ import org.ferrohsm.cli.output.CliException;
 import org.ferrohsm.cli.output.ExitCode;
 
 /** Writes a file that was not there before: whole, or not at all. */
-final class NewFile {
+public final class NewFile {
 
     /** Writes the content as text. */
     @FunctionalInterface
-    interface Content {
+    public interface Content {
         void write(Writer out) throws IOException;
     }
 
     /** Writes the content as bytes. */
     @FunctionalInterface
-    interface Bytes {
+    public interface Bytes {
         void write(OutputStream out) throws IOException;
     }
 
     private NewFile() {}
 
     /** Writes a file that others may read, or, where it is {@code secret}, its owner alone. */
-    static void write(Path file, boolean secret, Content content) {
+    public static void write(Path file, boolean secret, Content content) {
         writeBytes(file, secret, bytes -> {
             try (Writer out = new BufferedWriter(new OutputStreamWriter(bytes, StandardCharsets.UTF_8))) {
                 content.write(out);
@@ -51,7 +51,7 @@ final class NewFile {
     }
 
     /** The same for bytes. */
-    static void writeBytes(Path file, boolean secret, Bytes content) {
+    public static void writeBytes(Path file, boolean secret, Bytes content) {
         Path part = file.resolveSibling(file.getFileName() + ".part");
         try {
             if (Files.exists(file)) {
@@ -90,7 +90,7 @@ final class NewFile {
     }
 
     /** Waits until a file that may be the only copy of something is on the disk. */
-    static void sync(Path file) {
+    public static void sync(Path file) {
         try {
             DurableFiles.sync(file);
         } catch (IOException e) {

@@ -12,9 +12,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param stateUnknown why the tokens cannot be compared with the log, null if they can
  */
-record OpenLog(AuditService service, @Nullable String stateUnknown, Runnable closer) implements AutoCloseable {
+public record OpenLog(AuditService service, @Nullable String stateUnknown, Runnable closer) implements AutoCloseable {
     /** Without a daemon only the log is opened, which also works for a store whose tokens are unusable. */
-    static OpenLog of(Invocation invocation) {
+    public static OpenLog of(Invocation invocation) {
         Hsm daemon = invocation.daemon().orElse(null);
         if (daemon != null) {
             return new OpenLog(new AuditService(new PagedLog(daemon.admin().audit())), null, daemon::close);

@@ -10,16 +10,15 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** The option that gives the user PIN. */
-final class PinOption {
+public final class PinOption {
     @Option(
             names = "--pin",
             paramLabel = "SOURCE",
             description = "the user PIN: env:NAME or file:PATH (default: prompt)")
-    @Nullable
-    String pin;
+    public @Nullable String pin;
 
     /** A session with the token in which the user has logged in. */
-    Session login(Invocation invocation, Hsm hsm, Token token) {
+    public Session login(Invocation invocation, Hsm hsm, Token token) {
         try (SecretBytes secret =
                 invocation.pins().current(pin, "user PIN of " + token.info().label(), "--pin")) {
             return hsm.login(token, Cku.CKU_USER, secret);
@@ -27,7 +26,7 @@ final class PinOption {
     }
 
     /** A session without a login if the keys that are meant can be seen by anybody, else with one. */
-    Session loginFor(KeyChoice keys, Invocation invocation, Hsm hsm, Token token) {
+    public Session loginFor(KeyChoice keys, Invocation invocation, Hsm hsm, Token token) {
         Session open = hsm.session(token);
         return keys.all(open).isEmpty() ? login(invocation, hsm, token) : open;
     }

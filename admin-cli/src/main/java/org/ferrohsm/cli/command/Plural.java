@@ -3,11 +3,11 @@
 package org.ferrohsm.cli.command;
 
 /** Numbers of things in sentences. */
-final class Plural {
+public final class Plural {
     private Plural() {}
 
     /** "1 record", "2 records". */
-    static String of(long number, String what) {
+    public static String of(long number, String what) {
         return number + " " + what + (number == 1 ? "" : "s");
     }
 }

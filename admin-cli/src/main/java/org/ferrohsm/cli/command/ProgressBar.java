@@ -6,7 +6,7 @@ import java.io.PrintWriter;
 import org.ferrohsm.core.backup.Progress;
 
 /** Shows somebody at a terminal how far long work has come; where nobody watches, it shows nothing. */
-final class ProgressBar implements Progress, AutoCloseable {
+public final class ProgressBar implements Progress, AutoCloseable {
     private static final int WIDTH = 30;
     private static final int PERCENT = 100;
 
@@ -16,7 +16,7 @@ final class ProgressBar implements Progress, AutoCloseable {
     private long shown = -1;
 
     /** {@code unit} is what is counted, e.g. "records". */
-    ProgressBar(Invocation invocation, String unit) {
+    public ProgressBar(Invocation invocation, String unit) {
         this.err = invocation.err();
         this.isWatched = invocation.terminal().isWatched();
         this.unit = unit;

@@ -11,25 +11,25 @@ import org.ferrohsm.core.governance.approval.RequestState;
 import org.ferrohsm.core.governance.approval.Vote;
 
 /** The approval requests of a session's token, decoded. */
-record Requests(GovernanceOperations governance, long session) {
+public record Requests(GovernanceOperations governance, long session) {
     /** Oldest first. */
-    List<Dossier> open() {
+    public List<Dossier> open() {
         return governance.requests(session).stream().map(Dossier::decode).toList();
     }
 
-    Optional<Dossier> find(UUID id) {
+    public Optional<Dossier> find(UUID id) {
         return governance.request(session, id).map(Dossier::decode);
     }
 
-    RequestState state(UUID id) {
+    public RequestState state(UUID id) {
         return RequestState.valueOf(governance.state(session, id));
     }
 
-    Dossier vote(UUID id, Vote vote) {
+    public Dossier vote(UUID id, Vote vote) {
         return Dossier.decode(governance.vote(session, id, vote.encode()));
     }
 
-    long revision() {
+    public long revision() {
         return governance.revision();
     }
 }

@@ -10,7 +10,7 @@ import org.ferrohsm.client.Session;
 import picocli.CommandLine.Option;
 
 /** The options that say how a key signs. */
-final class SigningOptions {
+public final class SigningOptions {
     @Option(
             names = "--hash",
             paramLabel = "HASH",
@@ -22,7 +22,7 @@ final class SigningOptions {
     boolean pss;
 
     /** Writes certificates and requests signed by this key, which know no PSS here. */
-    CertificateWriter certificates(Session session, StoredKey key) {
+    public CertificateWriter certificates(Session session, StoredKey key) {
         if (pss) {
             throw new CliException(ExitCode.USAGE, "--pss is not supported for certificates");
         }
@@ -31,7 +31,7 @@ final class SigningOptions {
     }
 
     /** How this key signs. */
-    SigningMethod of(StoredKey key) {
+    public SigningMethod of(StoredKey key) {
         return SigningMethod.of(key.keyType(), hash, pss);
     }
 }

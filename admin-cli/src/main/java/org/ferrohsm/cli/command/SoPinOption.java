@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** The option that gives the SO PIN. */
-final class SoPinOption {
+public final class SoPinOption {
     @Option(
             names = "--so-pin",
             paramLabel = "SOURCE",
@@ -19,7 +19,7 @@ final class SoPinOption {
     String pin;
 
     /** A session with the token in which the SO has logged in. */
-    Session login(Invocation invocation, Hsm hsm, Token token) {
+    public Session login(Invocation invocation, Hsm hsm, Token token) {
         try (SecretBytes secret =
                 invocation.pins().current(pin, "SO PIN of " + token.info().label(), "--so-pin")) {
             return hsm.login(token, Cku.CKU_SO, secret);

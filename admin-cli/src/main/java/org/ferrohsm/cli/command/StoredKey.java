@@ -25,7 +25,7 @@ import org.ferrohsm.crypto.object.KeyState;
 import org.ferrohsm.crypto.object.PolicyTags;
 
 /** A key in a token as operators see it. */
-record StoredKey(long handle, Template attributes) {
+public record StoredKey(long handle, Template attributes) {
     private static final long[] SHOWN = {
         Cka.CKA_CLASS,
         Cka.CKA_KEY_TYPE,
@@ -68,49 +68,49 @@ record StoredKey(long handle, Template attributes) {
             Map.entry("local", Cka.CKA_LOCAL),
             Map.entry("trusted", Cka.CKA_TRUSTED));
 
-    static StoredKey read(Session session, long handle) {
+    public static StoredKey read(Session session, long handle) {
         return new StoredKey(handle, session.read(handle, SHOWN));
     }
 
     /** A key that an officer has named. */
-    static StoredKey of(Template attributes) {
+    public static StoredKey of(Template attributes) {
         return new StoredKey(-1, attributes);
     }
 
     /** CKA_UNIQUE_ID. */
-    String uniqueId() {
+    public String uniqueId() {
         return value(Cka.CKA_UNIQUE_ID).map(AttributeValue::asText).orElse("");
     }
 
-    String state() {
+    public String state() {
         return value(KeyState.ATTRIBUTE).map(AttributeValue::asText).orElse("");
     }
 
-    boolean isPrivate() {
+    public boolean isPrivate() {
         return flag(Cka.CKA_PRIVATE);
     }
 
     /** CKO_*. */
-    long keyClass() {
+    public long keyClass() {
         return number(Cka.CKA_CLASS);
     }
 
     /** CKK_*. */
-    long keyType() {
+    public long keyType() {
         return number(Cka.CKA_KEY_TYPE);
     }
 
     /** SubjectPublicKeyInfo of the pair; empty for a secret key. */
-    byte[] publicKeyInfo() {
+    public byte[] publicKeyInfo() {
         return value(Cka.CKA_PUBLIC_KEY_INFO).map(AttributeValue::asBytes).orElse(new byte[0]);
     }
 
-    String label() {
+    public String label() {
         return value(Cka.CKA_LABEL).map(AttributeValue::asText).orElse("");
     }
 
     /** CKA_ID in hexadecimal. */
-    String id() {
+    public String id() {
         return value(Cka.CKA_ID)
                 .map(id -> HexFormat.of().formatHex(id.asBytes()))
                 .orElse("");
@@ -145,7 +145,7 @@ record StoredKey(long handle, Template attributes) {
     }
 
     /** The key in a list. */
-    Map<String, Object> fields() {
+    public Map<String, Object> fields() {
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("class", className());
         fields.put("type", type());
@@ -158,7 +158,7 @@ record StoredKey(long handle, Template attributes) {
     }
 
     /** The key with all that may be shown of it. */
-    Map<String, Object> allFields() {
+    public Map<String, Object> allFields() {
         Map<String, Object> fields = fields();
         value(Cka.CKA_UNIQUE_ID).ifPresent(id -> fields.put("uniqueId", id.asText()));
         FLAGS.forEach(flag -> value(flag.getValue()).ifPresent(set -> fields.put(flag.getKey(), set.asBoolean())));
@@ -170,12 +170,12 @@ record StoredKey(long handle, Template attributes) {
     }
 
     /** What tells it from others. */
-    String described() {
+    public String described() {
         String what = isCertificate() ? className() : className() + " key " + type();
         return "the " + what + " with label " + PlainText.quoted(label()) + ", id " + id();
     }
 
-    String className() {
+    public String className() {
         return Cko.name(keyClass()).replace("CKO_", "").replace("_KEY", "").toLowerCase(Locale.ROOT);
     }
 
@@ -187,7 +187,7 @@ record StoredKey(long handle, Template attributes) {
                 .toList();
     }
 
-    boolean flag(long type) {
+    public boolean flag(long type) {
         return value(type).map(AttributeValue::asBoolean).orElse(false);
     }
 

@@ -12,7 +12,7 @@ import org.ferrohsm.cli.output.ExitCode;
 import org.ferrohsm.core.text.SmallText;
 
 /** Small files that operators hand over. */
-final class TextFile {
+public final class TextFile {
     /** Reads a file. */
     @FunctionalInterface
     private interface Reader<T> {
@@ -22,19 +22,19 @@ final class TextFile {
     private TextFile() {}
 
     /** The file's own bytes, which have to be UTF-8. */
-    static byte[] read(Path file) {
+    public static byte[] read(Path file) {
         byte[] content = read(file, SmallText::bytes);
         SmallText.decode(content, file.toString());
         return content;
     }
 
     /** The bytes of a file that need not be text. */
-    static byte[] bytes(Path file) {
+    public static byte[] bytes(Path file) {
         return read(file, SmallText::bytes);
     }
 
     /** The file's lines, without what editors and mail put into it. */
-    static String text(Path file) {
+    public static String text(Path file) {
         return read(file, SmallText::read);
     }
 
@@ -55,7 +55,7 @@ final class TextFile {
     }
 
     /** Writes a new file; what is there already stays. */
-    static void write(Path file, String text, boolean secret) {
+    public static void write(Path file, String text, boolean secret) {
         NewFile.write(file, secret, out -> out.write(text));
     }
 }

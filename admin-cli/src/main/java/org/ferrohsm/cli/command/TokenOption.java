@@ -8,16 +8,15 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** The option that says which token. */
-class TokenOption {
+public class TokenOption {
     @Option(
             names = "--token",
             paramLabel = "TOKEN",
             description = "label, serial or slot:N (not needed if there is only one token)")
-    @Nullable
-    String token;
+    protected @Nullable String token;
 
     /** The token that is meant. */
-    final Token in(Hsm hsm) {
+    public final Token in(Hsm hsm) {
         return TokenChoice.of(token, hsm.tokens());
     }
 }

@@ -6,15 +6,15 @@ import java.util.concurrent.Callable;
 import org.ferrohsm.cli.output.ExitCode;
 
 /** A verb: runs once and tells how it ended. */
-abstract class Verb implements Callable<Integer> {
-    final Invocation invocation;
+public abstract class Verb implements Callable<Integer> {
+    protected final Invocation invocation;
 
-    Verb(Invocation invocation) {
+    protected Verb(Invocation invocation) {
         this.invocation = invocation;
     }
 
     /** Does it. */
-    abstract ExitCode run();
+    protected abstract ExitCode run();
 
     @Override
     public final Integer call() {

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: The FerroHSM authors
 // SPDX-License-Identifier: Apache-2.0
-/** The nouns and verbs, a class for each verb. */
+/** What the verbs of several nouns share. */
 @NullMarked
 package org.ferrohsm.cli.command;
 

@@ -3,11 +3,14 @@
 package org.ferrohsm.cli.input;
 
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.EnumSet;
 import java.util.Locale;
 import java.util.Set;
+import java.util.function.ToLongFunction;
 import org.ferrohsm.cli.output.CliException;
 import org.ferrohsm.cli.output.ExitCode;
+import org.ferrohsm.core.attribute.Template;
 import org.ferrohsm.core.ck.Cka;
 
 /** What a key may be used for. Each is an attribute of the half that keeps the secret and one of the half that need not. */
@@ -41,6 +44,19 @@ public enum KeyUsage {
                                     + " is unknown: use sign, decrypt, unwrap, derive, separated by commas")));
         }
         return uses;
+    }
+
+    /** Every use is said, since what a template leaves out may be allowed. */
+    public static void permit(Template.Builder half, Collection<KeyUsage> uses, ToLongFunction<KeyUsage> attribute) {
+        for (KeyUsage use : KeyUsage.values()) {
+            half.put(attribute.applyAsLong(use), uses.contains(use));
+        }
+    }
+
+    /** The same for both halves of a pair. Only the private key derives. */
+    public static void permit(Template.Builder open, Template.Builder secret, Set<KeyUsage> uses) {
+        permit(secret, uses, KeyUsage::secretHalf);
+        permit(open, uses.stream().filter(use -> use != KeyUsage.DERIVE).toList(), KeyUsage::openHalf);
     }
 
     /** The attribute of the private or secret key. */

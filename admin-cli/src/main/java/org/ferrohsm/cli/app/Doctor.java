@@ -1,0 +1,99 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.cli.app;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.ferrohsm.cli.command.Hsm;
+import org.ferrohsm.cli.command.Invocation;
+import org.ferrohsm.cli.command.PinOption;
+import org.ferrohsm.cli.command.TokenOption;
+import org.ferrohsm.cli.command.Verb;
+import org.ferrohsm.cli.doctor.Contents;
+import org.ferrohsm.cli.doctor.Finding;
+import org.ferrohsm.cli.doctor.Installation;
+import org.ferrohsm.cli.doctor.ProgramsHome;
+import org.ferrohsm.cli.doctor.SealFindings;
+import org.ferrohsm.cli.doctor.StoreFiles;
+import org.ferrohsm.cli.input.Token;
+import org.ferrohsm.cli.output.ExitCode;
+import org.ferrohsm.client.Session;
+import org.ferrohsm.core.boot.HsmConfig;
+import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.crypto.engine.Engines;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code doctor}. */
+@Command(name = "doctor", description = "checks the installation, the configuration and the store, and suggests fixes")
+public final class Doctor extends Verb {
+    @Option(
+            names = "--keys",
+            description = "also check the keys of a token, and list those that can no longer do everything their"
+                    + " attributes allow")
+    boolean keys;
+
+    @Mixin
+    TokenOption choice = new TokenOption();
+
+    @Mixin
+    PinOption pin = new PinOption();
+
+    Doctor(Invocation invocation) {
+        super(invocation);
+    }
+
+    @Override
+    protected ExitCode run() {
+        List<Finding> findings = new ArrayList<>(new Installation(System.getProperty("ferrohsm.home")).findings());
+        findings.addAll(Contents.engines(new Engines()));
+        try {
+            examine(invocation.config(), findings);
+        } catch (HsmException e) {
+            findings.add(problem("configuration", e));
+        }
+        invocation.output().stream(findings.stream().map(Finding::fields).iterator(), Finding::lines);
+        return findings.stream().anyMatch(finding -> finding.status() == Finding.Status.ERROR)
+                ? ExitCode.PROBLEMS
+                : ExitCode.OK;
+    }
+
+    private void examine(HsmConfig config, List<Finding> findings) {
+        StoreFiles files = new StoreFiles(config);
+        Optional<Hsm> daemon = invocation.daemon();
+        findings.add(files.configuration());
+        if (daemon.isEmpty()) {
+            findings.addAll(files.findings());
+        }
+        findings.addAll(new ProgramsHome(System.getProperty("ferrohsm.home"), invocation.surroundings()).findings());
+        if (daemon.isEmpty() && !files.exist()) {
+            return;
+        }
+        try (Hsm hsm = daemon.orElseGet(() -> Hsm.open(config))) {
+            findings.addAll(SealFindings.of(hsm.admin().seals()));
+            findings.addAll(new Contents(hsm.admin().store()).tokens(hsm.tokens()));
+            if (keys) {
+                findings.addAll(keys(hsm, choice.in(hsm)));
+            } else if (!hsm.tokens().isEmpty()) {
+                findings.add(new Finding("keys", Finding.Status.OK, "not checked: add --keys, which needs a PIN", ""));
+            }
+        } catch (HsmException e) {
+            findings.add(problem("store", e));
+        }
+    }
+
+    private List<Finding> keys(Hsm hsm, Token token) {
+        try {
+            Session session = pin.login(invocation, hsm, token);
+            return KeyFindings.of(token, hsm.admin().keys().review(session.handle()));
+        } catch (HsmException e) {
+            return List.of(problem("slot:" + token.slot() + " keys", e));
+        }
+    }
+
+    private static Finding problem(String check, HsmException e) {
+        return new Finding(check, Finding.Status.ERROR, String.valueOf(e.getMessage()), "");
+    }
+}

@@ -1,0 +1,73 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.cli.audit;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.ferrohsm.audit.log.Pruning;
+import org.ferrohsm.audit.verify.AuditEvidence;
+import org.ferrohsm.audit.verify.VerifyReport;
+import org.ferrohsm.cli.command.Hsm;
+import org.ferrohsm.cli.command.Invocation;
+import org.ferrohsm.cli.command.NewFile;
+import org.ferrohsm.cli.command.Verb;
+import org.ferrohsm.cli.output.CliException;
+import org.ferrohsm.cli.output.ExitCode;
+import org.ferrohsm.core.admin.AuditOperations;
+import org.ferrohsm.core.boot.PagedLog;
+import org.ferrohsm.core.maintenance.AuditService;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+/** {@code audit prune}. */
+@Command(
+        name = "prune",
+        description = {
+            "moves the records of the audit log from the store to an archive",
+            "Nothing is deleted until every anchor has their checkpoint and the archive has been read back."
+        })
+public final class AuditPrune extends Verb {
+    @Parameters(paramLabel = "ARCHIVE", description = "a file that does not exist yet")
+    Path file = Path.of("");
+
+    AuditPrune(Invocation invocation) {
+        super(invocation);
+    }
+
+    @Override
+    protected ExitCode run() {
+        try (Hsm hsm = invocation.open()) {
+            AuditOperations audit = hsm.admin().audit();
+            NewFile.writeBytes(file, true, out -> {
+                AuditOperations.EndedSegment ended = audit.endSegment();
+                new Pruning.Segment(ended.end(), ended.checkpoint(), ended.head())
+                        .write(new PagedLog(audit).open(0, false), out);
+            });
+            Pruning.Archive archive = readBack();
+            audit.prune(archive.name(), archive.first(), archive.end(), archive.lastLeaf());
+            invocation
+                    .output()
+                    .statement(
+                            "Moved records " + archive.first() + " to " + (archive.end() - 1) + " to " + file
+                                    + ". Keep this file: the store no longer has them.",
+                            Map.of("file", file.toString(), "from", archive.first(), "before", archive.end()));
+        }
+        return ExitCode.OK;
+    }
+
+    /** The archive is about to be the only copy, so it must be on the disk and complete. */
+    private Pruning.Archive readBack() {
+        NewFile.sync(file);
+        VerifyReport report = AuditService.verifyExport(List.of(file), AuditEvidence.NONE, seq -> {});
+        for (VerifyReport.Finding finding : report.findings()) {
+            String problem = "record " + finding.seq() + " in " + file + " is damaged (" + finding.detail() + ")";
+            if (finding.damage().breaksChain()) {
+                throw new CliException(
+                        ExitCode.DAMAGED, problem + ", so nothing was deleted: run `ferrohsm audit verify`");
+            }
+            invocation.remark("Warning: " + problem + ".");
+        }
+        return report.asArchive(file.toAbsolutePath().toString());
+    }
+}

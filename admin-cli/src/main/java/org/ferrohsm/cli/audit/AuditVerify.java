@@ -1,0 +1,107 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.cli.audit;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.concurrent.Callable;
+import java.util.function.Function;
+import java.util.function.LongConsumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.ferrohsm.audit.verify.AuditEvidence;
+import org.ferrohsm.audit.verify.VerifyReport;
+import org.ferrohsm.cli.command.Invocation;
+import org.ferrohsm.cli.command.OpenLog;
+import org.ferrohsm.cli.command.ProgressBar;
+import org.ferrohsm.cli.output.CliException;
+import org.ferrohsm.cli.output.ExitCode;
+import org.ferrohsm.core.maintenance.AuditService;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** {@code audit verify}; ends with the code of the {@link org.ferrohsm.audit.verify.Damage} that it finds. */
+@Command(
+        name = "verify",
+        description = {
+            "checks that the audit log has not been changed, and says what it was compared with",
+            "The exit code is 0, or 40 to 68 for the most serious finding (docs/spec/audit.md)."
+        })
+public final class AuditVerify implements Callable<Integer> {
+    private final Invocation invocation;
+
+    @Option(
+            names = "--key",
+            paramLabel = "FILE",
+            description = "the log's verification key (default: the one in audit.key.folder, if it is still there)")
+    @Nullable
+    Path key;
+
+    @Option(
+            names = "--file",
+            paramLabel = "FILE",
+            description = "verify files that `audit export` wrote instead of the store; oldest segment first")
+    List<Path> files = new ArrayList<>();
+
+    @Option(
+            names = "--archive",
+            paramLabel = "FILE",
+            description = "also verify the records that `audit prune` moved to this file; oldest archive first")
+    List<Path> archives = new ArrayList<>();
+
+    @Option(
+            names = "--anchor",
+            paramLabel = "FILE",
+            description = "checkpoints that were kept elsewhere, oldest first; the log must match them")
+    List<Path> anchors = new ArrayList<>();
+
+    @Option(
+            names = "--checkpoint-keys",
+            paramLabel = "FILE",
+            description = "the keys that must have signed the checkpoints: the output of `audit checkpoint --keys`"
+                    + " (default: the keys that the log names)")
+    @Nullable
+    Path checkpointKeys;
+
+    AuditVerify(Invocation invocation) {
+        this.invocation = invocation;
+    }
+
+    @Override
+    public Integer call() {
+        AuditEvidence evidence = new AuditEvidence(key, checkpointKeys, anchors);
+        if (!files.isEmpty()) {
+            List<Path> pieces = Stream.concat(archives.stream(), files.stream()).toList();
+            String names = pieces.stream().map(Path::toString).collect(Collectors.joining(", "));
+            VerifyReport report = watched(
+                    AuditService.lastExported(pieces),
+                    progress -> AuditService.verifyExport(pieces, evidence, progress));
+            return print(report, "the log in " + names, "an export does not contain the tokens.");
+        }
+        try (OpenLog audit = OpenLog.of(invocation)) {
+            VerifyReport report = watched(
+                    audit.service().last(),
+                    progress -> evidence.use(archives, inputs -> audit.service().verifyStore(inputs, progress)));
+            return print(report, "the audit log", audit.stateUnknown());
+        }
+    }
+
+    private int print(VerifyReport report, String what, @Nullable String stateUnknown) {
+        if (report.isOk() && report.count() == 0) {
+            throw new CliException(ExitCode.NOT_FOUND, what + " has no records: nothing can be verified");
+        }
+        VerifyView view = new VerifyView(report, what, checkpointKeys != null, stateUnknown);
+        invocation.output().statement(view.lines(), view.fields());
+        return report.exitCode();
+    }
+
+    private VerifyReport watched(OptionalLong last, Function<LongConsumer, VerifyReport> verification) {
+        long total = last.orElse(0) + 1;
+        try (ProgressBar bar = new ProgressBar(invocation, "records")) {
+            return verification.apply(count -> bar.at(count, total));
+        }
+    }
+}

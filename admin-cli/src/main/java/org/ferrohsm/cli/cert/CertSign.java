@@ -1,0 +1,113 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.cli.cert;
+
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import org.ferrohsm.cli.command.CertificateShelf;
+import org.ferrohsm.cli.command.DataFiles;
+import org.ferrohsm.cli.command.Hsm;
+import org.ferrohsm.cli.command.Invocation;
+import org.ferrohsm.cli.command.KeyChoice;
+import org.ferrohsm.cli.command.KeyName;
+import org.ferrohsm.cli.command.PinOption;
+import org.ferrohsm.cli.command.SigningOptions;
+import org.ferrohsm.cli.command.StoredKey;
+import org.ferrohsm.cli.command.TokenOption;
+import org.ferrohsm.cli.command.Verb;
+import org.ferrohsm.cli.output.CliException;
+import org.ferrohsm.cli.output.ExitCode;
+import org.ferrohsm.cli.pki.CertificateRequest;
+import org.ferrohsm.cli.pki.PemText;
+import org.ferrohsm.client.Session;
+import org.ferrohsm.core.boot.Machine;
+import org.ferrohsm.core.ck.Cko;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code cert sign}. */
+@Command(name = "sign", description = "signs a certificate request as the certificate authority")
+public final class CertSign extends Verb {
+    private static final int LONGEST_REQUEST = 1 << 20;
+
+    @Mixin
+    TokenOption choice = new TokenOption();
+
+    @Mixin
+    PinOption pin = new PinOption();
+
+    @Mixin
+    KeyName key = new KeyName();
+
+    @Mixin
+    SigningOptions signing = new SigningOptions();
+
+    @Option(
+            names = "--request",
+            required = true,
+            paramLabel = "FILE",
+            description = "the request (PKCS#10, PEM or DER)")
+    Path request = Path.of("");
+
+    @Option(names = "--ca", description = "allow the new certificate's owner to sign certificates for others")
+    boolean authority;
+
+    @Option(
+            names = "--days",
+            paramLabel = "DAYS",
+            defaultValue = "90",
+            description = "how long it is valid (default: 90)")
+    long days = 90;
+
+    @Option(names = "--out", paramLabel = "FILE", description = "a new file (default: standard output)")
+    @Nullable
+    Path out;
+
+    CertSign(Invocation invocation) {
+        super(invocation);
+    }
+
+    @Override
+    protected ExitCode run() {
+        CertificateRequest asked = CertificateRequest.read(
+                PemText.content(
+                        DataFiles.read(request, in -> in.readNBytes(LONGEST_REQUEST)),
+                        request.toString(),
+                        "CERTIFICATE REQUEST"),
+                request.toString());
+        try (Hsm hsm = invocation.open()) {
+            Session session = pin.login(invocation, hsm, choice.in(hsm));
+            StoredKey signer = key.half(session, Cko.CKO_PRIVATE_KEY);
+            byte[] certificate = signing.certificates(session, signer)
+                    .issued(
+                            own(session, signer),
+                            asked,
+                            authority,
+                            Machine.clock().instant(),
+                            days,
+                            new SecureRandom());
+            DataFiles.writePem(invocation, out, "CERTIFICATE", certificate);
+            if (out != null) {
+                invocation.remark("Wrote a certificate for " + asked.subjectText() + " to " + out + ".");
+            }
+        }
+        return ExitCode.OK;
+    }
+
+    /** The authority's own certificate. */
+    private byte[] own(Session session, StoredKey signer) {
+        CertificateShelf shelf = new CertificateShelf(session);
+        return new KeyChoice()
+                .all(session, Cko.CKO_CERTIFICATE).stream()
+                        .map(shelf::read)
+                        .filter(certificate -> CertificateShelf.isOf(certificate, signer))
+                        .findFirst()
+                        .orElseThrow(() -> new CliException(
+                                ExitCode.NOT_FOUND,
+                                signer.described()
+                                        + " has no certificate of its own yet: create one with `ferrohsm cert self-sign --ca`, or"
+                                        + " import the one that its authority issued with `ferrohsm cert import`"));
+    }
+}

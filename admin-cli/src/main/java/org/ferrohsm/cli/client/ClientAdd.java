@@ -1,0 +1,112 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.cli.client;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.ferrohsm.cli.command.Hsm;
+import org.ferrohsm.cli.command.Invocation;
+import org.ferrohsm.cli.command.SoPinOption;
+import org.ferrohsm.cli.command.TokenOption;
+import org.ferrohsm.cli.command.Verb;
+import org.ferrohsm.cli.output.CliException;
+import org.ferrohsm.cli.output.ExitCode;
+import org.ferrohsm.core.admin.ClientOperations.Client;
+import org.ferrohsm.core.admin.ClientOperations.Right;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code client add}. */
+@Command(
+        name = "add",
+        description = {
+            "adds a program or a person as a client of the HTTP service",
+            "A client can do only what is listed here. If a policy is in force, its own quorum must approve."
+        })
+public final class ClientAdd extends Verb {
+    @Mixin
+    TokenOption choice = new TokenOption();
+
+    @Mixin
+    SoPinOption pin = new SoPinOption();
+
+    @Parameters(paramLabel = "NAME", description = "the client's name, e.g. ci")
+    String name = "";
+
+    @Option(
+            names = "--owner",
+            required = true,
+            split = ",",
+            paramLabel = "PERSON",
+            description = "the people who control it; they cannot approve its requests")
+    List<String> owners = new ArrayList<>();
+
+    @Option(
+            names = "--allow",
+            split = ",",
+            paramLabel = "RIGHT",
+            description =
+                    "sign, verify, encrypt, decrypt, rewrap, wrap, unwrap, create, rotate, destroy, edit, introspect, review, audit, audit-all, monitor")
+    List<Right> rights = new ArrayList<>();
+
+    @Option(
+            names = "--keys",
+            split = ",",
+            paramLabel = "LABEL",
+            description = "the labels of its keys; * matches any characters")
+    List<String> keys = new ArrayList<>();
+
+    @Option(
+            names = "--issuers",
+            split = ",",
+            paramLabel = "ISSUER",
+            description = "the issuers that it can get JWTs from")
+    List<String> issuers = new ArrayList<>();
+
+    @Option(
+            names = "--subjects",
+            split = ",",
+            paramLabel = "SUBJECT",
+            description = "whom those JWTs can be about, besides the client itself; * matches any characters")
+    List<String> subjects = new ArrayList<>();
+
+    @Option(
+            names = "--replace",
+            description = "replaces all settings of an existing client; removing an owner revokes its credentials")
+    boolean replace;
+
+    ClientAdd(Invocation invocation) {
+        super(invocation);
+    }
+
+    @Override
+    protected ExitCode run() {
+        if (keys.isEmpty()
+                && !Set.of(Right.INTROSPECT, Right.REVIEW, Right.AUDIT, Right.MONITOR)
+                        .containsAll(rights)) {
+            throw new CliException(
+                    ExitCode.USAGE, "say which keys these rights are for: --keys LABEL, or --keys '*' for all");
+        }
+        try (Hsm hsm = invocation.open()) {
+            hsm.admin()
+                    .clients()
+                    .put(
+                            pin.login(invocation, hsm, choice.in(hsm)).handle(),
+                            new Client(name, owners, rights, keys, issuers, subjects),
+                            replace);
+        }
+        invocation
+                .output()
+                .statement(
+                        replace
+                                ? "Changed the client " + name + "."
+                                : "Added the client " + name + ". Create its API token with `ferrohsm client token "
+                                        + name + "`.",
+                        Map.of("client", name));
+        return ExitCode.OK;
+    }
+}

@@ -1,0 +1,100 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.cli.client;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.ferrohsm.cli.command.Invocation;
+import org.ferrohsm.cli.command.TextFile;
+import org.ferrohsm.cli.output.CliException;
+import org.ferrohsm.cli.output.ExitCode;
+import org.ferrohsm.core.text.WebDocument;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** {@code client jwt}. */
+@Command(
+        name = "jwt",
+        description = {
+            "lets a client authenticate with JWTs from an identity provider",
+            "Writes a credential file that only the service should be able to read."
+        })
+public final class ClientJwt extends CredentialFileVerb {
+    @Option(names = "--issuer", required = true, paramLabel = "URL", description = "the exact iss of its tokens")
+    String issuer = "";
+
+    @Option(names = "--subject", required = true, paramLabel = "SUBJECT", description = "their exact sub")
+    String subject = "";
+
+    @Option(
+            names = "--audience",
+            required = true,
+            paramLabel = "AUDIENCE",
+            description = "the aud that they must have; use it for nothing else")
+    String audience = "";
+
+    @Option(
+            names = "--algorithm",
+            split = ",",
+            paramLabel = "ALGORITHM",
+            description = "the algorithms to accept (default: RS256,ES256,EdDSA)")
+    List<String> algorithms = new ArrayList<>();
+
+    @Option(
+            names = "--jwks",
+            paramLabel = "URL|FILE",
+            description = "the issuer's key set (default: found by discovery)")
+    String jwks = "";
+
+    @Option(
+            names = "--ca",
+            paramLabel = "FILE",
+            description = "the CA of the issuer's server, if Java does not trust it")
+    @Nullable
+    Path ca;
+
+    ClientJwt(Invocation invocation) {
+        super(invocation);
+    }
+
+    @Override
+    protected ExitCode run() {
+        if (issuer.isEmpty() || subject.isEmpty() || audience.isEmpty()) {
+            throw new CliException(ExitCode.USAGE, "--issuer, --subject and --audience cannot be empty");
+        }
+        if (!algorithms.stream().allMatch(name -> name.matches("[RPE]S(256|384|512)|EdDSA"))) {
+            throw new CliException(ExitCode.USAGE, "--algorithm must be EdDSA, or RS, PS or ES with 256, 384 or 512");
+        }
+        ObjectNode file = JsonNodeFactory.instance
+                .objectNode()
+                .put("ferrohsm-jwt-credential", 1)
+                .put("issuer", issuer)
+                .put("subject", subject)
+                .put("audience", audience)
+                .put("jwks", keySet())
+                .put("ca", ca == null ? "" : TextFile.text(ca));
+        (algorithms.isEmpty() ? List.of("RS256", "ES256", "EdDSA") : algorithms)
+                .forEach(file.putArray("algorithms")::add);
+        return write(
+                ".jwt",
+                secret -> file.put("secret", secret).toPrettyString() + "\n",
+                "The client can send its JWTs as Authorization: Bearer.");
+    }
+
+    private String keySet() {
+        if (WebDocument.isSafe(jwks.isEmpty() ? issuer : jwks)) {
+            return jwks;
+        }
+        if (!Files.isRegularFile(Path.of(jwks))) {
+            throw new CliException(
+                    ExitCode.USAGE,
+                    "name the issuer's key set with --jwks: an https:// address, or a file that exists");
+        }
+        return Path.of(jwks).toAbsolutePath().toString();
+    }
+}

@@ -1,0 +1,79 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.cli.client;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import org.ferrohsm.cli.command.Hsm;
+import org.ferrohsm.cli.command.Invocation;
+import org.ferrohsm.cli.command.NewFile;
+import org.ferrohsm.cli.input.Account;
+import org.ferrohsm.cli.output.CliException;
+import org.ferrohsm.cli.output.ExitCode;
+import org.ferrohsm.core.admin.ClientOperations.NewCredential;
+import org.ferrohsm.core.config.ConfigKey;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** A verb that writes a credential which the service keeps, and uses for callers who prove their identity to it. */
+abstract class CredentialFileVerb extends CredentialVerb {
+    @Option(names = "--account", paramLabel = "USER", description = "the user that the service runs as (default: you)")
+    String account = System.getProperty("user.name");
+
+    @Option(
+            names = "--days",
+            paramLabel = "DAYS",
+            description = "how long the credential is valid, at most 366 (default: 366)")
+    long days = 366;
+
+    @Option(
+            names = "--out",
+            paramLabel = "FOLDER",
+            description = "where to write the file (default: clients/ in serve.folder)")
+    @Nullable
+    Path out;
+
+    CredentialFileVerb(Invocation invocation) {
+        super(invocation);
+    }
+
+    /** Creates the credential. {@code content} turns its secret into the file's text. */
+    final ExitCode write(String extension, UnaryOperator<String> content, String advice) {
+        Path file = folder(client + extension).resolve(client + extension);
+        try (Hsm hsm = invocation.open()) {
+            NewCredential made = hsm.admin()
+                    .clients()
+                    .createCredential(login(hsm), client, true, days, Optional.of(Account.of(account)));
+            NewFile.write(file, true, text -> text.write(content.apply(made.secret())));
+            String expires = Table.time(made.info().expires());
+            invocation
+                    .output()
+                    .statement(
+                            "Wrote " + file + ", valid until " + expires + ". " + advice,
+                            Map.of("id", made.info().id(), "expires", expires, "file", file.toString()));
+        }
+        return ExitCode.OK;
+    }
+
+    /** Checked first, so that no approval is spent on a credential that cannot be saved. */
+    private Path folder(String file) {
+        Path folder = out != null ? out : Path.of(invocation.config().value(ConfigKey.SERVE_FOLDER), "clients");
+        if (Files.exists(folder.resolve(file))) {
+            throw new CliException(
+                    ExitCode.USAGE,
+                    folder + " already has a credential for " + client
+                            + ": write the new one to another folder with --out, then move it over the old one");
+        }
+        try {
+            return Files.createDirectories(
+                    folder, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+        } catch (IOException e) {
+            throw new CliException(ExitCode.USAGE, "cannot create " + folder + ": name another folder with --out");
+        }
+    }
+}

@@ -1,0 +1,40 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.cli.governance;
+
+import java.util.List;
+import org.ferrohsm.cli.command.Hsm;
+import org.ferrohsm.cli.command.Invocation;
+import org.ferrohsm.cli.command.TokenOption;
+import org.ferrohsm.cli.command.Verb;
+import org.ferrohsm.cli.output.ExitCode;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** {@code approval list}. */
+@Command(
+        name = "list",
+        aliases = "ls",
+        description = "lists the requests that are waiting for a decision, or approved and not used yet")
+public final class ApprovalList extends Verb {
+    @Mixin
+    TokenOption choice = new TokenOption();
+
+    ApprovalList(Invocation invocation) {
+        super(invocation);
+    }
+
+    @Override
+    protected ExitCode run() {
+        try (Hsm hsm = invocation.open()) {
+            invocation
+                    .output()
+                    .table(
+                            List.of("id", "state", "what", "requester", "quorum", "approvedBy", "until"),
+                            hsm.requests(choice.in(hsm)).open().stream()
+                                    .map(RequestText::row)
+                                    .toList());
+        }
+        return ExitCode.OK;
+    }
+}

@@ -1,0 +1,104 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.cli.governance;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import org.ferrohsm.cli.command.Hsm;
+import org.ferrohsm.cli.command.Invocation;
+import org.ferrohsm.cli.command.SoPinOption;
+import org.ferrohsm.cli.command.TextFile;
+import org.ferrohsm.cli.command.TokenOption;
+import org.ferrohsm.cli.command.Verb;
+import org.ferrohsm.cli.input.Account;
+import org.ferrohsm.cli.input.Token;
+import org.ferrohsm.cli.output.ExitCode;
+import org.ferrohsm.client.Session;
+import org.ferrohsm.core.admin.GovernanceOperations.Enrollment;
+import org.ferrohsm.core.governance.people.ApproverKey;
+import org.ferrohsm.core.governance.people.Passkey;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code approver enroll}. */
+@Command(
+        name = "enroll",
+        description = {
+            "adds an approver, or changes one",
+            "Needs no approval until the first policy is in force. After that, the policy's own"
+                    + " quorum must approve."
+        })
+public final class ApproverEnroll extends Verb {
+    @Mixin
+    TokenOption choice = new TokenOption();
+
+    @Mixin
+    SoPinOption pin = new SoPinOption();
+
+    @Parameters(paramLabel = "NAME", description = "the key's name, e.g. alice")
+    String name = "";
+
+    @Option(
+            names = "--public",
+            required = true,
+            paramLabel = "FILE",
+            description = "the FILE.pub that `approver keygen` wrote, or a passkey file from the approvals page")
+    Path open = Path.of("");
+
+    @Option(
+            names = "--group",
+            required = true,
+            split = ",",
+            paramLabel = "GROUP",
+            description = "the groups that the person belongs to")
+    List<String> groups = new ArrayList<>();
+
+    @Option(
+            names = "--person",
+            paramLabel = "PERSON",
+            description = "the person who owns the key (default: NAME); several keys of one person count as one vote")
+    @Nullable
+    String person;
+
+    @Option(
+            names = "--account",
+            split = ",",
+            paramLabel = "USER",
+            description = "the accounts under which the person runs programs; the person cannot approve requests"
+                    + " from these accounts")
+    List<String> accounts = new ArrayList<>();
+
+    ApproverEnroll(Invocation invocation) {
+        super(invocation);
+    }
+
+    @Override
+    protected ExitCode run() {
+        Set<String> theirs = new TreeSet<>();
+        accounts.forEach(account -> theirs.add(Account.of(account)));
+        String file = TextFile.text(open);
+        boolean passkey = PasskeyFile.is(file);
+        byte[] key = passkey ? PasskeyFile.read(file) : ApproverKey.publicKey(file);
+        if (passkey) {
+            invocation.remark("This is the " + Passkey.describe(key)
+                    + ". Check with its owner that the page showed the same fingerprint.");
+        }
+        Enrollment approver = new Enrollment(name, person == null ? name : person, key, groups, List.copyOf(theirs));
+        try (Hsm hsm = invocation.open()) {
+            Token token = choice.in(hsm);
+            Session session = pin.login(invocation, hsm, token);
+            hsm.admin().governance().enroll(session.handle(), approver);
+        }
+        invocation
+                .output()
+                .statement(name + " is an approver in " + String.join(", ", groups) + ".", Map.of("approver", name));
+        return ExitCode.OK;
+    }
+}

@@ -1,0 +1,63 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.cli.governance;
+
+import java.nio.file.Path;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import org.ferrohsm.cli.command.Invocation;
+import org.ferrohsm.cli.command.TextFile;
+import org.ferrohsm.cli.command.Verb;
+import org.ferrohsm.cli.output.ExitCode;
+import org.ferrohsm.core.governance.people.ApproverKey;
+import org.ferrohsm.core.secret.SecretBytes;
+import org.ferrohsm.crypto.engine.Engines;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code approver keygen}. */
+@Command(
+        name = "keygen",
+        description = {
+            "creates an approver's key in FILE, encrypted with a passphrase, and the public key in FILE.pub",
+            "Needs no store: run it on your own machine, and hand over only FILE.pub."
+        })
+public final class ApproverKeygen extends Verb {
+    @Parameters(paramLabel = "FILE", description = "a new file for the key")
+    Path file = Path.of("");
+
+    @Option(
+            names = "--passphrase",
+            paramLabel = "SOURCE",
+            description = "the new passphrase: env:NAME or file:PATH (default: prompt twice)")
+    @Nullable
+    String passphrase;
+
+    ApproverKeygen(Invocation invocation) {
+        super(invocation);
+    }
+
+    @Override
+    protected ExitCode run() {
+        Path open = Path.of(file + ".pub");
+        String id;
+        try (SecretBytes secret = invocation.pins().fresh(passphrase, "passphrase of " + file, "--passphrase")) {
+            ApproverKey.Files files = ApproverKey.generate(new Engines(), secret);
+            id = HexFormat.of().formatHex(ApproverKey.publicKey(files.open()));
+            TextFile.write(file, files.secret(), true);
+            TextFile.write(open, files.open(), false);
+        }
+        invocation
+                .output()
+                .statement(
+                        List.of(
+                                "Created a key in " + file + "; its public key is in " + open
+                                        + ", which you can hand over.",
+                                "Check that `ferrohsm approver list` shows it for you as " + id + "."),
+                        Map.of("key", file.toString(), "publicKey", open.toString(), "id", id));
+        return ExitCode.OK;
+    }
+}

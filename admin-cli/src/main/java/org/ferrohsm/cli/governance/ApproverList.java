@@ -1,0 +1,48 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.cli.governance;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.ferrohsm.cli.command.Hsm;
+import org.ferrohsm.cli.command.Invocation;
+import org.ferrohsm.cli.command.TokenOption;
+import org.ferrohsm.cli.command.Verb;
+import org.ferrohsm.cli.output.ExitCode;
+import org.ferrohsm.core.admin.GovernanceOperations.Enrollment;
+import org.ferrohsm.core.governance.people.Passkey;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** {@code approver list}. */
+@Command(name = "list", aliases = "ls", description = "lists the approvers")
+public final class ApproverList extends Verb {
+    @Mixin
+    TokenOption choice = new TokenOption();
+
+    ApproverList(Invocation invocation) {
+        super(invocation);
+    }
+
+    @Override
+    protected ExitCode run() {
+        try (Hsm hsm = invocation.open()) {
+            List<Map<String, Object>> rows = new ArrayList<>();
+            for (Enrollment approver : hsm.admin()
+                    .governance()
+                    .approvers(hsm.session(choice.in(hsm)).handle())) {
+                Map<String, Object> row = new LinkedHashMap<>();
+                row.put("name", approver.name());
+                row.put("person", approver.person());
+                row.put("groups", approver.groups());
+                row.put("accounts", approver.accounts());
+                row.put("key", Passkey.describe(approver.key()));
+                rows.add(row);
+            }
+            invocation.output().table(List.of("name", "person", "groups", "accounts", "key"), rows);
+        }
+        return ExitCode.OK;
+    }
+}

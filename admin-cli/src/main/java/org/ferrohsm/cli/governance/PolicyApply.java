@@ -1,0 +1,56 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.cli.governance;
+
+import java.util.Map;
+import org.ferrohsm.cli.command.Hsm;
+import org.ferrohsm.cli.command.Invocation;
+import org.ferrohsm.cli.command.SoPinOption;
+import org.ferrohsm.cli.command.TokenOption;
+import org.ferrohsm.cli.command.Verb;
+import org.ferrohsm.cli.input.Token;
+import org.ferrohsm.cli.output.ExitCode;
+import org.ferrohsm.client.Session;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** {@code policy apply}. */
+@Command(
+        name = "apply",
+        description = {
+            "puts a policy in force; the quorum of the current policy must approve, or the new one's"
+                    + " if there is none",
+            "The first call opens a request. Run the command again once it is approved."
+        })
+public final class PolicyApply extends Verb {
+    @Mixin
+    TokenOption choice = new TokenOption();
+
+    @Mixin
+    SoPinOption pin = new SoPinOption();
+
+    @Mixin
+    PolicyFile policy = new PolicyFile();
+
+    PolicyApply(Invocation invocation) {
+        super(invocation);
+    }
+
+    @Override
+    protected ExitCode run() {
+        byte[] text = policy.text();
+        try (Hsm hsm = invocation.open()) {
+            long version = hsm.checkPolicy(text).version();
+            Token token = choice.in(hsm);
+            Session session = pin.login(invocation, hsm, token);
+            hsm.admin().governance().applyPolicy(session.handle(), text);
+            invocation
+                    .output()
+                    .statement(
+                            "Version " + version + " of the policy is in force for the token with " + token.described()
+                                    + ".",
+                            Map.of("version", version));
+        }
+        return ExitCode.OK;
+    }
+}

@@ -1,0 +1,43 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.cli.governance;
+
+import java.util.Map;
+import org.ferrohsm.cli.command.Hsm;
+import org.ferrohsm.cli.command.Invocation;
+import org.ferrohsm.cli.command.Plural;
+import org.ferrohsm.cli.command.Verb;
+import org.ferrohsm.cli.output.ExitCode;
+import org.ferrohsm.core.governance.policy.PolicyDocument;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** {@code policy check}. */
+@Command(name = "check", description = "checks a policy file, and shows where it is wrong")
+public final class PolicyCheck extends Verb {
+    @Mixin
+    PolicyFile policy = new PolicyFile();
+
+    PolicyCheck(Invocation invocation) {
+        super(invocation);
+    }
+
+    @Override
+    protected ExitCode run() {
+        try (Hsm hsm = invocation.open()) {
+            PolicyDocument read = hsm.checkPolicy(policy.text());
+            invocation
+                    .output()
+                    .statement(
+                            policy.file + " is a valid policy: version " + read.version() + ", "
+                                    + Plural.of(read.rules().size(), "rule") + "; operations that no rule covers are "
+                                    + (read.allowsByDefault() ? "allowed" : "denied") + ".",
+                            Map.of(
+                                    "version",
+                                    read.version(),
+                                    "rules",
+                                    read.rules().size()));
+        }
+        return ExitCode.OK;
+    }
+}

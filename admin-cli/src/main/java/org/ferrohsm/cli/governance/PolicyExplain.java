@@ -1,0 +1,115 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.cli.governance;
+
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.ferrohsm.cli.command.Hsm;
+import org.ferrohsm.cli.command.Invocation;
+import org.ferrohsm.cli.command.KeyChoice;
+import org.ferrohsm.cli.command.PinOption;
+import org.ferrohsm.cli.command.StoredKey;
+import org.ferrohsm.cli.command.TokenOption;
+import org.ferrohsm.cli.command.Verb;
+import org.ferrohsm.cli.input.Token;
+import org.ferrohsm.cli.output.CliException;
+import org.ferrohsm.cli.output.ExitCode;
+import org.ferrohsm.client.Session;
+import org.ferrohsm.core.admin.GovernanceOperations.EmergencyQuorum;
+import org.ferrohsm.core.admin.GovernanceOperations.Explanation;
+import org.ferrohsm.core.ck.Ckm;
+import org.ferrohsm.core.governance.policy.GovernedOperation;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code policy explain}. */
+@Command(
+        name = "explain",
+        description = "shows whether an operation with a key would be allowed now, and which rule decides")
+public final class PolicyExplain extends Verb {
+    @Mixin
+    TokenOption choice = new TokenOption();
+
+    @Mixin
+    PinOption pin = new PinOption();
+
+    @Mixin
+    KeyChoice key = new KeyChoice();
+
+    @Parameters(paramLabel = "OPERATION", description = "sign, decrypt, derive, wrap, export, destroy ...")
+    String operation = "";
+
+    @Option(names = "--mechanism", paramLabel = "CKM", description = "the mechanism, e.g. CKM_ECDSA_SHA256")
+    @Nullable
+    String mechanism;
+
+    PolicyExplain(Invocation invocation) {
+        super(invocation);
+    }
+
+    @Override
+    protected ExitCode run() {
+        GovernedOperation asked = Arrays.stream(GovernedOperation.values())
+                .filter(each -> each.toString().equals(operation.toLowerCase(Locale.ROOT)))
+                .findFirst()
+                .orElseThrow(() -> new CliException(
+                        ExitCode.USAGE,
+                        "there is no operation " + operation + ": use one of "
+                                + Arrays.stream(GovernedOperation.values())
+                                        .map(GovernedOperation::toString)
+                                        .collect(Collectors.joining(", "))));
+        try (Hsm hsm = invocation.open()) {
+            Token token = choice.in(hsm);
+            Session session = pin.login(invocation, hsm, token);
+            StoredKey chosen = key.one(session).get(0);
+            Explanation decision = hsm.admin()
+                    .governance()
+                    .explain(
+                            session.handle(),
+                            chosen.handle(),
+                            asked.toString(),
+                            Optional.ofNullable(mechanism).map(name -> number(hsm, token, name)));
+            String verdict = verdict(decision);
+            Map<String, Object> fields = new LinkedHashMap<>();
+            fields.put("decision", verdict);
+            fields.put("reason", decision.reason());
+            String text = "To " + asked + " with " + chosen.described() + ": " + verdict + ". Reason: "
+                    + decision.reason() + ".";
+            if (decision.quorum().isPresent()) {
+                fields.put("quorum", decision.quorum().get());
+                text += " It takes " + decision.quorum().get() + ".";
+                EmergencyQuorum glass = decision.emergency().orElse(null);
+                if (glass != null) {
+                    fields.put("breakGlass", glass.quorum());
+                    text += " In an emergency " + glass.quorum() + ", once the request has waited " + glass.after()
+                            + ".";
+                }
+            }
+            invocation.output().statement(text, fields);
+        }
+        return ExitCode.OK;
+    }
+
+    private static String verdict(Explanation decision) {
+        return switch (decision.ruling()) {
+            case ALLOWED -> "allowed";
+            case COUNTED -> "allowed, and counted";
+            case NEEDS_APPROVAL -> "needs approval";
+            case DENIED -> "denied";
+        };
+    }
+
+    private static long number(Hsm hsm, Token token, String name) {
+        return Arrays.stream(hsm.mechanisms(token))
+                .filter(type -> Ckm.name(type).equals(name))
+                .findFirst()
+                .orElseThrow(() -> new CliException(ExitCode.USAGE, "the token has no mechanism " + name));
+    }
+}

@@ -1,0 +1,88 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.cli.imports;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import org.ferrohsm.cli.command.Hsm;
+import org.ferrohsm.client.Session;
+import org.ferrohsm.core.attribute.AttributeValue;
+import org.ferrohsm.core.attribute.Template;
+import org.ferrohsm.core.boot.HsmConfig;
+import org.ferrohsm.core.ck.Cka;
+import org.ferrohsm.core.ck.Cku;
+import org.ferrohsm.core.secret.SecretBytes;
+
+/** A token in memory that shows whether a profile accepts an object, without leaving a trace in the real store. */
+final class TrialToken implements AutoCloseable {
+    private static final long[] NAMES = {
+        Cka.CKA_CLASS,
+        Cka.CKA_KEY_TYPE,
+        Cka.CKA_LABEL,
+        Cka.CKA_ID,
+        Cka.CKA_APPLICATION,
+        Cka.CKA_PUBLIC_KEY_INFO,
+        Cka.CKA_CHECK_VALUE,
+        Cka.CKA_PRIME
+    };
+
+    private final Path folder;
+    private final Hsm hsm;
+    private final Session session;
+
+    TrialToken(String profile) throws IOException {
+        folder = Files.createTempDirectory("ferrohsm-trial");
+        hsm = Hsm.open(HsmConfig.load(
+                Map.of("FERROHSM_CONF", "/dev/null", "HOME", folder.toString()),
+                Map.of(
+                        "store",
+                        "memory:",
+                        "seal.key.file",
+                        folder.resolve("seal.key").toString(),
+                        "audit.key.folder",
+                        folder.toString(),
+                        "pin.argon2.memory-kib",
+                        "19456",
+                        "pin.argon2.passes",
+                        "2")));
+        try (SecretBytes pin = SecretBytes.adopt(UUID.randomUUID().toString().getBytes(StandardCharsets.US_ASCII))) {
+            session = hsm.login(
+                    hsm.createToken(hsm.freeSlot(), "trial", Optional.of(profile), pin, pin), Cku.CKU_USER, pin);
+        }
+    }
+
+    /**
+     * Creates the object, and returns a template that finds it in any token. A key's value is represented by its public key
+     * or its check value.
+     */
+    Template identify(Template object, boolean byLabel) {
+        long[] names = Arrays.stream(NAMES)
+                .filter(type -> byLabel || type != Cka.CKA_LABEL)
+                .toArray();
+        Template.Builder identity =
+                session.read(session.create(object), names).toBuilder().put(Cka.CKA_TOKEN, true);
+        AttributeValue value = object.get(Cka.CKA_VALUE);
+        if (value != null && !object.contains(Cka.CKA_KEY_TYPE)) {
+            identity.put(Cka.CKA_VALUE, value);
+        }
+        return identity.build();
+    }
+
+    @Override
+    public void close() throws IOException {
+        hsm.close();
+        try (DirectoryStream<Path> files = Files.newDirectoryStream(folder)) {
+            for (Path file : files) {
+                Files.delete(file);
+            }
+        }
+        Files.delete(folder);
+    }
+}

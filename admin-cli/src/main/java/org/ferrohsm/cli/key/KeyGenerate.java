@@ -1,0 +1,131 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.cli.key;
+
+import java.security.SecureRandom;
+import java.util.Map;
+import java.util.Set;
+import org.ferrohsm.cli.command.Hsm;
+import org.ferrohsm.cli.command.Invocation;
+import org.ferrohsm.cli.command.PinOption;
+import org.ferrohsm.cli.command.StoredKey;
+import org.ferrohsm.cli.command.TokenOption;
+import org.ferrohsm.cli.command.Verb;
+import org.ferrohsm.cli.input.KeyId;
+import org.ferrohsm.cli.input.KeyType;
+import org.ferrohsm.cli.input.KeyUsage;
+import org.ferrohsm.cli.input.Token;
+import org.ferrohsm.cli.input.Unreadable;
+import org.ferrohsm.cli.output.ExitCode;
+import org.ferrohsm.client.Session;
+import org.ferrohsm.core.attribute.AttributeValue;
+import org.ferrohsm.core.attribute.Template;
+import org.ferrohsm.core.call.MechanismCall;
+import org.ferrohsm.core.ck.Cka;
+import org.ferrohsm.crypto.object.PolicyTags;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code key generate}. */
+@Command(name = "generate", description = "creates a key or a key pair that never leaves the token in the clear")
+public final class KeyGenerate extends Verb {
+    private static final int ID_LENGTH = 8;
+
+    @Mixin
+    TokenOption choice = new TokenOption();
+
+    @Mixin
+    PinOption pin = new PinOption();
+
+    @Option(
+            names = "--type",
+            required = true,
+            paramLabel = "TYPE",
+            description =
+                    "rsa:2048 (3072, 4096), ec:P-256 (P-384, P-521), ed25519, aes:256 (128, 192), hmac:256 (384, 512)")
+    String type = "";
+
+    @Option(names = "--label", required = true, paramLabel = "LABEL", description = "its name")
+    String label = "";
+
+    @Option(names = "--id", paramLabel = "HEX", description = "its CKA_ID in hexadecimal (default: random)")
+    @Nullable
+    String id;
+
+    @Option(
+            names = "--usage",
+            paramLabel = "USES",
+            description = "sign, decrypt, unwrap, derive, separated by commas (default: sign; for AES decrypt)")
+    @Nullable
+    String usage;
+
+    @Option(
+            names = "--tags",
+            paramLabel = "TAGS",
+            description = "policy tags for the private or secret key, separated by commas; they decide which"
+                    + " policy rules apply")
+    @Nullable
+    String tags;
+
+    @Mixin
+    TemplateOptions templates = new TemplateOptions();
+
+    KeyGenerate(Invocation invocation) {
+        super(invocation);
+    }
+
+    @Override
+    protected ExitCode run() {
+        Unreadable.refuse(label, "--label");
+        KeyType kind = KeyType.of(type);
+        Set<KeyUsage> uses = usage == null ? Set.of(kind.usualUse()) : KeyUsage.of(usage);
+        byte[] keyId = id == null ? randomId() : KeyId.parse(id);
+        try (Hsm hsm = invocation.open()) {
+            Token token = choice.in(hsm);
+            Session session = pin.login(invocation, hsm, token);
+            long made = generate(session, kind, uses, keyId, templates.in(hsm, token));
+            StoredKey key = StoredKey.read(session, made);
+            Map<String, Object> fields = key.fields();
+            fields.put("token", token.info().serial());
+            invocation
+                    .output()
+                    .statement("Created " + key.described() + " in the token with " + token.described() + ".", fields);
+        }
+        return ExitCode.OK;
+    }
+
+    private long generate(
+            Session session, KeyType kind, Set<KeyUsage> uses, byte[] keyId, Map<Long, Template> imposed) {
+        MechanismCall mechanism = MechanismCall.of(kind.mechanism());
+        Template.Builder secret = half(keyId).put(Cka.CKA_SENSITIVE, true);
+        imposed.forEach((attribute, template) -> secret.put(attribute, AttributeValue.of(template)));
+        if (tags != null) {
+            secret.put(PolicyTags.ATTRIBUTE, tags);
+        }
+        if (!kind.isPair()) {
+            KeyUsage.permit(secret, uses, KeyUsage::secretHalf);
+            KeyUsage.permit(secret, uses, KeyUsage::openHalf);
+            kind.describe(secret);
+            return session.generate(mechanism, secret.build());
+        }
+        Template.Builder open = half(keyId);
+        KeyUsage.permit(open, secret, uses);
+        kind.describe(open);
+        return session.generatePair(mechanism, open.build(), secret.build()).privateKey();
+    }
+
+    private Template.Builder half(byte[] keyId) {
+        return Template.builder()
+                .put(Cka.CKA_TOKEN, true)
+                .put(Cka.CKA_LABEL, label)
+                .put(Cka.CKA_ID, keyId);
+    }
+
+    static byte[] randomId() {
+        byte[] bytes = new byte[ID_LENGTH];
+        new SecureRandom().nextBytes(bytes);
+        return bytes;
+    }
+}

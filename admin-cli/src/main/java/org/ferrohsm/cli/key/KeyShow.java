@@ -1,0 +1,47 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.cli.key;
+
+import java.util.Map;
+import org.ferrohsm.cli.command.Hsm;
+import org.ferrohsm.cli.command.Invocation;
+import org.ferrohsm.cli.command.KeyName;
+import org.ferrohsm.cli.command.PinOption;
+import org.ferrohsm.cli.command.TokenOption;
+import org.ferrohsm.cli.command.Verb;
+import org.ferrohsm.cli.input.Token;
+import org.ferrohsm.cli.output.ExitCode;
+import org.ferrohsm.client.Session;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** {@code key show}. */
+@Command(
+        name = "show",
+        description = "shows a key; for a key pair, the private key's attributes and the public key in PEM")
+public final class KeyShow extends Verb {
+    @Mixin
+    TokenOption choice = new TokenOption();
+
+    @Mixin
+    PinOption pin = new PinOption();
+
+    @Mixin
+    KeyName key = new KeyName();
+
+    KeyShow(Invocation invocation) {
+        super(invocation);
+    }
+
+    @Override
+    protected ExitCode run() {
+        try (Hsm hsm = invocation.open()) {
+            Token token = choice.in(hsm);
+            Session session = pin.login(invocation, hsm, token);
+            Map<String, Object> fields = key.one(session).get(0).allFields();
+            fields.put("token", token.info().serial());
+            invocation.output().details(fields);
+        }
+        return ExitCode.OK;
+    }
+}

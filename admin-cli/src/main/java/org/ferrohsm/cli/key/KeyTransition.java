@@ -1,0 +1,146 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.cli.key;
+
+import java.util.Map;
+import org.ferrohsm.cli.command.Hsm;
+import org.ferrohsm.cli.command.Invocation;
+import org.ferrohsm.cli.command.KeyName;
+import org.ferrohsm.cli.command.PinOption;
+import org.ferrohsm.cli.command.StoredKey;
+import org.ferrohsm.cli.command.TokenOption;
+import org.ferrohsm.cli.command.Verb;
+import org.ferrohsm.cli.input.Confirmation;
+import org.ferrohsm.cli.output.ExitCode;
+import org.ferrohsm.client.Session;
+import org.ferrohsm.core.admin.KeyOperations.Transition;
+import org.ferrohsm.crypto.object.KeyState;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** The verbs that change a key's state. */
+abstract class KeyTransition extends Verb {
+    @Mixin
+    TokenOption choice = new TokenOption();
+
+    @Mixin
+    PinOption pin = new PinOption();
+
+    @Mixin
+    KeyName key = new KeyName();
+
+    @Option(names = "--reason", paramLabel = "TEXT", description = "why, for the audit log")
+    String reason = "";
+
+    private final Transition transition;
+
+    KeyTransition(Invocation invocation, Transition transition, KeyState... places) {
+        super(invocation);
+        this.transition = transition;
+        key.among(places);
+    }
+
+    void confirm(StoredKey chosen) {}
+
+    @Override
+    protected final ExitCode run() {
+        try (Hsm hsm = invocation.open()) {
+            Session session = pin.login(invocation, hsm, choice.in(hsm));
+            StoredKey before = key.one(session).get(0);
+            confirm(before);
+            hsm.admin().keys().changeState(session.handle(), before.handle(), transition, reason);
+            String state = transition == Transition.PURGE
+                    ? "destroyed"
+                    : StoredKey.read(session, before.handle()).state();
+            Map<String, Object> fields = before.fields();
+            fields.put("state", state);
+            invocation
+                    .output()
+                    .statement(
+                            "Changed " + before.described() + " from " + before.state() + " to " + state + ".", fields);
+        }
+        return ExitCode.OK;
+    }
+
+    /** A transition that cannot be undone. */
+    abstract static class Permanent extends KeyTransition {
+        @Mixin
+        Confirmation confirmation = new Confirmation();
+
+        private final String action;
+
+        Permanent(Invocation invocation, Transition transition, KeyState place, String action) {
+            super(invocation, transition, place);
+            this.action = action;
+        }
+
+        @Override
+        final void confirm(StoredKey chosen) {
+            confirmation.require(invocation.terminal(), action + " " + chosen.described());
+        }
+    }
+
+    @Command(name = "suspend", description = "takes a key out of use until it is resumed")
+    static final class Suspend extends KeyTransition {
+        Suspend(Invocation invocation) {
+            super(invocation, Transition.SUSPEND, KeyState.ACTIVE);
+        }
+    }
+
+    @Command(name = "resume", description = "puts a suspended key back in use")
+    static final class Resume extends KeyTransition {
+        Resume(Invocation invocation) {
+            super(invocation, Transition.RESUME, KeyState.ACTIVE);
+        }
+    }
+
+    @Command(name = "retire", description = "permanently limits a key to verifying, decrypting and unwrapping")
+    static final class Retire extends Permanent {
+        Retire(Invocation invocation) {
+            super(invocation, Transition.RETIRE, KeyState.ACTIVE, "permanently retire");
+        }
+    }
+
+    @Command(name = "compromise", description = "permanently takes a key out of use because others may know it")
+    static final class Compromise extends Permanent {
+        Compromise(Invocation invocation) {
+            super(invocation, Transition.COMPROMISE, KeyState.ACTIVE, "permanently mark as compromised");
+        }
+    }
+
+    @Command(name = "archive", description = "hides a retired key from programs")
+    static final class Archive extends KeyTransition {
+        Archive(Invocation invocation) {
+            super(invocation, Transition.ARCHIVE, KeyState.ACTIVE);
+        }
+    }
+
+    @Command(name = "recall", description = "brings a key back from the archive")
+    static final class Recall extends KeyTransition {
+        Recall(Invocation invocation) {
+            super(invocation, Transition.RECALL, KeyState.ARCHIVED);
+        }
+    }
+
+    @Command(name = "trash", description = "moves a key that is not active to the trash")
+    static final class Trash extends KeyTransition {
+        Trash(Invocation invocation) {
+            super(invocation, Transition.TRASH, KeyState.ACTIVE, KeyState.ARCHIVED);
+        }
+    }
+
+    @Command(name = "restore", description = "brings a key back from the trash, in the state it had")
+    static final class Restore extends KeyTransition {
+        Restore(Invocation invocation) {
+            super(invocation, Transition.RESTORE, KeyState.TRASHED);
+        }
+    }
+
+    @Command(name = "purge", description = "permanently destroys a key in the trash")
+    static final class Purge extends Permanent {
+        Purge(Invocation invocation) {
+            super(invocation, Transition.PURGE, KeyState.TRASHED, "permanently destroy");
+        }
+    }
+}
