@@ -3,6 +3,7 @@
 package org.ferrohsm.architecture;
 
 import static com.tngtech.archunit.base.DescribedPredicate.not;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.simpleNameEndingWith;
 import static com.tngtech.archunit.lang.conditions.ArchPredicates.are;
@@ -11,15 +12,13 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.fields;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static org.ferrohsm.architecture.ProductClasses.CLASSES;
+import static org.ferrohsm.architecture.ProductClasses.isValue;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.tngtech.archunit.core.domain.JavaClass;
-import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaModifier;
-import com.tngtech.archunit.core.domain.properties.HasModifiers;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
@@ -29,6 +28,11 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.ferrohsm.audit.log.CheckpointKeys;
+import org.ferrohsm.audit.log.EpochKey;
 import org.ferrohsm.core.ck.Ckr;
 import org.ferrohsm.core.secret.SecretBytes;
 import org.junit.jupiter.api.Tag;
@@ -42,26 +46,10 @@ class ArchitectureTest {
 
     private static final String FAMILY = "org.ferrohsm.crypto.mechanism.family";
 
-    private static final JavaClasses CLASSES = new ClassFileImporter()
-            .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
-            .withImportOption(location -> !location.contains("-tests.jar"))
-            .importPackages(
-                    "org.ferrohsm.store",
-                    "org.ferrohsm.core",
-                    "org.ferrohsm.audit",
-                    "org.ferrohsm.crypto",
-                    "org.ferrohsm.wire",
-                    "org.ferrohsm.client",
-                    "org.ferrohsm.embedded",
-                    "org.ferrohsm.jca",
-                    "org.ferrohsm.bridge",
-                    "org.ferrohsm.rest",
-                    "org.ferrohsm.cli");
-
     @Test
     void the_rules_look_at_the_whole_product() {
         assertTrue(CLASSES.size() > LEAST_CLASSES, () -> "only " + CLASSES.size() + " classes were found");
-        for (String room : List.of("store", "core", "wire", "client", "embedded", "jca", "bridge", "rest", "cli")) {
+        for (String room : ProductClasses.ROOTS) {
             assertTrue(
                     CLASSES.stream().anyMatch(type -> type.getPackageName().startsWith("org.ferrohsm." + room)),
                     () -> "no class of " + room + " was found");
@@ -88,6 +76,10 @@ class ArchitectureTest {
                 .definedBy("org.ferrohsm.wire..")
                 .layer("core")
                 .definedBy("org.ferrohsm.core..")
+                .layer("audit")
+                .definedBy("org.ferrohsm.audit..")
+                .layer("crypto")
+                .definedBy("org.ferrohsm.crypto..")
                 .layer("store")
                 .definedBy("org.ferrohsm.store..")
                 .whereLayer("jca")
@@ -105,17 +97,22 @@ class ArchitectureTest {
                 .whereLayer("wire")
                 .mayOnlyBeAccessedByLayers("client", "bridge")
                 .whereLayer("core")
-                .mayOnlyBeAccessedByLayers("jca", "bridge", "cli", "rest", "embedded", "client", "wire")
+                .mayOnlyBeAccessedByLayers(
+                        "jca", "bridge", "cli", "rest", "embedded", "client", "wire", "audit", "crypto")
+                .whereLayer("audit")
+                .mayOnlyBeAccessedByLayers("bridge", "cli", "embedded", "core")
+                .whereLayer("crypto")
+                .mayOnlyBeAccessedByLayers("bridge", "cli", "embedded", "core", "audit")
                 .whereLayer("store")
-                .mayOnlyBeAccessedByLayers("core")
+                .mayOnlyBeAccessedByLayers("core", "audit")
                 .check(CLASSES);
     }
 
     @Test
-    void the_core_sees_only_the_api_of_the_store() {
+    void the_core_and_the_log_see_only_the_api_of_the_store() {
         noClasses()
                 .that()
-                .resideInAPackage("org.ferrohsm.core..")
+                .resideInAnyPackage("org.ferrohsm.core..", "org.ferrohsm.audit..")
                 .should()
                 .dependOnClassesThat(are(resideInAnyPackage(
                         "org.ferrohsm.store.sqlite..",
@@ -125,22 +122,34 @@ class ArchitectureTest {
                 .check(CLASSES);
     }
 
-    /** In a Java application they have different class loaders, so the JVM treats them as different packages. */
     @Test
-    void the_core_uses_only_what_is_public_in_the_packages_that_it_shares_with_the_values() {
-        assertTrue(CLASSES.stream().anyMatch(ArchitectureTest::isValue));
-        List<String> hidden = CLASSES.stream()
-                .filter(type -> !isValue(type))
-                .flatMap(type -> type.getAccessesFromSelf().stream())
-                .filter(access -> isValue(access.getTargetOwner()))
-                .filter(access -> !isPublic(access.getTargetOwner())
-                        || access.getTarget()
-                                .resolveMember()
-                                .filter(member -> !isPublic(member))
-                                .isPresent())
-                .map(access -> access.getDescription())
-                .toList();
-        assertEquals(List.of(), hidden);
+    void the_log_and_the_mechanisms_cannot_reach_the_network() {
+        noClasses()
+                .that()
+                .resideInAnyPackage("org.ferrohsm.audit..", "org.ferrohsm.crypto..")
+                .should()
+                .dependOnClassesThat()
+                .haveNameMatching("javax?\\.(net|nio\\.channels)\\..*(Socket|Datagram|Http|URLConnection).*")
+                .check(CLASSES);
+    }
+
+    /** They are public only because the verifier is in another package. */
+    @Test
+    void the_keys_of_the_log_stay_in_its_module() {
+        noClasses()
+                .that()
+                .resideOutsideOfPackage("org.ferrohsm.audit..")
+                .should()
+                .dependOnClassesThat(belongToAnyOf(EpochKey.class, CheckpointKeys.class))
+                .check(CLASSES);
+    }
+
+    @Test
+    void each_package_has_one_module() {
+        Map<String, Set<String>> modules = CLASSES.stream()
+                .collect(Collectors.groupingBy(
+                        JavaClass::getPackageName, Collectors.mapping(ProductClasses::moduleOf, Collectors.toSet())));
+        modules.forEach((name, found) -> assertEquals(1, found.size(), () -> name + " is in " + found));
     }
 
     @Test
@@ -160,19 +169,9 @@ class ArchitectureTest {
     void the_module_of_the_values_exports_all_its_packages() throws IOException {
         String descriptor = Files.readString(Path.of("../hsm-values/src/main/module/module-info.java"));
         CLASSES.stream()
-                .filter(ArchitectureTest::isValue)
+                .filter(ProductClasses::isValue)
                 .map(JavaClass::getPackageName)
                 .forEach(name -> assertTrue(descriptor.contains("exports " + name + ";"), name));
-    }
-
-    private static boolean isValue(JavaClass type) {
-        return type.getSource()
-                .filter(source -> source.getUri().toString().contains("/hsm-values"))
-                .isPresent();
-    }
-
-    private static boolean isPublic(HasModifiers part) {
-        return part.getModifiers().contains(JavaModifier.PUBLIC);
     }
 
     @Test
