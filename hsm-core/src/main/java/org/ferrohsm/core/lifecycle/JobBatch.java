@@ -172,7 +172,7 @@ final class JobBatch implements AutoCloseable {
             case ROTATE ->
                 status.state() == KeyState.ACTIVE
                         && StateRules.withDates(
-                                        KeyState.ACTIVE, session.access().policy(), key.attributes(), lifecycle.clock())
+                                        KeyState.ACTIVE, session.access().rules(), key.attributes(), lifecycle.clock())
                                 != KeyState.PLANNED;
             case ARCHIVE -> status.state() == KeyState.RETIRED;
             case TRASH -> status.state() == KeyState.ARCHIVED;

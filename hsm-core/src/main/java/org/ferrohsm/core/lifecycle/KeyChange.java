@@ -60,7 +60,7 @@ final class KeyChange implements AutoCloseable {
     KeyState state(HsmObject key, AttributeSet attributes) {
         KeyStatus status = Objects.requireNonNullElse(
                 KeyStatus.ofHidden(attributes), status(key).orNewer(KeyStatus.ofValue(attributes)));
-        return StateRules.withDates(status.state(), access.policy(), attributes, lifecycle.clock());
+        return StateRules.withDates(status.state(), access.rules(), attributes, lifecycle.clock());
     }
 
     /** The key's attributes in another state. */

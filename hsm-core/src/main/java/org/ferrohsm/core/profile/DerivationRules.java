@@ -30,8 +30,8 @@ final class DerivationRules {
     private DerivationRules() {}
 
     /** The template of a key that holds others whole: it derives unless the caller says otherwise, and is then refused. */
-    static Template joined(ProfileRules policy, Flow flow, List<HsmObject> sources, Template asked) {
-        boolean whole = policy.has(Rule.ONE_WAY_ALONE) && flow == Flow.JOINS;
+    static Template joined(ProfileRules rules, Flow flow, List<HsmObject> sources, Template asked) {
+        boolean whole = rules.has(Rule.ONE_WAY_ALONE) && flow == Flow.JOINS;
         return whole && !areOpen(sources) ? derivesAlone(asked) : asked;
     }
 
@@ -50,17 +50,17 @@ final class DerivationRules {
      * @param template what the key was resolved from
      */
     static void derive(
-            ProfileRules policy,
+            ProfileRules rules,
             MechanismCall call,
             Flow flow,
             List<HsmObject> sources,
             Template template,
             AttributeSet derived) {
         HsmObject base = sources.get(0);
-        if (policy.has(Rule.ONE_WAY_ALONE) && flow != Flow.ONE_WAY && !areOpen(sources)) {
+        if (rules.has(Rule.ONE_WAY_ALONE) && flow != Flow.ONE_WAY && !areOpen(sources)) {
             requireWhole(call, flow, sources, template, derived);
         }
-        if (!policy.has(Rule.NO_TRUNCATION)) {
+        if (!rules.has(Rule.NO_TRUNCATION)) {
             return;
         }
         AttributeValue length = template.get(Cka.CKA_VALUE_LEN);

@@ -22,41 +22,41 @@ final class KeyRules {
 
     private KeyRules() {}
 
-    static void made(ProfileRules policy, Origin origin, long generatedBy, AttributeSet key) {
+    static void made(ProfileRules rules, Origin origin, long generatedBy, AttributeSet key) {
         if (!key.contains(Cka.CKA_KEY_TYPE)) {
             return;
         }
-        size(policy, key);
+        size(rules, key);
         // What is not sensitive, or made of a password, is known anyway, and wraps nothing that is not.
         boolean secret = key.number(Cka.CKA_CLASS, -1) == Cko.CKO_SECRET_KEY
                 && key.flag(Cka.CKA_SENSITIVE)
                 && !KeyPurpose.fromPassword(generatedBy);
         Set<KeyRole> roles = KeyRole.of(key);
-        boolean apart = policy.has(Rule.TRANSPORT_APART) && !policy.has(Rule.ONE_PURPOSE);
+        boolean apart = rules.has(Rule.TRANSPORT_APART) && !rules.has(Rule.ONE_PURPOSE);
         if (apart && secret && roles.contains(KeyRole.TRANSPORT) && roles.size() > 1) {
             throw inconsistent("a secret key that wraps or unwraps cannot have other uses");
         }
-        if (policy.has(Rule.ONE_ROLE) && roles.size() > 1) {
+        if (rules.has(Rule.ONE_ROLE) && roles.size() > 1) {
             throw inconsistent("a key can have only one role, not " + roles);
         }
         if (origin != Origin.UNWRAP) {
             return;
         }
-        if (policy.has(Rule.ONE_PURPOSE) && secret && KeyPurpose.ofNew(key) == KeyPurpose.FIRST_USE) {
+        if (rules.has(Rule.ONE_PURPOSE) && secret && KeyPurpose.ofNew(key) == KeyPurpose.FIRST_USE) {
             throw inconsistent(
                     "an unwrapped key can have only one purpose: encrypting and signing, wrapping, or deriving");
         }
-        if (policy.has(Rule.STAYS_SENSITIVE) && !key.flag(Cka.CKA_SENSITIVE)) {
+        if (rules.has(Rule.STAYS_SENSITIVE) && !key.flag(Cka.CKA_SENSITIVE)) {
             throw inconsistent("an unwrapped key must be sensitive: leave out CKA_SENSITIVE or set it to true");
         }
-        if (policy.has(Rule.UNWRAPPED_DOES_NOT_WRAP) && key.flag(Cka.CKA_WRAP)) {
+        if (rules.has(Rule.UNWRAPPED_DOES_NOT_WRAP) && key.flag(Cka.CKA_WRAP)) {
             throw inconsistent("an unwrapped key cannot wrap other keys: leave out CKA_WRAP");
         }
     }
 
     /** A generated key has its size in CKA_MODULUS_BITS, one that is brought in has its modulus. */
-    static void size(ProfileRules policy, AttributeSet key) {
-        if (!policy.has(Rule.LONG_RSA_KEYS) || key.number(Cka.CKA_KEY_TYPE, -1) != Ckk.CKK_RSA) {
+    static void size(ProfileRules rules, AttributeSet key) {
+        if (!rules.has(Rule.LONG_RSA_KEYS) || key.number(Cka.CKA_KEY_TYPE, -1) != Ckk.CKK_RSA) {
             return;
         }
         byte[] modulus = key.bytes(Cka.CKA_MODULUS);
@@ -70,23 +70,23 @@ final class KeyRules {
         }
     }
 
-    static void changed(ProfileRules policy, AttributeSet before, AttributeSet after) {
+    static void changed(ProfileRules rules, AttributeSet before, AttributeSet after) {
         if (!before.contains(Cka.CKA_KEY_TYPE)) {
             return;
         }
         boolean open = before.number(Cka.CKA_CLASS, -1) == Cko.CKO_PUBLIC_KEY;
-        if (policy.has(Rule.STAYS_PRIVATE) && !open && before.flag(Cka.CKA_PRIVATE) && !after.flag(Cka.CKA_PRIVATE)) {
+        if (rules.has(Rule.STAYS_PRIVATE) && !open && before.flag(Cka.CKA_PRIVATE) && !after.flag(Cka.CKA_PRIVATE)) {
             throw Fault.ATTRIBUTE_READ_ONLY.because(
                     "a copy must keep CKA_PRIVATE, or it could be used without a login");
         }
         for (long use : MOVING) {
             boolean harmless = open && use != Cka.CKA_WRAP;
-            if (policy.has(Rule.USES_NOT_GAINED) && !harmless && after.flag(use) && !before.flag(use)) {
+            if (rules.has(Rule.USES_NOT_GAINED) && !harmless && after.flag(use) && !before.flag(use)) {
                 throw Fault.ATTRIBUTE_READ_ONLY.because(Cka.name(use) + " can be turned off, but not on");
             }
         }
-        PurposeRules.changed(policy, before, after);
-        if (policy.has(Rule.ONE_ROLE) && KeyRole.of(after).size() > 1) {
+        PurposeRules.changed(rules, before, after);
+        if (rules.has(Rule.ONE_ROLE) && KeyRole.of(after).size() > 1) {
             throw Fault.ATTRIBUTE_READ_ONLY.because("a key can have only one role");
         }
     }

@@ -26,23 +26,23 @@ final class LengthRules {
     private LengthRules() {}
 
     /** Tags and MACs: MECHANISM_PARAM_INVALID. */
-    static void use(ProfileRules policy, MechanismCall call) {
+    static void use(ProfileRules rules, MechanismCall call) {
         boolean shortTag = call.parameters() instanceof AeadParameters aead
                 && Long.compareUnsigned(aead.tagBits(), LEAST_TAG_BITS) < 0;
-        if (policy.has(Rule.LONG_TAGS) && shortTag) {
+        if (rules.has(Rule.LONG_TAGS) && shortTag) {
             throw Fault.MECHANISM_PARAM_INVALID.because("the tag must have at least " + LEAST_TAG_BITS + " bits");
         }
         boolean shortMac = call.parameters() instanceof MacLengthParameters mac
                 && Long.compareUnsigned(mac.bytes(), LEAST_MAC_BYTES) < 0;
-        if (policy.has(Rule.LONG_MACS) && shortMac) {
+        if (rules.has(Rule.LONG_MACS) && shortMac) {
             throw Fault.MECHANISM_PARAM_INVALID.because("the MAC must have at least " + LEAST_MAC_BYTES + " bytes");
         }
     }
 
     /** See {@link ProfileRules#derived}. */
-    static void derived(ProfileRules policy, NewKey key) {
+    static void derived(ProfileRules rules, NewKey key) {
         SecretBytes value = key.secrets().get(Cka.CKA_VALUE);
-        if (policy.has(Rule.NO_TRUNCATION) && value != null && value.length() < LEAST_DERIVED_BYTES) {
+        if (rules.has(Rule.NO_TRUNCATION) && value != null && value.length() < LEAST_DERIVED_BYTES) {
             throw Fault.TEMPLATE_INCONSISTENT.because(
                     "a derived key must have at least " + LEAST_DERIVED_BYTES + " bytes, not " + value.length());
         }

@@ -12,23 +12,23 @@ import org.ferrohsm.crypto.mechanism.Mechanism;
 final class MechanismRules {
     private MechanismRules() {}
 
-    static void served(ProfileRules policy, Mechanism mechanism) {
-        if (!serves(policy, mechanism)) {
+    static void served(ProfileRules rules, Mechanism mechanism) {
+        if (!serves(rules, mechanism)) {
             throw Fault.MECHANISM_INVALID.because("the token's security profile does not allow " + mechanism.name());
         }
     }
 
-    static boolean serves(ProfileRules policy, Mechanism mechanism) {
-        boolean legacy = policy.has(Rule.NO_LEGACY) && mechanism.legacy();
-        return !legacy && (!policy.has(Rule.APPROVED) || Approved.MECHANISMS.contains(mechanism.type()));
+    static boolean serves(ProfileRules rules, Mechanism mechanism) {
+        boolean legacy = rules.has(Rule.NO_LEGACY) && mechanism.legacy();
+        return !legacy && (!rules.has(Rule.APPROVED) || Approved.MECHANISMS.contains(mechanism.type()));
     }
 
-    static void use(ProfileRules policy, MechanismCall call, long usage) {
-        if (policy.has(Rule.NO_PKCS1_DECRYPTION) && call.type() == Ckm.CKM_RSA_PKCS && usage == Cka.CKA_DECRYPT) {
+    static void use(ProfileRules rules, MechanismCall call, long usage) {
+        if (rules.has(Rule.NO_PKCS1_DECRYPTION) && call.type() == Ckm.CKM_RSA_PKCS && usage == Cka.CKA_DECRYPT) {
             throw Fault.MECHANISM_INVALID.because(
                     "the token's security profile does not allow PKCS#1 v1.5 decryption: use OAEP");
         }
-        LengthRules.use(policy, call);
-        NonceRules.refuseChosen(policy, call, usage);
+        LengthRules.use(rules, call);
+        NonceRules.refuseChosen(rules, call, usage);
     }
 }

@@ -32,11 +32,11 @@ final class NonceRules {
     }
 
     /** See {@link ProfileRules#leftIv}. Zeros that nobody meant would soon repeat. */
-    static @Nullable GcmIv left(ProfileRules policy, MechanismCall call, boolean place) {
+    static @Nullable GcmIv left(ProfileRules rules, MechanismCall call, boolean place) {
         if (call.type() != Ckm.CKM_AES_GCM || !(call.parameters() instanceof GcmParameters gcm)) {
             return null;
         }
-        GcmIv setting = policy.gcmIv();
+        GcmIv setting = rules.gcmIv();
         if (gcm.iv().length == 0) {
             if (setting == GcmIv.APPENDED) {
                 return setting;
@@ -53,7 +53,7 @@ final class NonceRules {
                     "gcm.iv = written is set, but this client cannot return the IV to the program: load"
                             + " libferrohsm-pkcs11.so directly, or set gcm.iv = appended");
         }
-        if (setting == GcmIv.UNKNOWN && policy.has(Rule.IV_ONCE)) {
+        if (setting == GcmIv.UNKNOWN && rules.has(Rule.IV_ONCE)) {
             throw Fault.MECHANISM_PARAM_INVALID.because(
                     "the IV is 12 zeros. If the program expects the token to generate it, set gcm.iv ="
                             + " written in the configuration (the IV overwrites the zeros) or gcm.iv = appended (it"
@@ -68,16 +68,16 @@ final class NonceRules {
     }
 
     /** Refuses a nonce that the caller chose where the token makes them all. */
-    static void refuseChosen(ProfileRules policy, MechanismCall call, long usage) {
+    static void refuseChosen(ProfileRules rules, MechanismCall call, long usage) {
         if (!protects(usage) || chosen(call) == null) {
             return;
         }
-        if (policy.has(Rule.WRAPPING_MECHANISMS) && usage == Cka.CKA_WRAP) {
+        if (rules.has(Rule.WRAPPING_MECHANISMS) && usage == Cka.CKA_WRAP) {
             throw Fault.MECHANISM_PARAM_INVALID.because(
                     "the token must generate the IV, because two keys wrapped with the same IV would reveal"
                             + " each other");
         }
-        if (policy.has(Rule.TOKEN_MAKES_IVS)) {
+        if (rules.has(Rule.TOKEN_MAKES_IVS)) {
             throw Fault.MECHANISM_PARAM_INVALID.because(
                     usage == Cka.CKA_SIGN
                             ? "GMAC needs an IV from the program, which the token's security profile does not allow:"
@@ -89,9 +89,9 @@ final class NonceRules {
 
     /** See {@link ProfileRules#nonce}. */
     static UsedNonces.@Nullable Pair counted(
-            ProfileRules policy, HsmObject key, MechanismCall call, long usage, UsedNonces used) {
-        refuseChosen(policy, call, usage);
-        byte[] nonce = policy.has(Rule.IV_ONCE) && protects(usage) ? chosen(call) : null;
+            ProfileRules rules, HsmObject key, MechanismCall call, long usage, UsedNonces used) {
+        refuseChosen(rules, call, usage);
+        byte[] nonce = rules.has(Rule.IV_ONCE) && protects(usage) ? chosen(call) : null;
         if (nonce == null) {
             return null;
         }

@@ -33,8 +33,8 @@ final class OpeningRules {
     private OpeningRules() {}
 
     /** KEY_NOT_WRAPPABLE or MECHANISM_PARAM_INVALID if there would be a second way. */
-    static void wrap(ProfileRules policy, MechanismCall call, HsmObject wrappingKey, HsmObject key) {
-        if (!policy.has(Rule.ONE_WAY_IN) || !key.attributes().flag(Cka.CKA_SENSITIVE)) {
+    static void wrap(ProfileRules rules, MechanismCall call, HsmObject wrappingKey, HsmObject key) {
+        if (!rules.has(Rule.ONE_WAY_IN) || !key.attributes().flag(Cka.CKA_SENSITIVE)) {
             return;
         }
         byte[] usual = IVS.get(call.type());
@@ -43,7 +43,7 @@ final class OpeningRules {
                     "a sensitive key must be wrapped with the default IV: leave out the parameter");
         }
         if (call.type() == Ckm.CKM_RSA_AES_KEY_WRAP
-                && policy.firstUses().opener(wrappingKey, call.type()) != call.type()) {
+                && rules.firstUses().opener(wrappingKey, call.type()) != call.type()) {
             throw Fault.KEY_NOT_WRAPPABLE.because(
                     "this key pair already unwraps with CKM_RSA_PKCS_OAEP, which could recover the temporary"
                             + " AES key: use another key pair for CKM_RSA_AES_KEY_WRAP");
@@ -51,12 +51,12 @@ final class OpeningRules {
     }
 
     /** MECHANISM_INVALID if a private key would open a part of what has been wrapped for it. */
-    static void use(ProfileRules policy, HsmObject key, long mechanism, long usage) {
-        if (policy.has(Rule.ONE_WAY_IN)
+    static void use(ProfileRules rules, HsmObject key, long mechanism, long usage) {
+        if (rules.has(Rule.ONE_WAY_IN)
                 && usage == Cka.CKA_UNWRAP
                 && mechanism == Ckm.CKM_RSA_PKCS_OAEP
                 && key.objectClass() == Cko.CKO_PRIVATE_KEY
-                && policy.firstUses().opener(key, mechanism) != mechanism) {
+                && rules.firstUses().opener(key, mechanism) != mechanism) {
             throw Fault.MECHANISM_INVALID.because(
                     "this key pair is already used with CKM_RSA_AES_KEY_WRAP, whose temporary AES key OAEP"
                             + " could recover: use another key pair for CKM_RSA_PKCS_OAEP");

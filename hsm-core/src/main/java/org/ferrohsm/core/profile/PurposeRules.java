@@ -48,8 +48,8 @@ final class PurposeRules {
     private PurposeRules() {}
 
     /** Uses of a sensitive secret key, and of one that wraps, are given up, never gained, CKA_SIGN included. */
-    static void changed(ProfileRules policy, AttributeSet before, AttributeSet after) {
-        if (!policy.has(Rule.ONE_PURPOSE) || before.number(Cka.CKA_CLASS, -1) != Cko.CKO_SECRET_KEY) {
+    static void changed(ProfileRules rules, AttributeSet before, AttributeSet after) {
+        if (!rules.has(Rule.ONE_PURPOSE) || before.number(Cka.CKA_CLASS, -1) != Cko.CKO_SECRET_KEY) {
             return;
         }
         KeyPurpose purpose = KeyPurpose.of(before);
@@ -78,8 +78,8 @@ final class PurposeRules {
     }
 
     /** KEY_FUNCTION_NOT_PERMITTED if a secret key is for something else. */
-    static void use(ProfileRules policy, HsmObject key, long mechanism, long usage) {
-        if (!policy.has(Rule.ONE_PURPOSE) || !isBound(key)) {
+    static void use(ProfileRules rules, HsmObject key, long mechanism, long usage) {
+        if (!rules.has(Rule.ONE_PURPOSE) || !isBound(key)) {
             return;
         }
         boolean handshake = HANDSHAKE.contains(mechanism);
@@ -87,7 +87,7 @@ final class PurposeRules {
         if (goesOn(key.purpose(), mechanism, usage)) {
             return;
         }
-        KeyPurpose purpose = decided(policy, key, wanted);
+        KeyPurpose purpose = decided(rules, key, wanted);
         boolean fits = purpose == wanted || (handshake && purpose == KeyPurpose.WORK);
         if (!fits) {
             throw Fault.KEY_FUNCTION_NOT_PERMITTED.because(refusal(purpose));
@@ -104,8 +104,8 @@ final class PurposeRules {
     }
 
     /** KEY_NOT_WRAPPABLE if a secret key has ever been for wrapping; one that was for nothing yet works from now on. */
-    static void wrap(ProfileRules policy, HsmObject key) {
-        if (policy.has(Rule.ONE_PURPOSE) && toWrap(policy, key) == KeyPurpose.TRANSPORT) {
+    static void wrap(ProfileRules rules, HsmObject key) {
+        if (rules.has(Rule.ONE_PURPOSE) && toWrap(rules, key) == KeyPurpose.TRANSPORT) {
             throw Fault.KEY_NOT_WRAPPABLE.because(
                     "a wrapping key, or a copy of one, cannot be wrapped, because it could be unwrapped"
                             + " again to decrypt the keys it wrapped: create another key for export");
@@ -116,24 +116,24 @@ final class PurposeRules {
      * What a key is for that is to be wrapped. One from before keys had a purpose is not bound by that: without a
      * CKA_DERIVE_TEMPLATE, whoever may use it can have the keys that it derives anyway.
      */
-    static KeyPurpose toWrap(ProfileRules policy, HsmObject key) {
+    static KeyPurpose toWrap(ProfileRules rules, HsmObject key) {
         boolean free = key.purpose() == KeyPurpose.MIXED && !key.attributes().contains(Cka.CKA_DERIVE_TEMPLATE);
         boolean mayHaveWrapped = key.purpose() == KeyPurpose.TRANSPORT || key.purpose() == KeyPurpose.AUTHENTICATION;
         if (key.objectClass() == Cko.CKO_SECRET_KEY && mayHaveWrapped) {
             return KeyPurpose.TRANSPORT;
         }
-        return free || !isBound(key) ? KeyPurpose.ANY : decided(policy, key, KeyPurpose.WORK);
+        return free || !isBound(key) ? KeyPurpose.ANY : decided(rules, key, KeyPurpose.WORK);
     }
 
     /** What a bound key is for; {@code wanted} if nothing has decided it before. */
-    static KeyPurpose decided(ProfileRules policy, HsmObject key, KeyPurpose wanted) {
+    static KeyPurpose decided(ProfileRules rules, HsmObject key, KeyPurpose wanted) {
         KeyPurpose purpose = key.purpose();
         if (purpose == KeyPurpose.MIXED && key.attributes().contains(Cka.CKA_DERIVE_TEMPLATE)) {
             // Its signatures would show keys that the template keeps inside.
             return KeyPurpose.DERIVATION;
         }
         boolean open = purpose == KeyPurpose.FIRST_USE || purpose == KeyPurpose.MIXED;
-        return open ? policy.firstUses().purpose(key, wanted) : purpose;
+        return open ? rules.firstUses().purpose(key, wanted) : purpose;
     }
 
     /** Whether a key is a secret one that has a single purpose. */

@@ -27,13 +27,13 @@ final class ReturnRules {
     private ReturnRules() {}
 
     /** KEY_NOT_WRAPPABLE if a sensitive key would come back as something else. */
-    static void wrap(ProfileRules policy, HsmObject wrappingKey, HsmObject key) {
+    static void wrap(ProfileRules rules, HsmObject wrappingKey, HsmObject key) {
         AttributeSet inner = key.attributes();
-        if (!policy.has(Rule.COMES_BACK_ALIKE) || !inner.flag(Cka.CKA_SENSITIVE)) {
+        if (!rules.has(Rule.COMES_BACK_ALIKE) || !inner.flag(Cka.CKA_SENSITIVE)) {
             return;
         }
         Template back = template(wrappingKey, Cka.CKA_UNWRAP_TEMPLATE);
-        KeyPurpose purpose = PurposeRules.toWrap(policy, key);
+        KeyPurpose purpose = PurposeRules.toWrap(rules, key);
         if (purpose != KeyPurpose.ANY) {
             requireReturn(purpose, comesBackTo(back));
             requireSame(Cka.CKA_ALLOWED_MECHANISMS, inner, back);
@@ -64,17 +64,17 @@ final class ReturnRules {
     }
 
     /** TEMPLATE_INCONSISTENT if a key is not to come in as what the template asks for, KEY_FUNCTION_NOT_PERMITTED. */
-    static void unwrap(ProfileRules policy, HsmObject unwrappingKey, AttributeSet key, boolean loggedIn) {
-        if (policy.has(Rule.STAYS_PRIVATE)
+    static void unwrap(ProfileRules rules, HsmObject unwrappingKey, AttributeSet key, boolean loggedIn) {
+        if (rules.has(Rule.STAYS_PRIVATE)
                 && !loggedIn
                 && unwrappingKey.attributes().flag(Cka.CKA_TRUSTED)) {
             throw Fault.KEY_FUNCTION_NOT_PERMITTED.because("log in to unwrap with a trusted key");
         }
-        if (policy.has(Rule.STAYS_PRIVATE) && !isOpen(unwrappingKey) && !key.flag(Cka.CKA_PRIVATE)) {
+        if (rules.has(Rule.STAYS_PRIVATE) && !isOpen(unwrappingKey) && !key.flag(Cka.CKA_PRIVATE)) {
             throw Fault.TEMPLATE_INCONSISTENT.because("an unwrapped key must be private: leave out CKA_PRIVATE");
         }
         boolean secret = key.number(Cka.CKA_CLASS, -1) == Cko.CKO_SECRET_KEY;
-        if (!policy.has(Rule.COMES_BACK_ALIKE) || !secret || isOpen(unwrappingKey)) {
+        if (!rules.has(Rule.COMES_BACK_ALIKE) || !secret || isOpen(unwrappingKey)) {
             return;
         }
         KeyPurpose purpose = KeyPurpose.ofNew(key);
@@ -90,9 +90,9 @@ final class ReturnRules {
      * TEMPLATE_INCONSISTENT if a key that was sent encapsulated is to be for something else than CKA_DECAPSULATE_TEMPLATE says. Without
      * a template that hides it, whoever may decapsulate it can have its value anyway.
      */
-    static void decapsulate(ProfileRules policy, HsmObject privateKey, AttributeSet key) {
+    static void decapsulate(ProfileRules rules, HsmObject privateKey, AttributeSet key) {
         Template template = template(privateKey, Cka.CKA_DECAPSULATE_TEMPLATE);
-        if (policy.has(Rule.COMES_BACK_ALIKE)
+        if (rules.has(Rule.COMES_BACK_ALIKE)
                 && isTrue(template.get(Cka.CKA_SENSITIVE))
                 && KeyPurpose.ofNew(key) != comesBackTo(template)) {
             throw Fault.TEMPLATE_INCONSISTENT.because(
@@ -102,8 +102,8 @@ final class ReturnRules {
     }
 
     /** WRAPPED_KEY_INVALID if a private key is about to come in as a secret one. */
-    static void unwrapped(ProfileRules policy, long objectClass, boolean privateKey) {
-        if (policy.has(Rule.COMES_BACK_ALIKE) && privateKey && objectClass == Cko.CKO_SECRET_KEY) {
+    static void unwrapped(ProfileRules rules, long objectClass, boolean privateKey) {
+        if (rules.has(Rule.COMES_BACK_ALIKE) && privateKey && objectClass == Cko.CKO_SECRET_KEY) {
             throw Fault.WRAPPED_KEY_INVALID.because("this is a private key, which cannot be unwrapped as a secret one");
         }
     }

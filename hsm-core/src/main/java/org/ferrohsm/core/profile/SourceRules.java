@@ -41,8 +41,8 @@ final class SourceRules {
     private SourceRules() {}
 
     /** A caller's template with what the sources impose on it. */
-    static Template bound(ProfileRules policy, List<HsmObject> sources, Template asked) {
-        if (!policy.has(Rule.SOURCES_BIND)) {
+    static Template bound(ProfileRules rules, List<HsmObject> sources, Template asked) {
+        if (!rules.has(Rule.SOURCES_BIND)) {
             return ImposedTemplates.with(sources.get(0), Cka.CKA_DERIVE_TEMPLATE, asked);
         }
         Template bound = asked;
@@ -58,12 +58,12 @@ final class SourceRules {
      * never have the same value: whoever signs with the one computes what the other keeps inside.
      */
     static AttributeSet inherited(
-            ProfileRules policy,
+            ProfileRules rules,
             Flow flow,
             MechanismParameters parameters,
             List<HsmObject> sources,
             AttributeSet derived) {
-        List<Template> templates = policy.has(Rule.SOURCES_BIND) ? templates(sources) : List.of();
+        List<Template> templates = rules.has(Rule.SOURCES_BIND) ? templates(sources) : List.of();
         Template protection = protection(templates);
         if (protection.types().isEmpty() || derived.number(Cka.CKA_CLASS, -1) != Cko.CKO_SECRET_KEY) {
             return derived;

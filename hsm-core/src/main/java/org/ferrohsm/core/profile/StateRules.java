@@ -55,9 +55,9 @@ public final class StateRules {
     }
 
     /** The state of a key, including the effect of its dates. */
-    public static KeyState withDates(KeyState state, ProfileRules policy, AttributeSet key, Clock clock) {
+    public static KeyState withDates(KeyState state, ProfileRules rules, AttributeSet key, Clock clock) {
         if (state != KeyState.ACTIVE
-                || !policy.has(Rule.DATES)
+                || !rules.has(Rule.DATES)
                 || (key.bytes(Cka.CKA_START_DATE).length == 0 && key.bytes(Cka.CKA_END_DATE).length == 0)) {
             return state;
         }
@@ -74,15 +74,15 @@ public final class StateRules {
     }
 
     /** No approval overrides a date. */
-    public static boolean datesAllow(ProfileRules policy, AttributeSet key, long usage, Clock clock) {
-        KeyState state = withDates(KeyState.ACTIVE, policy, key, clock);
+    public static boolean datesAllow(ProfileRules rules, AttributeSet key, long usage, Clock clock) {
+        KeyState state = withDates(KeyState.ACTIVE, rules, key, clock);
         return state == KeyState.ACTIVE || (state == KeyState.RETIRED && PROCESSING.contains(usage));
     }
 
-    static void requireDates(ProfileRules policy, AttributeSet key, long usage, Clock clock) {
-        if (!datesAllow(policy, key, usage, clock)) {
+    static void requireDates(ProfileRules rules, AttributeSet key, long usage, Clock clock) {
+        if (!datesAllow(rules, key, usage, clock)) {
             throw Fault.KEY_FUNCTION_NOT_PERMITTED.because(
-                    withDates(KeyState.ACTIVE, policy, key, clock) == KeyState.PLANNED
+                    withDates(KeyState.ACTIVE, rules, key, clock) == KeyState.PLANNED
                             ? "the key's CKA_START_DATE is in the future"
                             : "the key's CKA_END_DATE has passed");
         }

@@ -34,38 +34,38 @@ final class WrappingRules {
      * Other mechanisms would show what is wrapped, by their padding for one. A secret key that is known outside, such as
      * one that was made of a password for a PKCS#12 file, has wrapped no sensitive key here.
      */
-    static void unwrapBy(ProfileRules policy, long mechanism, HsmObject key) {
+    static void unwrapBy(ProfileRules rules, long mechanism, HsmObject key) {
         boolean known = key.objectClass() == Cko.CKO_SECRET_KEY
                 && !unknown(key)
                 && !key.attributes().flag(Cka.CKA_TRUSTED);
         if (!known) {
-            wrapBy(policy, mechanism);
+            wrapBy(rules, mechanism);
         }
     }
 
-    static void wrapBy(ProfileRules policy, long mechanism) {
-        if (policy.has(Rule.WRAPPING_MECHANISMS) && !MECHANISMS.contains(mechanism)) {
+    static void wrapBy(ProfileRules rules, long mechanism) {
+        if (rules.has(Rule.WRAPPING_MECHANISMS) && !MECHANISMS.contains(mechanism)) {
             throw Fault.MECHANISM_INVALID.because(
                     Ckm.name(mechanism) + " does not protect the integrity of wrapped keys: use CKM_AES_KEY_WRAP_KWP or"
                             + " CKM_RSA_PKCS_OAEP");
         }
     }
 
-    static void wrap(ProfileRules policy, HsmObject wrappingKey, HsmObject key) {
+    static void wrap(ProfileRules rules, HsmObject wrappingKey, HsmObject key) {
         AttributeSet outer = wrappingKey.attributes();
         AttributeSet inner = key.attributes();
         boolean trusted = outer.flag(Cka.CKA_TRUSTED);
-        if (policy.has(Rule.TRUSTED_WRAPS) && !trusted) {
+        if (rules.has(Rule.TRUSTED_WRAPS) && !trusted) {
             throw Fault.KEY_NOT_WRAPPABLE.because(
                     "the wrapping key must be trusted by the SO: see `ferrohsm key trust`");
         }
-        if (policy.has(Rule.TRANSPORT_STAYS)
-                && !policy.has(Rule.ONE_PURPOSE)
+        if (rules.has(Rule.TRANSPORT_STAYS)
+                && !rules.has(Rule.ONE_PURPOSE)
                 && (inner.flag(Cka.CKA_WRAP) || inner.flag(Cka.CKA_UNWRAP))
                 && key.objectClass() == Cko.CKO_SECRET_KEY) {
             throw Fault.KEY_NOT_WRAPPABLE.because("a secret key that wraps or unwraps cannot be wrapped");
         }
-        if (policy.has(Rule.WRAPPING_KEY_UNKNOWN)
+        if (rules.has(Rule.WRAPPING_KEY_UNKNOWN)
                 && inner.flag(Cka.CKA_SENSITIVE)
                 && !trusted
                 && !unknown(wrappingKey)) {
@@ -73,11 +73,11 @@ final class WrappingRules {
                     "a sensitive key can only be wrapped with a sensitive key generated in this token, or"
                             + " with a key that the SO trusts");
         }
-        if (policy.has(Rule.WRAPPING_KEY_STRONG) && Strength.of(key) > Strength.toWrap(wrappingKey)) {
+        if (rules.has(Rule.WRAPPING_KEY_STRONG) && Strength.of(key) > Strength.toWrap(wrappingKey)) {
             throw Fault.WRAPPING_KEY_SIZE_RANGE.because("the wrapping key is weaker than the key to be wrapped");
         }
-        PurposeRules.wrap(policy, key);
-        ReturnRules.wrap(policy, wrappingKey, key);
+        PurposeRules.wrap(rules, key);
+        ReturnRules.wrap(rules, wrappingKey, key);
     }
 
     /** Whether nobody outside can have the key that opens what this one wraps; of a public key nothing shows it. */

@@ -149,7 +149,7 @@ final class Consent {
         }
         boolean random = message.generator() == Ckg.CKG_GENERATE || message.generator() == Ckg.CKG_GENERATE_RANDOM;
         return message.generator() == Ckg.CKG_NO_GENERATE
-                || (!random && !session.access().policy().has(Rule.IV_ONCE));
+                || (!random && !session.access().rules().has(Rule.IV_ONCE));
     }
 
     /** Whether the policy lets a deed go; FUNCTION_REJECTED, recorded, if it forbids it. */

@@ -55,30 +55,30 @@ final class DerivationSources {
     }
 
     /** The caller's template with what the sources impose on it. */
-    Template bound(ProfileRules policy, Template asked) {
-        return policy.bound(keys, asked);
+    Template bound(ProfileRules rules, Template asked) {
+        return rules.bound(keys, asked);
     }
 
     /** The same for each key that the call makes: the parameters may have templates of their own. */
-    List<Wish> bound(ProfileRules policy, Mechanism mechanism, List<Wish> wishes) {
+    List<Wish> bound(ProfileRules rules, Mechanism mechanism, List<Wish> wishes) {
         List<Wish> bound = new ArrayList<>();
         for (Wish wish : wishes) {
             boolean first = bound.isEmpty() && mechanism.setDeriver() == null;
             Template template =
-                    first || !policy.has(Rule.SOURCES_BIND) ? wish.template() : policy.bound(keys, wish.template());
+                    first || !rules.has(Rule.SOURCES_BIND) ? wish.template() : rules.bound(keys, wish.template());
             AttributeValue type = template.get(Cka.CKA_KEY_TYPE);
             long keyType = type == null ? wish.keyType() : type.asLong();
             Flow flow = mechanism.flow(new Wish(template, keyType), parameters);
-            bound.add(new Wish(policy.joined(flow, keys, template), keyType));
+            bound.add(new Wish(rules.joined(flow, keys, template), keyType));
         }
         return bound;
     }
 
     /** The draft of a derived key as the rules have it, with the policy tags of its sources. */
-    ObjectDraft decided(ProfileRules policy, Mechanism mechanism, MechanismCall call, Wish wish, ObjectDraft asked) {
+    ObjectDraft decided(ProfileRules rules, Mechanism mechanism, MechanismCall call, Wish wish, ObjectDraft asked) {
         Flow flow = mechanism.flow(wish, parameters);
         ObjectDraft draft = protect(PolicyTags.inherited(asked, keys), flow);
-        return new ObjectDraft(policy.derive(call, flow, keys, wish.template(), draft.attributes()), draft.secrets());
+        return new ObjectDraft(rules.derive(call, flow, keys, wish.template(), draft.attributes()), draft.secrets());
     }
 
     /**

@@ -65,7 +65,7 @@ public final class Gate {
      */
     public Mechanism mechanism(Session session, long type) {
         Mechanism mechanism = mechanisms.require(type);
-        session.access().policy().mechanism(mechanism);
+        session.access().rules().mechanism(mechanism);
         return mechanism;
     }
 
@@ -94,7 +94,7 @@ public final class Gate {
             long usage) {
         check(session, action, key, call.type(), usage);
         try {
-            session.access().policy().use(key, call, usage, clock);
+            session.access().rules().use(key, call, usage, clock);
         } catch (HsmException e) {
             throw refuse(session, action, key, call.type(), e);
         }

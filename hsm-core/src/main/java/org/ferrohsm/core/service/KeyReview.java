@@ -22,11 +22,11 @@ import org.jspecify.annotations.Nullable;
 /** Looks for stored keys that the rules of their token treat otherwise than their attributes say. */
 final class KeyReview {
     private final TokenAccess access;
-    private final ProfileRules policy;
+    private final ProfileRules rules;
 
     KeyReview(Session session) {
         access = session.access();
-        policy = access.policy();
+        rules = access.rules();
     }
 
     /** All that the session can see. */
@@ -50,12 +50,12 @@ final class KeyReview {
     }
 
     private @Nullable Kind ofProtected(HsmObject key) {
-        if (policy.has(Rule.STAYS_PRIVATE) && !key.isPrivate() && hasPrivateCopy(key)) {
+        if (rules.has(Rule.STAYS_PRIVATE) && !key.isPrivate() && hasPrivateCopy(key)) {
             return Kind.NEEDS_NO_LOGIN;
         }
         boolean bound =
                 key.objectClass() == Cko.CKO_SECRET_KEY && key.attributes().flag(Cka.CKA_SENSITIVE);
-        return bound && policy.has(Rule.ONE_PURPOSE) ? ofOld(key.purpose(), key.attributes()) : null;
+        return bound && rules.has(Rule.ONE_PURPOSE) ? ofOld(key.purpose(), key.attributes()) : null;
     }
 
     private static @Nullable Kind ofOld(KeyPurpose purpose, AttributeSet key) {
@@ -86,7 +86,7 @@ final class KeyReview {
     private @Nullable Kind ofPublic(HsmObject key) {
         boolean trusted =
                 key.attributes().flag(Cka.CKA_TRUSTED) && key.attributes().flag(Cka.CKA_WRAP);
-        if (!trusted || !policy.has(Rule.WRAPPING_KEY_UNKNOWN)) {
+        if (!trusted || !rules.has(Rule.WRAPPING_KEY_UNKNOWN)) {
             return null;
         }
         List<HsmObject> halves = stored(

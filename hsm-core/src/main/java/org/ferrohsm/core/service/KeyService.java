@@ -131,26 +131,26 @@ public final class KeyService {
         requireType(mechanism, base, Fault.KEY_TYPE_INCONSISTENT);
         boolean data = mechanism.derivesData();
         DerivationSources sources = DerivationSources.open(session, call, base);
-        Template template = sources.bound(session.access().policy(), asked);
+        Template template = sources.bound(session.access().rules(), asked);
         long keyType = data ? Ckk.CKK_GENERIC_SECRET : number(template, Cka.CKA_KEY_TYPE, Ckk.CKK_GENERIC_SECRET);
         List<Wish> wishes = sources.bound(
-                session.access().policy(), mechanism, deriver.wishes(base, template, keyType, sources.parameters()));
+                session.access().rules(), mechanism, deriver.wishes(base, template, keyType, sources.parameters()));
         List<ObjectDraft> drafts = new ArrayList<>();
         for (Wish wish : wishes) {
             ObjectDraft draft = data
                     ? draft(session, Cko.CKO_DATA, ObjectSchema.NO_TYPE, Origin.DERIVE, DerivedData.template(template))
                     : draft(session, Cko.CKO_SECRET_KEY, wish.keyType(), Origin.DERIVE, wish.template());
             requireWritable(session, draft);
-            drafts.add(sources.decided(session.access().policy(), mechanism, call, wish, draft));
+            drafts.add(sources.decided(session.access().rules(), mechanism, call, wish, draft));
         }
         MechanismCall whole = new MechanismCall(call.type(), sources.parameters());
         Lease lease = gate.admitAtOnce(session, AuditAction.KEY_DERIVE, base, whole, Cka.CKA_DERIVE);
         lease.bind(CallBytes.template(template));
         List<Lease> others = sources.admitOthers(session, gate, whole, template);
-        ProfileRules policy = session.access().policy();
+        ProfileRules rules = session.access().rules();
         DerivedKeys derived = KeyUse.computed(lease, () -> {
             DerivedKeys made = deriver.derive(base, wishes, sources.parameters());
-            made.keys().forEach(policy::derived);
+            made.keys().forEach(rules::derived);
             return made;
         });
         others.forEach(Lease::used);
@@ -194,7 +194,7 @@ public final class KeyService {
         lease.bind(CallBytes.template(template));
         Encapsulation made = KeyUse.computed(
                 lease, () -> encapsulator.encapsulate(publicKey, template, keyType(draft), call.parameters()));
-        session.access().policy().derived(made.key());
+        session.access().rules().derived(made.key());
         HsmObject key = key(draft, made.key(), -1, false, false);
         long handle = keeper.keepAll(session, AuditAction.KEY_ENCAPSULATE, call.type(), lease, key)[0];
         return new Encapsulated(Output.of(made.ciphertext()), handle);
@@ -210,14 +210,14 @@ public final class KeyService {
         requireType(mechanism, privateKey, Fault.UNWRAPPING_KEY_TYPE_INCONSISTENT);
         Template template = ImposedTemplates.with(privateKey, Cka.CKA_DECAPSULATE_TEMPLATE, asked);
         ObjectDraft draft = encapsulatedDraft(session, template, privateKey);
-        session.access().policy().decapsulate(privateKey, draft.attributes());
+        session.access().rules().decapsulate(privateKey, draft.attributes());
         Lease lease = gate.admitAtOnce(session, AuditAction.KEY_DECAPSULATE, privateKey, call, Cka.CKA_DECAPSULATE);
         lease.bind(ciphertext);
         lease.bind(CallBytes.template(template));
         NewKey parts = KeyUse.computed(
                 lease,
                 () -> encapsulator.decapsulate(privateKey, ciphertext, template, keyType(draft), call.parameters()));
-        session.access().policy().derived(parts);
+        session.access().rules().derived(parts);
         HsmObject key = key(draft, parts, -1, false, false);
         return keeper.keepAll(session, AuditAction.KEY_DECAPSULATE, call.type(), lease, key)[0];
     }
@@ -285,7 +285,7 @@ public final class KeyService {
             byte[] wrapped,
             Template asked) {
         HsmObject unwrappingKey = session.access().openSource(unwrappingHandle, Fault.UNWRAPPING_KEY_HANDLE_INVALID);
-        session.access().policy().unwrapBy(call, unwrappingKey);
+        session.access().rules().unwrapBy(call, unwrappingKey);
         requireType(mechanism, unwrappingKey, Fault.UNWRAPPING_KEY_TYPE_INCONSISTENT);
         Template template = ImposedTemplates.with(unwrappingKey, Cka.CKA_UNWRAP_TEMPLATE, asked);
         long objectClass = number(template, Cka.CKA_CLASS, Cko.CKO_SECRET_KEY);
@@ -299,7 +299,7 @@ public final class KeyService {
         ObjectDraft draft = PolicyTags.inherited(
                 draft(session, objectClass, keyType.asLong(), Origin.UNWRAP, template), List.of(unwrappingKey));
         session.access()
-                .policy()
+                .rules()
                 .unwrap(unwrappingKey, draft.attributes(), session.access().seesPrivate());
         requireWritable(session, draft);
         Lease lease = gate.admitAtOnce(session, AuditAction.KEY_UNWRAP, unwrappingKey, call, Cka.CKA_UNWRAP);
@@ -311,12 +311,12 @@ public final class KeyService {
             try (SecretBytes unwrapped = wrapper.unwrap(unwrappingKey, wrapped, call.parameters(), length(template));
                     SecretBytes serialised =
                             secret ? Filling.removed(unwrapped, wrapper.unit(), template) : unwrapped.copy()) {
-                session.access().policy().unwrapped(objectClass, PrivateKeyForm.is(unwrapped));
+                session.access().rules().unwrapped(objectClass, PrivateKeyForm.is(unwrapped));
                 return mechanisms.codec(keyType.asLong()).parse(objectClass, serialised);
             }
         });
         HsmObject key = key(draft, parts, -1, false, false);
-        session.access().policy().size(key.attributes());
+        session.access().rules().size(key.attributes());
         return keeper.keepAll(session, AuditAction.KEY_UNWRAP, call.type(), lease, key)[0];
     }
 
@@ -327,10 +327,10 @@ public final class KeyService {
     private ObjectDraft draft(
             Session session, long objectClass, long keyType, Origin origin, long generatedBy, Template template) {
         ObjectSchema schema = resolver.schema(objectClass, keyType);
-        ProfileRules policy = session.access().policy();
+        ProfileRules rules = session.access().rules();
         ObjectDraft draft =
-                resolver.resolve(schema, origin, template, session.access().role() == Role.SO, policy.defaults());
-        policy.made(origin, generatedBy, draft.attributes());
+                resolver.resolve(schema, origin, template, session.access().role() == Role.SO, rules.defaults());
+        rules.made(origin, generatedBy, draft.attributes());
         return draft;
     }
 

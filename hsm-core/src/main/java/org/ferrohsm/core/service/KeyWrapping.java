@@ -35,7 +35,7 @@ final class KeyWrapping {
     Output wrap(Session session, MechanismCall call, long wrappingHandle, long handle, int room) {
         Mechanism mechanism = gate.mechanism(session, call.type());
         KeyWrapper wrapper = KeyService.able(mechanism, mechanism.wrapper());
-        session.access().policy().wrapBy(call);
+        session.access().rules().wrapBy(call);
         mechanism.checkParameters(call.parameters());
         return wrap(session, mechanism, wrapper, call, wrappingHandle, handle, room);
     }
@@ -54,7 +54,7 @@ final class KeyWrapping {
             Session session, MechanismCall call, long wrappingHandle, long handle, byte[] aad, int room) {
         Mechanism mechanism = gate.mechanism(session, call.type());
         AuthenticatedWrapper wrapper = new AuthenticatedWrapper(mechanism, aad, nonces.toWrap(session));
-        session.access().policy().wrapBy(call);
+        session.access().rules().wrapBy(call);
         Output output = wrap(session, mechanism, wrapper, call, wrappingHandle, handle, room);
         return output.bytes() == null
                 ? new MessageOutcome(output, null, null)
@@ -113,7 +113,7 @@ final class KeyWrapping {
     private void requireWrappable(Session session, MechanismCall call, HsmObject wrappingKey, HsmObject key) {
         try {
             Wrappable.require(wrappingKey, key);
-            session.access().policy().wrap(call, wrappingKey, key);
+            session.access().rules().wrap(call, wrappingKey, key);
         } catch (HsmException refusal) {
             throw gate.refuse(session, AuditAction.KEY_WRAP, key, call.type(), refusal);
         }

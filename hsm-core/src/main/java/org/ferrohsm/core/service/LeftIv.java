@@ -27,7 +27,7 @@ record LeftIv(GcmParameters given, MessageParameters message, boolean appended) 
      * @param place whether an IV that is made can be written over the program's zeros
      */
     static @Nullable LeftIv of(Session session, MechanismCall call, boolean place) {
-        GcmIv goes = session.access().policy().leftIv(call, place);
+        GcmIv goes = session.access().rules().leftIv(call, place);
         if (goes == null || !(call.parameters() instanceof GcmParameters given)) {
             return null;
         }

@@ -33,7 +33,7 @@ public final class Nonces {
      * @throws org.ferrohsm.core.fault.HsmException MECHANISM_PARAM_INVALID if the nonce may not be used with the key
      */
     UsedNonces.@Nullable Pair brought(Session session, HsmObject key, MechanismCall call, long usage) {
-        return session.access().policy().nonce(key, call, usage, used);
+        return session.access().rules().nonce(key, call, usage, used);
     }
 
     /** The nonce of a message to be encrypted: the caller's, or one that the key has not met. */
@@ -41,7 +41,7 @@ public final class Nonces {
         if (parameters.generator() == Ckg.CKG_NO_GENERATE) {
             return parameters.nonce();
         }
-        if (!session.access().policy().has(Rule.IV_ONCE)) {
+        if (!session.access().rules().has(Rule.IV_ONCE)) {
             return session.nonces(key.id(), random).next(parameters);
         }
         byte[] nonce = fresh.next(parameters);

@@ -78,10 +78,10 @@ public final class ObjectService {
 
     private HsmObject build(Session session, Template template) {
         ObjectSchema schema = resolver.schemaOf(template);
-        ProfileRules policy = session.access().policy();
+        ProfileRules rules = session.access().rules();
         ObjectDraft draft = resolver.resolve(
-                schema, Origin.CREATE, template, session.access().role() == Role.SO, policy.defaults());
-        policy.made(Origin.CREATE, -1, draft.attributes());
+                schema, Origin.CREATE, template, session.access().role() == Role.SO, rules.defaults());
+        rules.made(Origin.CREATE, -1, draft.attributes());
         boolean isKey = schema.rule(Cka.CKA_KEY_TYPE) != null && schema.objectClass() != Cko.CKO_DOMAIN_PARAMETERS;
         NewKey parts = isKey
                 ? mechanisms.codec(schema.type()).complete(schema.objectClass(), draft.attributes(), draft.secrets())
@@ -94,7 +94,7 @@ public final class ObjectService {
         HsmObject original = session.access().open(handle, Fault.OBJECT_HANDLE_INVALID);
         AttributeSet attributes =
                 resolver.copy(original.attributes(), template, session.access().role() == Role.SO);
-        session.access().policy().changed(original.attributes(), attributes);
+        session.access().rules().changed(original.attributes(), attributes);
         var id = Identities.next(random);
         HsmObject copy = original.copied(
                 id,
@@ -235,7 +235,7 @@ public final class ObjectService {
         keeper.requireWritable(session, before.onToken(), before.isPrivate());
         AttributeSet attributes =
                 resolver.change(before.attributes(), template, session.access().role() == Role.SO);
-        session.access().policy().changed(before.attributes(), attributes);
+        session.access().rules().changed(before.attributes(), attributes);
         HsmObject next = before.changed(purposeKept(before, attributes, false));
         keeper.requireSameRules(session, AuditAction.OBJECT_CHANGE, before, next);
         keeper.replace(session, before, next);

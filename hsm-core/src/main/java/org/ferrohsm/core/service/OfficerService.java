@@ -59,7 +59,7 @@ public final class OfficerService {
                 before.attributes(),
                 Template.builder().put(Cka.CKA_TRUSTED, trusted).build(),
                 true);
-        session.access().policy().changed(before.attributes(), after);
+        session.access().rules().changed(before.attributes(), after);
         HsmObject next = before.changed(after);
         keeper.requireSameRules(session, AuditAction.OBJECT_CHANGE, before, next);
         keeper.replace(session, before, next);

@@ -169,18 +169,18 @@ public final class SlotService {
 
     /** Mechanism types in ascending order. */
     public long[] mechanisms(long slot) {
-        ProfileRules policy = policy(slot);
+        ProfileRules rules = rules(slot);
         return mechanisms.types().stream()
-                .filter(type -> policy.serves(mechanisms.require(type)))
+                .filter(type -> rules.serves(mechanisms.require(type)))
                 .mapToLong(Long::longValue)
                 .toArray();
     }
 
     public MechanismInfo mechanismInfo(long slot, long type) {
         Mechanism mechanism = mechanisms.require(type);
-        ProfileRules policy = policy(slot);
-        policy.mechanism(mechanism);
-        return new MechanismInfo(policy.minKeySize(mechanism), mechanism.maxKeySize(), mechanism.flags());
+        ProfileRules rules = rules(slot);
+        rules.mechanism(mechanism);
+        return new MechanismInfo(rules.minKeySize(mechanism), mechanism.maxKeySize(), mechanism.flags());
     }
 
     /** {@link #initToken(Application, long, SecretBytes, String, Profile)} with the profile that is configured. */
@@ -233,7 +233,7 @@ public final class SlotService {
         return slots.token(slot).map(TokenDescription::profile).orElse(byDefault);
     }
 
-    private ProfileRules policy(long slot) {
+    private ProfileRules rules(long slot) {
         return ProfileRules.of(profile(slot));
     }
 

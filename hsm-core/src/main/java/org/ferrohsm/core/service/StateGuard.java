@@ -36,7 +36,7 @@ final class StateGuard {
     KeyState state(Session session, HsmObject key) {
         return StateRules.withDates(
                 states.of(session.access().token(), key).state(),
-                session.access().policy(),
+                session.access().rules(),
                 key.attributes(),
                 clock);
     }
@@ -98,7 +98,7 @@ final class StateGuard {
                     ? StateRules.Permission.REFUSED
                     : StateRules.Permission.ALLOWED;
         }
-        return StateRules.datesAllow(session.access().policy(), key.attributes(), usage.getAsLong(), clock)
+        return StateRules.datesAllow(session.access().rules(), key.attributes(), usage.getAsLong(), clock)
                 ? StateRules.permission(state, usage.getAsLong(), mechanism)
                 : StateRules.Permission.REFUSED;
     }

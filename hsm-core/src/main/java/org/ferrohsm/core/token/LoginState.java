@@ -34,7 +34,7 @@ final class LoginState {
     private final Transactions store;
     private final RootKey root;
     private final Slots slots;
-    private final Function<Profile, ProfileRules> policies;
+    private final Function<Profile, ProfileRules> profiles;
     private final Listener listener;
     private final AtomicLong logouts = new AtomicLong();
 
@@ -42,7 +42,7 @@ final class LoginState {
     private final Object renewal = new Object();
 
     private volatile TokenKeys publicKeys;
-    private volatile ProfileRules policy;
+    private volatile ProfileRules rules;
     private volatile @Nullable Login login;
     private volatile Noticed noticed = new Noticed(-1, null);
 
@@ -52,18 +52,18 @@ final class LoginState {
             Transactions store,
             RootKey root,
             Slots slots,
-            Function<Profile, ProfileRules> policies,
+            Function<Profile, ProfileRules> profiles,
             Listener listener) {
         this.actor = actor;
         this.token = token;
         this.store = store;
         this.root = root;
         this.slots = slots;
-        this.policies = policies;
+        this.profiles = profiles;
         this.listener = listener;
         Initialisation present = slots.initialisation(token);
         publicKeys = TokenKeys.beforeLogin(root, token, present);
-        policy = policies.apply(present.profile());
+        rules = profiles.apply(present.profile());
     }
 
     @Nullable
@@ -78,9 +78,9 @@ final class LoginState {
         return now == null ? actor : now.actor;
     }
 
-    ProfileRules policy() {
+    ProfileRules rules() {
         notice();
-        return policy;
+        return rules;
     }
 
     TokenKeys keys() {
@@ -153,7 +153,7 @@ final class LoginState {
         if (!agree(present)) {
             logout();
             listener.reinitialised();
-            policy = policies.apply(present.profile());
+            rules = profiles.apply(present.profile());
             publicKeys = TokenKeys.beforeLogin(root, token, present);
         }
     }

@@ -119,8 +119,8 @@ public final class TokenAccess implements AutoCloseable {
     }
 
     /** The rules of the token's security profile. */
-    public ProfileRules policy() {
-        return state.policy();
+    public ProfileRules rules() {
+        return state.rules();
     }
 
     /** What changes once a login of the holder is taken away. */
@@ -260,7 +260,7 @@ public final class TokenAccess implements AutoCloseable {
         if (onToken == null || onToken.asBoolean()) {
             state.withKnownKeys((keys, isUser) -> search.prefetch(template, keys, isUser));
             search.find(template, keys(), seesPrivate()).forEach(ref -> found.add(handles.of(ref)));
-            provided.matching(template, this::policy).forEach(object -> found.add(handles.of(ref(object))));
+            provided.matching(template, this::rules).forEach(object -> found.add(handles.of(ref(object))));
         }
         if (onToken == null || !onToken.asBoolean()) {
             sessionObjects

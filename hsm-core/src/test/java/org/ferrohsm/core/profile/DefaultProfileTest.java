@@ -19,10 +19,10 @@ class DefaultProfileTest {
 
     @Test
     void by_default_nothing_wraps_but_what_protects_integrity() {
-        ProfileRules policy = ProfileRules.of(Profile.DEFAULT);
+        ProfileRules rules = ProfileRules.of(Profile.DEFAULT);
         Set<String> wrapping = TABLE.types().stream()
                 .map(TABLE::require)
-                .filter(mechanism -> mechanism.wrapper() != null && wraps(policy, mechanism))
+                .filter(mechanism -> mechanism.wrapper() != null && wraps(rules, mechanism))
                 .map(Mechanism::name)
                 .collect(Collectors.toSet());
         assertEquals(
@@ -41,9 +41,9 @@ class DefaultProfileTest {
                 wrapping);
     }
 
-    private static boolean wraps(ProfileRules policy, Mechanism mechanism) {
+    private static boolean wraps(ProfileRules rules, Mechanism mechanism) {
         try {
-            policy.wrapBy(MechanismCall.of(mechanism.type()));
+            rules.wrapBy(MechanismCall.of(mechanism.type()));
             return true;
         } catch (HsmException e) {
             return false;

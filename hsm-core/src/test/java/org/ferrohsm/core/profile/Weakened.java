@@ -8,10 +8,10 @@ public final class Weakened {
 
     /** The rules of a profile but for some. */
     public static ProfileRules without(Profile profile, Rule... rules) {
-        ProfileRules policy = ProfileRules.of(profile);
+        ProfileRules weakened = ProfileRules.of(profile);
         for (Rule rule : rules) {
-            policy = policy.without(rule);
+            weakened = weakened.without(rule);
         }
-        return policy;
+        return weakened;
     }
 }

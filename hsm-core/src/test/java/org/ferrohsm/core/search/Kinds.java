@@ -24,13 +24,13 @@ final class Kinds {
     private Kinds() {}
 
     /** The mechanisms that a token serves of whose kind none has been called. */
-    static List<String> missing(ProfileRules policy, Collection<Long> called) {
+    static List<String> missing(ProfileRules rules, Collection<Long> called) {
         Set<Object> seen = new HashSet<>();
         called.forEach(type -> seen.addAll(of(TABLE.require(type))));
         List<String> missing = new ArrayList<>();
         for (long type : TABLE.types()) {
             Mechanism mechanism = TABLE.require(type);
-            if (policy.serves(mechanism) && !seen.containsAll(of(mechanism))) {
+            if (rules.serves(mechanism) && !seen.containsAll(of(mechanism))) {
                 missing.add(mechanism.name());
             }
         }

@@ -117,7 +117,7 @@ final class Setup {
                 : purpose == KeyPurpose.TRANSPORT ? Cka.CKA_WRAP : Cka.CKA_DERIVE;
         world.session
                 .access()
-                .policy()
+                .rules()
                 .use(world.open(key.handle), MechanismCall.of(Ckm.CKM_AES_CMAC), usage, Clock.systemUTC());
         return world.key(key.handle, purpose, 0);
     }
