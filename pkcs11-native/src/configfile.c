@@ -8,20 +8,14 @@
 #define MARK "\xEF\xBB\xBF"
 #define HARD_BLANK "\xC2\xA0"
 
-/* All that org.ferrohsm.core.config.ConfigKey has besides those that are read here. */
-static const char *const others[] = {
-    "audit.mode", "audit.lease.uses", "audit.lease.seconds", "audit.anchor.spool", "audit.anchor.when-away",
-    "audit.anchor.git.remote", "audit.anchor.s3.region", "audit.anchor.s3.days", "approval.wait", "approval.purpose",
-    "gcm.iv", "slots.free", "pin.tries", "pin.argon2.memory-kib", "pin.argon2.passes", "pin.argon2.lanes", "node", "daemon.allow",
-    "daemon.officers", "daemon.require-login", "daemon.user.connections", "daemon.user.memory-mib", "daemon.user.storage-mib",
-    "daemon.user.records-per-day", "seal.allow",
-    "daemon.connections", "daemon.idle-seconds", "daemon.linger-seconds",
-    "serve.listen", "serve.listen-mtls", "serve.url", "serve.rate", "serve.connections", "serve.concurrency",
-    "serve.timeout", "serve.otlp", "serve.kms.key", "serve.acme", "serve.acme.listen"};
+enum paths { NO_PATH, ONE_PATH, SEVERAL_PATHS };
 
-static const char *const paths[] = {
-    "seal.key.file", "seal.folder", "seal.credentials.folder", "audit.key.folder", "audit.anchor.folder", "audit.anchor.s3.key.file",
-    "node.folder", "serve.folder", "serve.kms.socket", "serve.listen-socket", "serve.acme.ca"};
+static const struct key {
+    const char *name;
+    enum paths paths;
+} keys[] = {
+#include "configkeys.inc"
+};
 
 /* Independent of the host's locale: isspace() could match one byte of a multibyte character. */
 static bool is_blank(char character)
@@ -90,14 +84,14 @@ bool config_value_of(char value[PATH_MAX], const char *written)
     return true;
 }
 
-static bool is_among(const char *const names[], size_t count, const char *name)
+static const struct key *find_key(const char *name)
 {
-    for (size_t i = 0; i < count; i++) {
-        if (strcmp(names[i], name) == 0) {
-            return true;
+    for (size_t i = 0; i < sizeof keys / sizeof keys[0]; i++) {
+        if (strcmp(keys[i].name, name) == 0) {
+            return &keys[i];
         }
     }
-    return false;
+    return NULL;
 }
 
 /* Whether a value is a relative path, or a URL with one. */
@@ -135,28 +129,29 @@ static void take(struct config_file *file, struct config_value *into, const char
     file->odd |= again || !fits;
 }
 
-static void take_line(struct config_file *file, const char *key, const char *written)
+static void take_line(struct config_file *file, const char *name, const char *written)
 {
-    char value[PATH_MAX];
+    const struct key *key = find_key(name);
+    if (key == NULL) {
+        file->odd = true;
+        return;
+    }
     const struct {
-        const char *key;
+        const char *name;
         struct config_value *value;
-        bool is_path;
-    } known[] = {{"mode", &file->mode, false}, {"daemon.socket", &file->socket, true}, {"store", &file->store, true},
-        {"token.profile", &file->profile, false}};
-    for (size_t i = 0; i < sizeof known / sizeof known[0]; i++) {
-        if (strcmp(key, known[i].key) == 0) {
-            take(file, known[i].value, written);
-            file->relative |= known[i].is_path && is_relative(known[i].value->value);
+    } needed[] = {{"mode", &file->mode}, {"daemon.socket", &file->socket}, {"store", &file->store},
+        {"token.profile", &file->profile}};
+    for (size_t i = 0; i < sizeof needed / sizeof needed[0]; i++) {
+        if (strcmp(name, needed[i].name) == 0) {
+            take(file, needed[i].value, written);
+            file->relative |= key->paths == ONE_PATH && is_relative(needed[i].value->value);
             return;
         }
     }
-    if (strcmp(key, "audit.anchors") == 0) {
-        file->relative |= !config_value_of(value, written) || has_relative(value);
-    } else if (is_among(paths, sizeof paths / sizeof paths[0], key)) {
-        file->relative |= !config_value_of(value, written) || is_relative(value);
-    } else if (!is_among(others, sizeof others / sizeof others[0], key)) {
-        file->odd = true;
+    if (key->paths != NO_PATH) {
+        char value[PATH_MAX];
+        file->relative |= !config_value_of(value, written)
+            || (key->paths == ONE_PATH ? is_relative(value) : has_relative(value));
     }
 }
 

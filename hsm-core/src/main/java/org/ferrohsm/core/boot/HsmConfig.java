@@ -7,6 +7,7 @@ import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongSupplier;
@@ -141,39 +142,22 @@ public final class HsmConfig {
     }
 
     public Profile tokenProfile() {
-        try {
-            return Profile.named(value(ConfigKey.TOKEN_PROFILE));
-        } catch (HsmException e) {
-            throw wrong(ConfigKey.TOKEN_PROFILE, "must be default, strict or compat");
-        }
+        return Profile.named(values.choice(ConfigKey.TOKEN_PROFILE));
     }
 
     /** Whether programs see the free slot beside tokens. */
     public boolean showsFreeSlot() {
-        return flag(ConfigKey.SLOTS_FREE);
-    }
-
-    private boolean flag(ConfigKey key) {
-        return switch (value(key)) {
-            case "true" -> true;
-            case "false" -> false;
-            default -> throw wrong(key, "must be true or false");
-        };
+        return values.flag(ConfigKey.SLOTS_FREE);
     }
 
     /** What becomes of an IV that a program leaves to the token. */
     public GcmIv gcmIv() {
-        return switch (value(ConfigKey.GCM_IV)) {
-            case "" -> GcmIv.UNKNOWN;
-            case "given" -> GcmIv.GIVEN;
-            case "written" -> GcmIv.WRITTEN;
-            case "appended" -> GcmIv.APPENDED;
-            default -> throw wrong(ConfigKey.GCM_IV, "must be written, appended or given");
-        };
+        String choice = values.choice(ConfigKey.GCM_IV);
+        return choice.isEmpty() ? GcmIv.UNKNOWN : GcmIv.valueOf(choice.toUpperCase(Locale.ROOT));
     }
 
     public int pinTries() {
-        return number(ConfigKey.PIN_TRIES, 1, 100);
+        return values.number(ConfigKey.PIN_TRIES);
     }
 
     /** The same with a cost that may be below the floor. Only tests can choose one: no setting leads here. */
@@ -186,21 +170,17 @@ public final class HsmConfig {
             return fixedPinCost;
         }
         return new PinCost(
-                        number(ConfigKey.PIN_MEMORY, 1, Integer.MAX_VALUE),
-                        number(ConfigKey.PIN_PASSES, 1, Integer.MAX_VALUE),
-                        number(ConfigKey.PIN_LANES, 1, Integer.MAX_VALUE))
+                        values.number(ConfigKey.PIN_MEMORY),
+                        values.number(ConfigKey.PIN_PASSES),
+                        values.number(ConfigKey.PIN_LANES))
                 .chosen();
     }
 
     public LeaseTerms leaseTerms() {
-        return switch (value(ConfigKey.AUDIT_MODE)) {
-            case "per-use" -> LeaseTerms.PER_USE;
-            case "lease" ->
-                new LeaseTerms(
-                        number(ConfigKey.AUDIT_LEASE_USES, 2, Integer.MAX_VALUE),
-                        number(ConfigKey.AUDIT_LEASE_SECONDS, 1, Integer.MAX_VALUE));
-            default -> throw wrong(ConfigKey.AUDIT_MODE, "must be lease or per-use");
-        };
+        return values.choice(ConfigKey.AUDIT_MODE).equals("per-use")
+                ? LeaseTerms.PER_USE
+                : new LeaseTerms(
+                        values.number(ConfigKey.AUDIT_LEASE_USES), values.number(ConfigKey.AUDIT_LEASE_SECONDS));
     }
 
     /** The anchors' places. */
@@ -209,15 +189,12 @@ public final class HsmConfig {
     }
 
     public int anchorSpool() {
-        return number(ConfigKey.AUDIT_ANCHOR_SPOOL, 1, 1_000_000);
+        return values.number(ConfigKey.AUDIT_ANCHOR_SPOOL);
     }
 
     public Anchoring.WhenAway anchorWhenAway() {
-        return switch (value(ConfigKey.AUDIT_ANCHOR_WHEN_AWAY)) {
-            case "continue" -> Anchoring.WhenAway.CONTINUE;
-            case "stop" -> Anchoring.WhenAway.STOP;
-            default -> throw wrong(ConfigKey.AUDIT_ANCHOR_WHEN_AWAY, "must be continue or stop");
-        };
+        return Anchoring.WhenAway.valueOf(
+                values.choice(ConfigKey.AUDIT_ANCHOR_WHEN_AWAY).toUpperCase(Locale.ROOT));
     }
 
     /** Where the evidence of anchors is kept, and of logs that have ended. */
@@ -231,7 +208,7 @@ public final class HsmConfig {
                 value(ConfigKey.AUDIT_ANCHOR_GIT_REMOTE),
                 path(ConfigKey.AUDIT_ANCHOR_S3_KEY_FILE),
                 value(ConfigKey.AUDIT_ANCHOR_S3_REGION),
-                number(ConfigKey.AUDIT_ANCHOR_S3_DAYS, 1, 36_500),
+                values.number(ConfigKey.AUDIT_ANCHOR_S3_DAYS),
                 engines,
                 clock);
     }
@@ -242,20 +219,20 @@ public final class HsmConfig {
                 path(ConfigKey.DAEMON_SOCKET),
                 value(ConfigKey.DAEMON_ALLOW),
                 value(ConfigKey.DAEMON_OFFICERS),
-                number(ConfigKey.DAEMON_CONNECTIONS, 1, 65536),
-                number(ConfigKey.DAEMON_IDLE, 0, Integer.MAX_VALUE),
-                number(ConfigKey.DAEMON_LINGER, 0, 86_400),
-                flag(ConfigKey.DAEMON_REQUIRE_LOGIN),
+                values.number(ConfigKey.DAEMON_CONNECTIONS),
+                values.number(ConfigKey.DAEMON_IDLE),
+                values.number(ConfigKey.DAEMON_LINGER),
+                values.flag(ConfigKey.DAEMON_REQUIRE_LOGIN),
                 new DaemonSettings.UserLimits(
-                        number(ConfigKey.DAEMON_USER_CONNECTIONS, 1, 65536),
-                        number(ConfigKey.DAEMON_USER_MEMORY, 0, Integer.MAX_VALUE),
-                        number(ConfigKey.DAEMON_USER_STORAGE, 0, Integer.MAX_VALUE),
-                        number(ConfigKey.DAEMON_USER_RECORDS, 1, Integer.MAX_VALUE)));
+                        values.number(ConfigKey.DAEMON_USER_CONNECTIONS),
+                        values.number(ConfigKey.DAEMON_USER_MEMORY),
+                        values.number(ConfigKey.DAEMON_USER_STORAGE),
+                        values.number(ConfigKey.DAEMON_USER_RECORDS)));
     }
 
     /** For how long a C program's call waits for its approval. */
     public Duration approvalWait() {
-        return Duration.ofSeconds(number(ConfigKey.APPROVAL_WAIT, 0, 86_400));
+        return Duration.ofSeconds(values.number(ConfigKey.APPROVAL_WAIT));
     }
 
     /** What this process says it is doing, cut to what approvers can read. */
@@ -278,36 +255,18 @@ public final class HsmConfig {
     }
 
     private void check() {
+        values.checkTokenSettings();
+        // A row cannot check these: they need a home folder, the seal types, or another setting.
         store();
         sealKeyFile();
-        allowedSeals();
         auditKeyFolder();
-        tokenProfile();
-        gcmIv();
-        showsFreeSlot();
-        pinTries();
-        pinCost();
+        path(ConfigKey.DAEMON_SOCKET);
+        allowedSeals();
         leaseTerms();
-        anchorSpool();
-        anchorWhenAway();
-        approvalWait();
-        daemon();
     }
 
     private Path path(ConfigKey key) {
         return values.path(key);
-    }
-
-    private int number(ConfigKey key, int min, int max) {
-        try {
-            int number = Integer.parseInt(value(key));
-            if (number >= min && number <= max) {
-                return number;
-            }
-        } catch (NumberFormatException e) {
-            throw wrong(key, "is not a number");
-        }
-        throw wrong(key, "is not between " + min + " and " + max);
     }
 
     private HsmException wrong(ConfigKey key, String what) {

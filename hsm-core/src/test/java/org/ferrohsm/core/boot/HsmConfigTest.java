@@ -83,6 +83,18 @@ class HsmConfigTest {
     }
 
     @Test
+    void the_terms_of_a_lease_are_checked_only_if_there_are_leases() {
+        assertEquals(
+                LeaseTerms.PER_USE,
+                HsmConfig.load(environment, Map.of("audit.mode", "per-use", "audit.lease.uses", "1"))
+                        .leaseTerms());
+        assertFault(
+                Fault.ARGUMENTS_BAD,
+                () -> HsmConfig.load(environment, Map.of("audit.lease.uses", "1")),
+                "audit.lease.uses = 1 is not between 2 and");
+    }
+
+    @Test
     void values_that_cannot_be_meant_are_refused_by_name() {
         for (Map.Entry<String, String> wrong : Map.of(
                         "pin.tries", "0",

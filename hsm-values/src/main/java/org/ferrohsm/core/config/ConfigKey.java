@@ -2,33 +2,49 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.config;
 
-/** Every key of the configuration file, its default and what it means. */
+import static org.ferrohsm.core.config.ValueRule.ANY;
+import static org.ferrohsm.core.config.ValueRule.choice;
+import static org.ferrohsm.core.config.ValueRule.flag;
+import static org.ferrohsm.core.config.ValueRule.number;
+import static org.ferrohsm.core.config.ValueRule.path;
+import static org.ferrohsm.core.config.ValueRule.text;
+
+import java.util.List;
+import org.ferrohsm.core.config.ValueRule.Kind;
+
+/**
+ * Every setting: its key, its default and the values it accepts, and what it means. ConfigKeyFilesTest generates the C
+ * library's list of keys and the table on the configuration page from these rows.
+ */
 public enum ConfigKey {
     STORE(
             "store",
-            "sqlite:${data}/store.db",
+            ValueRule.of(Kind.STORE, "sqlite:${data}/store.db"),
             "Where tokens are stored: sqlite:PATH, postgres://HOST/DATABASE or memory:."),
     SEAL_KEY_FILE(
             "seal.key.file",
-            "${config}/seal.key",
+            path("${config}/seal.key"),
             "The key that encrypts the store, created on first use with mode 0600. Without it the store"
                     + " is lost: back it up, separately from the store."),
-    SEAL_FOLDER("seal.folder", "${config}/seals", "Has a file NAME.conf for each seal in a KMS, a TPM or another HSM."),
+    SEAL_FOLDER(
+            "seal.folder",
+            path("${config}/seals"),
+            "Has a file NAME.conf for each seal in a KMS, a TPM or another HSM."),
     SEAL_ALLOW(
             "seal.allow",
-            "",
+            text(""),
             "The only types of seal that the store may have, separated by spaces; shares:3 requires a threshold of at least 3. If not set, all are allowed."),
     SEAL_CREDENTIALS_FOLDER(
             "seal.credentials.folder",
-            "",
+            path(""),
             "Where seals of the type credential find their secret. systemd sets this through CREDENTIALS_DIRECTORY."),
     TOKEN_PROFILE(
             "token.profile",
-            "default",
-            "The security profile of tokens made by C_InitToken, or without --profile: default, strict or compat."),
+            choice("default", List.of("default", "strict", "compat")),
+            "The security profile of tokens made by C_InitToken, or without --profile."),
     GCM_IV(
             "gcm.iv",
-            "",
+            choice("", List.of("written", "appended", "given")),
             "What C_EncryptInit and C_WrapKey with CKM_AES_GCM do when the IV is 12 zeros. written: the"
                     + " token generates an IV and writes it over the zeros, as AWS CloudHSM does. appended: the"
                     + " token generates an IV and appends it to the ciphertext, as Luna HSMs do, also if the"
@@ -36,157 +52,179 @@ public enum ConfigKey {
                     + " (profile compat: given)."),
     SLOTS_FREE(
             "slots.free",
-            "true",
+            flag(true),
             "Whether PKCS#11 programs see the free slot, in which a new token can be created. Set false"
                     + " for programs that can handle only one slot. A store without tokens always shows it."),
-    PIN_TRIES("pin.tries", "10", "How many wrong PINs in a row lock a PIN, 1 to 100."),
+    PIN_TRIES("pin.tries", number(10, 1, 100), "How many wrong PINs in a row lock a PIN."),
     PIN_MEMORY(
-            "pin.argon2.memory-kib", "65536", "Memory that each guess at a PIN costs (Argon2id m), 19456 to 1048576."),
-    PIN_PASSES("pin.argon2.passes", "3", "Passes over that memory (Argon2id t), 2 to 10."),
-    PIN_LANES("pin.argon2.lanes", "4", "Lanes (Argon2id p), 1 to 16."),
+            "pin.argon2.memory-kib",
+            number(65_536, 19_456, 1_048_576),
+            "Memory that each guess at a PIN costs (Argon2id m)."),
+    PIN_PASSES("pin.argon2.passes", number(3, 2, 10), "Passes over that memory (Argon2id t)."),
+    PIN_LANES("pin.argon2.lanes", number(4, 1, 16), "Lanes (Argon2id p)."),
     AUDIT_MODE(
             "audit.mode",
-            "lease",
+            choice("lease", List.of("lease", "per-use")),
             "How uses of keys are recorded. lease: one record before a series of uses, and one with"
                     + " their number after it. per-use: one record for each use."),
-    AUDIT_LEASE_USES("audit.lease.uses", "100000", "The most uses that one lease covers."),
-    AUDIT_LEASE_SECONDS("audit.lease.seconds", "60", "How long one lease lasts at most, in seconds."),
+    AUDIT_LEASE_USES(
+            "audit.lease.uses", number(100_000, 2, ANY).checkedOnUse(), "The most uses that one lease covers."),
+    AUDIT_LEASE_SECONDS(
+            "audit.lease.seconds", number(60, 1, ANY).checkedOnUse(), "How long one lease lasts at most, in seconds."),
     AUDIT_KEY_FOLDER(
             "audit.key.folder",
-            "${config}",
+            path("${config}"),
             "Where the audit log's verification key is written when a log begins. Move the key to the auditor."),
     AUDIT_ANCHORS(
             "audit.anchors",
-            "",
+            ValueRule.of(Kind.ANCHORS, ""),
             "Where copies of the audit log's checkpoints are kept outside the store, separated by"
                     + " spaces: file:PATH, git:PATH, tsa:URL, witness:URL#VKEY, s3:URL."),
     AUDIT_ANCHOR_SPOOL(
             "audit.anchor.spool",
-            "1024",
-            "How many checkpoints can wait for an anchor that cannot be reached, 1 to 1000000."),
+            number(1024, 1, 1_000_000),
+            "How many checkpoints can wait for an anchor that cannot be reached."),
     AUDIT_ANCHOR_WHEN_AWAY(
             "audit.anchor.when-away",
-            "continue",
+            choice("continue", List.of("continue", "stop")),
             "What happens when that many are waiting. continue: the oldest is dropped. stop: no key can"
                     + " be used and nothing can be changed."),
     AUDIT_ANCHOR_FOLDER(
             "audit.anchor.folder",
-            "${data}/anchors",
+            path("${data}/anchors"),
             "Where time stamps and cosigned checkpoints are kept, and the old log after a backup is restored."),
     AUDIT_ANCHOR_GIT_REMOTE(
-            "audit.anchor.git.remote", "", "Where to push the git repository after each commit, if anywhere."),
+            "audit.anchor.git.remote", text(""), "Where to push the git repository after each commit, if anywhere."),
     AUDIT_ANCHOR_S3_KEY_FILE(
             "audit.anchor.s3.key.file",
-            "${config}/s3.key",
+            path("${config}/s3.key"),
             "A file with the lines access-key-id = ID and secret-access-key = KEY."),
-    AUDIT_ANCHOR_S3_REGION("audit.anchor.s3.region", "us-east-1", "The region that requests to S3 are signed for."),
+    AUDIT_ANCHOR_S3_REGION(
+            "audit.anchor.s3.region", text("us-east-1"), "The region that requests to S3 are signed for."),
     AUDIT_ANCHOR_S3_DAYS(
-            "audit.anchor.s3.days", "365", "How many days objects in S3 are locked (mode COMPLIANCE), 1 to 36500."),
+            "audit.anchor.s3.days",
+            number(365, 1, 36_500).checkedOnUse(),
+            "How many days objects in S3 are locked (mode COMPLIANCE)."),
     APPROVAL_WAIT(
             "approval.wait",
-            "0",
-            "How many seconds a C program's call waits for approval before it is refused, 0 to 86400. It"
+            number(0, 0, 86_400),
+            "How many seconds a C program's call waits for approval before it is refused. It"
                     + " stops waiting when the request is decided or the session is closed."),
     APPROVAL_PURPOSE(
             "approval.purpose",
-            "",
+            ValueRule.of(Kind.PROSE, ""),
             "What a program that needs approval is doing. Approvers see it as the program's own claim."
                     + " FERROHSM_PURPOSE sets it for one run."),
-    NODE("node", "${host}", "The name of this machine in audit records."),
+    NODE("node", text("${host}"), "The name of this machine in audit records."),
     NODE_FOLDER(
             "node.folder",
-            "${data}",
+            path("${data}"),
             "Where a node of a PostgreSQL store keeps its own files: used IVs, and backups that are being written."),
     MODE(
             "mode",
-            "auto",
+            choice("auto", List.of("auto", "embedded", "daemon")),
             "Where programs that use the PKCS#11 library find the tokens. embedded: in their own"
                     + " process. daemon: in the machine's daemon. auto: in the machine's daemon if it serves the"
                     + " user, otherwise in a private daemon that the first program starts."),
     DAEMON_SOCKET(
             "daemon.socket",
-            "${runtime}/daemon.sock",
+            path("${runtime}/daemon.sock"),
             "The socket of the machine's daemon, in a folder that nobody else can write to."),
     DAEMON_ALLOW(
             "daemon.allow",
-            "",
+            text(""),
             "Who can connect, besides root and the daemon's own user: users, and groups with an @ before"
                     + " them, by name or number, separated by spaces."),
     DAEMON_OFFICERS(
             "daemon.officers",
-            "",
+            text(""),
             "Who can create tokens and log in as SO through the daemon, besides root and the daemon's own user. Written like daemon.allow."),
-    DAEMON_CONNECTIONS("daemon.connections", "4096", "How many connections the daemon accepts at once, 1 to 65536."),
+    DAEMON_CONNECTIONS(
+            "daemon.connections", number(4096, 1, 65_536), "How many connections the daemon accepts at once."),
     DAEMON_REQUIRE_LOGIN(
             "daemon.require-login",
-            "true",
+            flag(true),
             "Whether the machine's daemon requires a login to create, change or destroy public stored objects. With false, every client can replace public keys and certificates."),
     DAEMON_USER_CONNECTIONS(
-            "daemon.user.connections", "1024", "How many connections one user can have at once, 1 to 65536."),
+            "daemon.user.connections", number(1024, 1, 65_536), "How many connections one user can have at once."),
     DAEMON_USER_MEMORY(
             "daemon.user.memory-mib",
-            "0",
+            number(0, 0, ANY),
             "How much of the daemon's memory one user can occupy, in MiB. 0 means a quarter of the Java heap."),
-    DAEMON_USER_STORAGE("daemon.user.storage-mib", "512", "How much one user can store in each token, in MiB."),
+    DAEMON_USER_STORAGE(
+            "daemon.user.storage-mib", number(512, 0, ANY), "How much one user can store in each token, in MiB."),
     DAEMON_USER_RECORDS(
-            "daemon.user.records-per-day", "5000000", "How many audit records one user can cause in a day."),
+            "daemon.user.records-per-day",
+            number(5_000_000, 1, ANY),
+            "How many audit records one user can cause in a day."),
     DAEMON_IDLE(
             "daemon.idle-seconds",
-            "0",
+            number(0, 0, ANY),
             "After how many seconds without a call the daemon closes a connection, 0 for never. When a"
                     + " program's last connection closes, its sessions are closed too."),
     DAEMON_LINGER(
             "daemon.linger-seconds",
-            "120",
-            "How many seconds a private daemon keeps running after its last session has closed, 0 to 86400."),
+            number(120, 0, 86_400),
+            "How many seconds a private daemon keeps running after its last session has closed."),
     SERVE_LISTEN(
             "serve.listen",
-            "https://127.0.0.1:8443",
+            text("https://127.0.0.1:8443"),
             "Where the HTTP service accepts API tokens and serves its pages. http:// works on loopback addresses only."),
-    SERVE_LISTEN_MTLS("serve.listen-mtls", "", "A second https:// address, for programs with client certificates."),
+    SERVE_LISTEN_MTLS(
+            "serve.listen-mtls", text(""), "A second https:// address, for programs with client certificates."),
     SERVE_LISTEN_SOCKET(
             "serve.listen-socket",
-            "",
+            path(""),
             "A Unix socket on which the service also answers, in plain HTTP. Callers need a credential as usual."),
     SERVE_URL(
             "serve.url",
-            "",
+            text(""),
             "The address at which people reach the service, for links and for its own certificate. If not set, it follows from serve.listen."),
     SERVE_FOLDER(
             "serve.folder",
-            "${config}/service",
+            path("${config}/service"),
             "The service's files: tls.crt, tls.key, and the credentials for certificates and JWTs in clients/."),
     SERVE_ACME(
             "serve.acme",
-            "",
+            text(""),
             "The directory URL of an ACME server, from which the service gets and renews its certificate. Setting it accepts that server's terms."),
     SERVE_ACME_LISTEN(
             "serve.acme.listen",
-            "http://0.0.0.0:80",
+            text("http://0.0.0.0:80"),
             "Where the service answers the ACME server's challenge, while it is ordering a certificate."),
-    SERVE_ACME_CA("serve.acme.ca", "", "A PEM file with the CA of a private ACME server's own TLS certificate."),
+    SERVE_ACME_CA("serve.acme.ca", path(""), "A PEM file with the CA of a private ACME server's own TLS certificate."),
     SERVE_RATE(
             "serve.rate",
-            "200",
+            number(200, 1, 999_999),
             "How many calls a second one client can make to a service, with bursts of twice as many."),
-    SERVE_CONNECTIONS("serve.connections", "512", "How many connections the service accepts at once."),
-    SERVE_CONCURRENCY("serve.concurrency", "64", "How many requests of one client a service works on at once."),
-    SERVE_TIMEOUT("serve.timeout", "30", "How many seconds the service waits for the daemon before it answers 503."),
+    SERVE_CONNECTIONS(
+            "serve.connections", number(512, 1, 999_999), "How many connections the service accepts at once."),
+    SERVE_CONCURRENCY(
+            "serve.concurrency", number(64, 1, 999_999), "How many requests of one client a service works on at once."),
+    SERVE_TIMEOUT(
+            "serve.timeout",
+            number(30, 1, 999_999),
+            "How many seconds the service waits for the daemon before it answers 503."),
     SERVE_OTLP(
-            "serve.otlp", "", "An OpenTelemetry collector that takes traces over HTTP, such as http://localhost:4318."),
+            "serve.otlp",
+            text(""),
+            "An OpenTelemetry collector that takes traces over HTTP, such as http://localhost:4318."),
     SERVE_KMS_SOCKET(
             "serve.kms.socket",
-            "",
+            path(""),
             "A Unix socket on which the service is a KMS v2 plugin for Kubernetes, with the API token in kms.token in serve.folder."),
-    SERVE_KMS_KEY("serve.kms.key", "kubernetes", "The label of the key that the plugin uses.");
+    SERVE_KMS_KEY("serve.kms.key", text("kubernetes"), "The label of the key that the plugin uses.");
 
     private final String key;
-    private final String byDefault;
+
+    @SuppressWarnings("ImmutableEnumChecker") // Its list of choices is immutable.
+    private final ValueRule rule;
+
     private final String meaning;
 
-    ConfigKey(String key, String byDefault, String meaning) {
+    ConfigKey(String key, ValueRule rule, String meaning) {
         this.key = key;
-        this.byDefault = byDefault;
+        this.rule = rule;
         this.meaning = meaning;
     }
 
@@ -197,11 +235,19 @@ public enum ConfigKey {
 
     /** The value where the file is silent; {@code ${config}} and {@code ${data}} are the user's folders. */
     public String byDefault() {
-        return byDefault;
+        return rule.byDefault();
     }
 
     /** One sentence for people. */
     public String meaning() {
         return meaning;
+    }
+
+    ValueRule rule() {
+        return rule;
+    }
+
+    boolean isForService() {
+        return key.startsWith("serve.");
     }
 }

@@ -18,12 +18,13 @@ import org.jspecify.annotations.Nullable;
  * The configuration: {@code key = value} lines, of which none is needed. It is the file that FERROHSM_CONF names, else the
  * user's, else the machine's; FERROHSM_STORE, FERROHSM_MODE and FERROHSM_SOCKET stand above its {@code store}, {@code mode}
  * and {@code daemon.socket}. Unknown keys are refused.
+ *
+ * <p>All programs share the file, so each checks only the settings of the parts that it runs.
  */
 public final class ConfigValues {
     private static final Path MACHINE_FILE = Path.of("/etc/ferrohsm/ferrohsm.conf");
     private static final Path MACHINE_SOCKET = Path.of("/run/ferrohsm/daemon.sock");
     private static final int LONGEST_PURPOSE = 200;
-    private static final List<String> MODES = List.of("auto", "embedded", "daemon");
     private static final Map<String, ConfigKey> VARIABLES = Map.of(
             "CREDENTIALS_DIRECTORY",
             ConfigKey.SEAL_CREDENTIALS_FOLDER,
@@ -67,8 +68,18 @@ public final class ConfigValues {
             values.put(key, places.given(name, key, value));
         });
         ConfigValues config = new ConfigValues(folders, file, values);
-        config.check();
+        config.choice(ConfigKey.MODE);
         return config;
+    }
+
+    /** Checks the numbers and choices of the token model and the daemon. */
+    public void checkTokenSettings() {
+        values.keySet().stream().filter(key -> !key.isForService()).forEach(this::check);
+    }
+
+    /** Checks the numbers and choices of the HTTP service. */
+    public void checkServiceSettings() {
+        values.keySet().stream().filter(ConfigKey::isForService).forEach(this::check);
     }
 
     /** The file that was read, or null if there was none. */
@@ -109,14 +120,46 @@ public final class ConfigValues {
         }
     }
 
+    /** The value of a number, which is in its range. */
+    public int number(ConfigKey key) {
+        ValueRule rule = key.rule();
+        long number;
+        try {
+            number = Long.parseLong(value(key));
+        } catch (NumberFormatException e) {
+            throw wrong(key, "is not a number");
+        }
+        if (number < rule.least() || number > rule.most()) {
+            throw wrong(key, "is not between " + rule.least() + " and " + rule.most());
+        }
+        return (int) number;
+    }
+
+    /** The value of a choice: one of its words, or its default. */
+    public String choice(ConfigKey key) {
+        String value = value(key);
+        if (!value.equals(key.byDefault()) && !key.rule().choices().contains(value)) {
+            throw wrong(key, "must be " + key.rule().listChoices());
+        }
+        return value;
+    }
+
+    /** The value of a setting that is true or false. */
+    public boolean flag(ConfigKey key) {
+        return choice(key).equals("true");
+    }
+
     /** The failure for a value that cannot be used. */
     public HsmException wrong(ConfigKey key, String what) {
         return Fault.ARGUMENTS_BAD.because("the setting " + key.key() + " = " + value(key) + " " + what);
     }
 
-    private void check() {
-        if (!MODES.contains(value(ConfigKey.MODE))) {
-            throw wrong(ConfigKey.MODE, "must be auto, embedded or daemon");
+    private void check(ConfigKey key) {
+        ValueRule rule = key.rule();
+        if (rule.isCheckedOnLoading() && rule.kind() == ValueRule.Kind.NUMBER) {
+            number(key);
+        } else if (rule.isCheckedOnLoading() && rule.kind() == ValueRule.Kind.CHOICE) {
+            choice(key);
         }
     }
 

@@ -6,11 +6,10 @@ import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.EnumSet;
-import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.ferrohsm.core.config.ValueRule.Kind;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.text.Setting;
@@ -21,19 +20,6 @@ import org.ferrohsm.core.text.UrlPasswords;
  * working folder: a configuration file begins none, and goes on with what is there already.
  */
 final class Places {
-    private static final Set<ConfigKey> PATHS = EnumSet.of(
-            ConfigKey.SEAL_KEY_FILE,
-            ConfigKey.SEAL_FOLDER,
-            ConfigKey.SEAL_CREDENTIALS_FOLDER,
-            ConfigKey.AUDIT_KEY_FOLDER,
-            ConfigKey.AUDIT_ANCHOR_FOLDER,
-            ConfigKey.AUDIT_ANCHOR_S3_KEY_FILE,
-            ConfigKey.NODE_FOLDER,
-            ConfigKey.DAEMON_SOCKET,
-            ConfigKey.SERVE_FOLDER,
-            ConfigKey.SERVE_LISTEN_SOCKET,
-            ConfigKey.SERVE_ACME_CA,
-            ConfigKey.SERVE_KMS_SOCKET);
     private static final String SQLITE = "sqlite:";
     private static final Pattern ANCHOR_IN_FILE = Pattern.compile("((?:file|git):)(.+)");
     private static final Pattern VARIABLE = Pattern.compile("\\$(\\{[^}]*}|[A-Za-z_]\\w*)");
@@ -47,13 +33,13 @@ final class Places {
 
     /** The value of {@code key} in a line of a configuration file, which messages call {@code where}. */
     String inFile(String where, ConfigKey key, Setting line) {
-        // Its text is for people, who write "ticket #42" there.
-        boolean isText = key == ConfigKey.APPROVAL_PURPOSE;
+        // People write "ticket #42" there.
+        boolean isProse = key.rule().kind() == Kind.PROSE;
         return meant(
                 new Wording(where, true),
                 key,
                 line.written(),
-                isText && !Setting.isQuoted(line.written()) ? line.written() : line.value());
+                isProse && !Setting.isQuoted(line.written()) ? line.written() : line.value());
     }
 
     /** The value of {@code key} in a variable or an option, whose relative paths begin in the working folder. */
@@ -69,21 +55,22 @@ final class Places {
     }
 
     private String meant(Wording wording, ConfigKey key, String written, String value) {
-        if (key == ConfigKey.STORE && value.startsWith(SQLITE)) {
+        Kind kind = key.rule().kind();
+        if (kind == Kind.STORE && value.startsWith(SQLITE)) {
             String path = value.substring(SQLITE.length());
             String before = written.startsWith(SQLITE) ? written.substring(SQLITE.length()) : path;
             return SQLITE + path(wording, before, wording.isInFile() ? Setting.value(path) : path);
         }
-        if (key == ConfigKey.STORE && UrlPasswords.occurIn(written)) {
+        if (kind == Kind.STORE && UrlPasswords.occurIn(written)) {
             throw wording.refuse(
                     "has a password in the store's URL, where messages and logs would show it: put it in a file, and add the option password-file=PATH");
         }
-        if (key == ConfigKey.AUDIT_ANCHORS) {
+        if (kind == Kind.ANCHORS) {
             return Arrays.stream(value.split("\\s+", -1))
                     .map(anchor -> anchor(wording, anchor))
                     .collect(Collectors.joining(" "));
         }
-        return PATHS.contains(key) ? path(wording, written, value) : value;
+        return kind == Kind.PATH ? path(wording, written, value) : value;
     }
 
     private String anchor(Wording wording, String anchor) {

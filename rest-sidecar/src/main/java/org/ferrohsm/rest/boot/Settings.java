@@ -29,6 +29,7 @@ record Settings(
         String kmsKey,
         Optional<AcmeServer> acme) {
     static Settings of(ConfigValues config) {
+        config.checkServiceSettings();
         Optional<URI> mtls = listener(config, ConfigKey.SERVE_LISTEN_MTLS);
         if (mtls.isPresent() && !isSecure(mtls.get())) {
             throw config.wrong(ConfigKey.SERVE_LISTEN_MTLS, "must begin with https://");
@@ -39,10 +40,10 @@ record Settings(
                 path(config, ConfigKey.SERVE_LISTEN_SOCKET),
                 address(config, ConfigKey.SERVE_URL),
                 config.path(ConfigKey.SERVE_FOLDER),
-                number(config, ConfigKey.SERVE_RATE),
-                number(config, ConfigKey.SERVE_CONNECTIONS),
-                number(config, ConfigKey.SERVE_CONCURRENCY),
-                Duration.ofSeconds(number(config, ConfigKey.SERVE_TIMEOUT)),
+                config.number(ConfigKey.SERVE_RATE),
+                config.number(ConfigKey.SERVE_CONNECTIONS),
+                config.number(ConfigKey.SERVE_CONCURRENCY),
+                Duration.ofSeconds(config.number(ConfigKey.SERVE_TIMEOUT)),
                 address(config, ConfigKey.SERVE_OTLP),
                 path(config, ConfigKey.SERVE_KMS_SOCKET),
                 config.value(ConfigKey.SERVE_KMS_KEY),
@@ -125,12 +126,5 @@ record Settings(
 
     private static HsmException malformed(ConfigValues config, ConfigKey key) {
         return config.wrong(key, "must look like https://HOST:PORT");
-    }
-
-    private static int number(ConfigValues config, ConfigKey key) {
-        if (!config.value(key).matches("[1-9][0-9]{0,5}")) {
-            throw config.wrong(key, "must be a number from 1 to 999999");
-        }
-        return Integer.parseInt(config.value(key));
     }
 }
