@@ -115,6 +115,14 @@ public final class Main {
     }
 
     private static int failure(Invocation invocation, Exception exception) {
+        if (isStopping()) {
+            return end(
+                    invocation,
+                    new ExitFailure(
+                            ExitCode.CANCELLED.code(),
+                            null,
+                            "the command was stopped before it had finished; `ferrohsm audit show` lists what it did"));
+        }
         String message = String.valueOf(exception.getMessage());
         if (exception instanceof CliException refused) {
             return end(invocation, new ExitFailure(refused.exit().code(), null, message));
@@ -137,6 +145,16 @@ public final class Main {
                         null,
                         exception
                                 + ": this is a bug. Run the command again with FERROHSM_DEBUG=1 and report what it prints"));
+    }
+
+    /** A signal closes the store under the running verb. Java tells of that only by refusing to change its hooks. */
+    private static boolean isStopping() {
+        try {
+            Runtime.getRuntime().removeShutdownHook(Thread.currentThread());
+            return false;
+        } catch (IllegalStateException e) {
+            return true;
+        }
     }
 
     private static int end(Invocation invocation, ExitFailure failure) {

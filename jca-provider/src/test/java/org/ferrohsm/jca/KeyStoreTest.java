@@ -99,6 +99,17 @@ class KeyStoreTest {
     }
 
     @Test
+    void a_stream_that_is_too_long_is_refused_instead_of_cut() throws Exception {
+        byte[] text = ("# a comment\n".repeat(6_000) + "token = another\n").getBytes(StandardCharsets.UTF_8);
+        KeyStore other = KeyStore.getInstance("FERROHSM", provider);
+        String refusal = assertThrows(
+                        IOException.class,
+                        () -> other.load(new ByteArrayInputStream(text), TestToken.PIN.toCharArray()))
+                .toString();
+        assertTrue(refusal.contains("64 KiB"), refusal);
+    }
+
+    @Test
     void protection_parameters_give_the_pin_in_both_ways() throws Exception {
         for (KeyStore.ProtectionParameter protection : new KeyStore.ProtectionParameter[] {
             new KeyStore.PasswordProtection(TestToken.PIN.toCharArray()),

@@ -95,7 +95,8 @@ class ToolsTest {
         assertOk(
                 keytool("-genseckey", "-alias", "s", "-keyalg", "AES", "-keysize", "256", "-providerName", "FerroHSM"));
         assertTrue(assertOk(keytool("-list")).contains("SecretKeyEntry"));
-        assertOk(keytool("-delete", "-alias", "s"));
+        assertOk(keytool("-changealias", "-alias", "s", "-destalias", "t"));
+        assertOk(keytool("-delete", "-alias", "t"));
         assertTrue(assertOk(keytool("-list")).contains("contains 0 entries"));
     }
 

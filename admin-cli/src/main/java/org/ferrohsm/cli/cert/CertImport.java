@@ -9,12 +9,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.ferrohsm.cli.command.CertificateShelf;
-import org.ferrohsm.cli.command.DataFiles;
 import org.ferrohsm.cli.command.Hsm;
 import org.ferrohsm.cli.command.Invocation;
 import org.ferrohsm.cli.command.KeyChoice;
 import org.ferrohsm.cli.command.PinOption;
 import org.ferrohsm.cli.command.StoredKey;
+import org.ferrohsm.cli.command.TextFile;
 import org.ferrohsm.cli.command.TokenOption;
 import org.ferrohsm.cli.command.Verb;
 import org.ferrohsm.cli.output.CliException;
@@ -31,8 +31,6 @@ import picocli.CommandLine.Parameters;
 /** {@code cert import}. */
 @Command(name = "import", description = "stores certificates, each beside its key if the token has that key")
 public final class CertImport extends Verb {
-    private static final int LONGEST_FILE = 1 << 20;
-
     @Mixin
     TokenOption choice = new TokenOption();
 
@@ -55,8 +53,7 @@ public final class CertImport extends Verb {
 
     @Override
     protected ExitCode run() {
-        List<byte[]> certificates =
-                PemText.certificates(DataFiles.read(file, in -> in.readNBytes(LONGEST_FILE)), file.toString());
+        List<byte[]> certificates = PemText.certificates(TextFile.bytes(file), file.toString());
         if (certificates.isEmpty()) {
             throw new CliException(ExitCode.INVALID, file + " has no certificate");
         }

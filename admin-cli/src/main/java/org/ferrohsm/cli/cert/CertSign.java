@@ -13,6 +13,7 @@ import org.ferrohsm.cli.command.KeyName;
 import org.ferrohsm.cli.command.PinOption;
 import org.ferrohsm.cli.command.SigningOptions;
 import org.ferrohsm.cli.command.StoredKey;
+import org.ferrohsm.cli.command.TextFile;
 import org.ferrohsm.cli.command.TokenOption;
 import org.ferrohsm.cli.command.Verb;
 import org.ferrohsm.cli.output.CliException;
@@ -30,8 +31,6 @@ import picocli.CommandLine.Option;
 /** {@code cert sign}. */
 @Command(name = "sign", description = "signs a certificate request as the certificate authority")
 public final class CertSign extends Verb {
-    private static final int LONGEST_REQUEST = 1 << 20;
-
     @Mixin
     TokenOption choice = new TokenOption();
 
@@ -72,10 +71,7 @@ public final class CertSign extends Verb {
     @Override
     protected ExitCode run() {
         CertificateRequest asked = CertificateRequest.read(
-                PemText.content(
-                        DataFiles.read(request, in -> in.readNBytes(LONGEST_REQUEST)),
-                        request.toString(),
-                        "CERTIFICATE REQUEST"),
+                PemText.content(TextFile.bytes(request), request.toString(), "CERTIFICATE REQUEST"),
                 request.toString());
         try (Hsm hsm = invocation.open()) {
             Session session = pin.login(invocation, hsm, choice.in(hsm));

@@ -33,4 +33,9 @@ public final class AskingTerminal implements Terminal {
     public boolean isWatched() {
         return terminal.isWatched();
     }
+
+    @Override
+    public boolean isShell() {
+        return terminal.isShell();
+    }
 }

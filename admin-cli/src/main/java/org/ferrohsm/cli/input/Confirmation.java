@@ -15,6 +15,11 @@ public final class Confirmation {
     @Option(names = "--yes", description = "do not ask for confirmation")
     boolean yes;
 
+    /** Whether somebody is there to answer a question that scripts are spared, because the change can be undone. */
+    public boolean wouldAsk(Terminal terminal) {
+        return !yes && terminal.isWatched() && !terminal.isShell();
+    }
+
     /** Goes on only if the operator agrees to {@code deed}, e.g. {@code destroy the key ...}. */
     public void require(Terminal terminal, String deed) {
         if (yes) {

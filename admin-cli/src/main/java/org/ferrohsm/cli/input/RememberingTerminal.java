@@ -47,6 +47,11 @@ public final class RememberingTerminal implements Terminal, AutoCloseable {
     }
 
     @Override
+    public boolean isShell() {
+        return true;
+    }
+
+    @Override
     public void close() {
         forget();
     }

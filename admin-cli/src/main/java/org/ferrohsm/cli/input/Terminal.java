@@ -14,4 +14,9 @@ public interface Terminal {
 
     /** Whether somebody watches what goes to the error stream. */
     boolean isWatched();
+
+    /** Whether the commands come from {@code ferrohsm shell}, where a question would take the next line for its answer. */
+    default boolean isShell() {
+        return false;
+    }
 }

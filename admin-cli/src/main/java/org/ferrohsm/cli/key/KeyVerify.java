@@ -12,6 +12,7 @@ import org.ferrohsm.cli.command.KeyName;
 import org.ferrohsm.cli.command.PinOption;
 import org.ferrohsm.cli.command.SigningOptions;
 import org.ferrohsm.cli.command.StoredKey;
+import org.ferrohsm.cli.command.TextFile;
 import org.ferrohsm.cli.command.TokenOption;
 import org.ferrohsm.cli.command.Verb;
 import org.ferrohsm.cli.output.ExitCode;
@@ -25,8 +26,6 @@ import picocli.CommandLine.Option;
 /** {@code key verify}. */
 @Command(name = "verify", description = "verifies a signature; public keys need no PIN")
 public final class KeyVerify extends Verb {
-    private static final int LONGEST_SIGNATURE = 1 << 16;
-
     @Mixin
     TokenOption choice = new TokenOption();
 
@@ -52,7 +51,7 @@ public final class KeyVerify extends Verb {
 
     @Override
     protected ExitCode run() {
-        byte[] signed = DataFiles.read(signature, in -> in.readNBytes(LONGEST_SIGNATURE));
+        byte[] signed = TextFile.bytes(signature);
         try (Hsm hsm = invocation.open()) {
             Session session = pin.loginFor(key, invocation, hsm, choice.in(hsm));
             StoredKey verifier = key.half(session, Cko.CKO_PUBLIC_KEY, Cko.CKO_SECRET_KEY);

@@ -170,6 +170,21 @@ public final class FerroKeyStore extends KeyStoreSpi {
         change(() -> contents.putCertificate(alias, checked.get(0)));
     }
 
+    /** Takes back what {@link #engineGetEntry} gives out without a password, as {@code keytool -changealias} expects. */
+    @Override
+    public void engineSetEntry(String alias, KeyStore.Entry entry, KeyStore.@Nullable ProtectionParameter protection)
+            throws KeyStoreException {
+        boolean hasNoPassword = protection == null
+                || (protection instanceof KeyStore.PasswordProtection given && given.getPassword() == null);
+        if (hasNoPassword && entry instanceof KeyStore.PrivateKeyEntry pair) {
+            engineSetKeyEntry(alias, pair.getPrivateKey(), null, pair.getCertificateChain());
+        } else if (hasNoPassword && entry instanceof KeyStore.SecretKeyEntry secret) {
+            engineSetKeyEntry(alias, secret.getSecretKey(), null, null);
+        } else {
+            super.engineSetEntry(alias, entry, protection);
+        }
+    }
+
     @Override
     public void engineDeleteEntry(String alias) throws KeyStoreException {
         change(() -> contents.delete(alias));

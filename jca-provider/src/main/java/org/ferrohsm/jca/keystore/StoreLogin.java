@@ -41,7 +41,10 @@ final class StoreLogin {
 
     /** Logs in to the token that a stream names, or the provider's; {@code password} stays the caller's. */
     void load(@Nullable InputStream stream, char @Nullable [] password) throws IOException {
-        byte[] text = stream == null ? NOTHING : stream.readNBytes(LONGEST_CONFIGURATION);
+        byte[] text = stream == null ? NOTHING : stream.readNBytes(LONGEST_CONFIGURATION + 1);
+        if (text.length > LONGEST_CONFIGURATION) {
+            throw new IOException("this is not a FerroHSM configuration: it is larger than 64 KiB");
+        }
         ProviderConfig config = configuration(text);
         if (password == null || password.length == 0) {
             load(config, config != source.config() && config.pin().isPresent(), found -> byNobody(config, found));
