@@ -15,6 +15,7 @@ import org.ferrohsm.audit.cbor.CborException;
 import org.ferrohsm.audit.record.AuditAction;
 import org.ferrohsm.audit.record.AuditEvent;
 import org.ferrohsm.audit.record.AuditRecord;
+import org.ferrohsm.audit.tlog.InclusionProof;
 import org.ferrohsm.audit.tlog.NoteException;
 import org.ferrohsm.audit.tlog.NoteKey;
 import org.ferrohsm.audit.tlog.SignedNote;
@@ -112,6 +113,19 @@ public final class Checkpoints {
     /** Makes a checkpoint of all records that there are; the newest one again if none has been added since. */
     public SignedNote make() {
         return write(this::finish);
+    }
+
+    /** Proves a record that is in the store, by the newest checkpoint or, if that does not cover it, by a new one. */
+    public InclusionProof prove(long seq) {
+        try {
+            SignedNote checkpoint = latest().filter(note -> note.claimedSize(origin(log.id())) > seq)
+                    .orElseGet(this::make);
+            return StoredTree.prove(store, seq, checkpoint);
+        } catch (NoteException e) {
+            throw Fault.DEVICE_ERROR.because("the audit log's checkpoint is damaged", e);
+        } catch (StoreException e) {
+            throw AuditFaults.of(e);
+        }
     }
 
     /** The end of a segment: its checkpoint, and the head that the log had there. */

@@ -125,7 +125,9 @@ public final class Pruning {
 
     /** Starts at the oldest row, which an interrupted run may have left. */
     private static long dropBatch(StoreWriter tx, long end) {
-        long before = Math.min(end, tx.audit(0, 1).get(0).seq() + BATCH);
+        long oldest = tx.audit(0, 1).get(0).seq();
+        long before = Math.min(end, oldest + BATCH);
+        StoredTree.drop(tx, oldest, before);
         tx.dropAudit(before);
         return before;
     }

@@ -4,13 +4,16 @@ package org.ferrohsm.audit.log;
 
 import java.security.SecureRandom;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import org.ferrohsm.audit.cbor.CborException;
 import org.ferrohsm.audit.cbor.RecordFields;
 import org.ferrohsm.audit.record.AuditRecord;
 import org.ferrohsm.audit.tlog.Frontier;
 import org.ferrohsm.audit.tlog.TreeHash;
+import org.ferrohsm.audit.tlog.TreeProof.Range;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.secret.SecretBytes;
 import org.ferrohsm.store.api.AuditRow;
@@ -24,6 +27,7 @@ final class TreeState {
 
     private final Frontier frontier;
     private final long madeMillis;
+    private final Map<Range, byte[]> completed = new HashMap<>();
     private byte[] last;
 
     private TreeState(Frontier frontier, byte[] last, long madeMillis) {
@@ -72,7 +76,12 @@ final class TreeState {
                 throw damaged(null);
             }
             last = TreeHash.leaf(row.record());
-            frontier.add(last);
+            long end = size() + 1;
+            frontier.add(last, (hash, width) -> {
+                if (width >= StoredTree.BLOCK) {
+                    completed.put(new Range(end - width, end), hash);
+                }
+            });
         }
     }
 
@@ -89,6 +98,7 @@ final class TreeState {
         fields.put(4, frontier.encoded());
         fields.put(5, millis);
         ENTRY.save(tx, log, fields, root, random);
+        StoredTree.save(tx, completed);
     }
 
     static TreeState load(StoreReader tx, UUID log, SecretBytes root) {

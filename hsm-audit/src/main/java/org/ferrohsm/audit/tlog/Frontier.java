@@ -6,6 +6,7 @@ import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.ObjLongConsumer;
 
 /**
  * The right edge of a growing Merkle tree: the roots of the complete subtrees that its leaves make, largest first. It is all
@@ -45,9 +46,15 @@ public final class Frontier {
 
     /** Adds the hash of the next leaf. */
     public void add(byte[] leaf) {
+        add(leaf, (hash, width) -> {});
+    }
+
+    /** The same, and tells {@code completed} the hash and the width of each subtree of two leaves or more that ends with this one. */
+    public void add(byte[] leaf, ObjLongConsumer<byte[]> completed) {
         byte[] hash = leaf;
-        for (long left = size; (left & 1) == 1; left >>= 1) {
+        for (long width = 1; (size & width) != 0; width <<= 1) {
             hash = TreeHash.node(roots.remove(roots.size() - 1), hash);
+            completed.accept(hash, 2 * width);
         }
         roots.add(hash);
         size++;
@@ -70,7 +77,7 @@ public final class Frontier {
      *
      * @throws IllegalArgumentException if that is not made of complete subtrees of this frontier
      */
-    byte[] hash(long from, long to) {
+    public byte[] hash(long from, long to) {
         int first = -1;
         long at = 0;
         int index = 0;

@@ -20,7 +20,7 @@ public final class TreeHash {
     }
 
     /** The hash of a node above two others. */
-    static byte[] node(byte[] left, byte[] right) {
+    public static byte[] node(byte[] left, byte[] right) {
         MessageDigest digest = HostJce.sha256();
         digest.update((byte) 1);
         digest.update(left);

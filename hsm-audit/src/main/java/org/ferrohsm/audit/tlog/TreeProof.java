@@ -13,7 +13,20 @@ import java.util.TreeMap;
  * pass over the leaves and in memory for a few hashes.
  */
 public final class TreeProof {
-    private record Range(long from, long to) {}
+    /** The subtree over the leaves from {@code from} to before {@code to}. */
+    public record Range(long from, long to) {
+        public long width() {
+            return to - from;
+        }
+
+        public Range left() {
+            return new Range(from, middle(this));
+        }
+
+        public Range right() {
+            return new Range(middle(this), to);
+        }
+    }
 
     private TreeProof() {}
 
@@ -32,9 +45,17 @@ public final class TreeProof {
         if (index < known.size() || index >= size) {
             throw new IllegalArgumentException("no leaf " + index + " in a tree of " + size);
         }
+        return hashes(siblings(index, size), known, leaves);
+    }
+
+    /** The subtrees whose hashes prove leaf {@code index}, in the order of the proof. */
+    public static List<Range> siblings(long index, long size) {
+        if (index < 0 || index >= size) {
+            throw new IllegalArgumentException("no leaf " + index + " in a tree of " + size);
+        }
         List<Range> path = new ArrayList<>();
         path(index, new Range(0, size), path);
-        return hashes(path, known, leaves);
+        return path;
     }
 
     /**

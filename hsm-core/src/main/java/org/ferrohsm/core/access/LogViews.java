@@ -20,7 +20,6 @@ import org.ferrohsm.core.admin.ServiceOperations.ExportPart;
 import org.ferrohsm.core.admin.ServiceOperations.LogStatus;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
-import org.ferrohsm.core.maintenance.AuditService;
 import org.ferrohsm.core.maintenance.StoredLog;
 import org.ferrohsm.core.token.Transactions;
 import org.ferrohsm.crypto.engine.RunningCall;
@@ -51,7 +50,7 @@ public record LogViews(StoredLog log, UUID id, Checkpoints checkpoints, Anchorin
 
     public String prove(ClientCall caller, long seq) {
         caller.require(Right.AUDIT);
-        if (seq < 0
+        if (seq < log.first()
                 || row(seq).filter(row -> caller.token()
                                 .equals(RecordViews.decode(row).event().token()))
                         .isEmpty()) {
@@ -59,10 +58,7 @@ public record LogViews(StoredLog log, UUID id, Checkpoints checkpoints, Anchorin
                     "this token has no record with that number, or it has been archived");
         }
         RunningCall.slow();
-        if (seq >= covered()) {
-            checkpoints.make();
-        }
-        return new AuditService(log).prove(seq, null).format();
+        return checkpoints.prove(seq).format();
     }
 
     public ExportPart export(ClientCall caller, long from) {
