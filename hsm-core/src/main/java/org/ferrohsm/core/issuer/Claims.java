@@ -7,8 +7,10 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadFeature;
+import com.fasterxml.jackson.core.json.JsonWriteFeature;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.UUID;
 import org.ferrohsm.core.fault.Fault;
@@ -16,22 +18,29 @@ import org.ferrohsm.core.fault.HsmException;
 
 /** Writes the payload of a JWT. The client's claims are parsed and written again, so they cannot override the issuer's. */
 record Claims(String issuer, String subject, String audience, String client, UUID id, long now, long lifetime) {
-    static final JsonFactory JSON = JsonFactory.builder()
+    private static final JsonFactory JSON = JsonFactory.builder()
+            .disable(JsonFactory.Feature.INTERN_FIELD_NAMES)
+            .enable(JsonWriteFeature.COMBINE_UNICODE_SURROGATES_IN_UTF8)
             .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
             .build();
     private static final List<String> RESERVED = List.of("iss", "sub", "aud", "exp", "nbf", "iat", "jti", "client_id");
-    private static final int MAX_LENGTH = 16 * 1024;
+    private static final int MAX_BYTES = 16 * 1024;
 
     /** Some verifiers refuse a token whose iat is one second ahead of their clock. */
     private static final int BACKDATE_SECONDS = 10;
 
+    /** A factory keeps the names that its parsers have seen, so a shared one would grow with what clients send. */
+    static JsonFactory json() {
+        return JSON.copy();
+    }
+
     byte[] with(String more) {
-        if (more.length() + subject.length() > MAX_LENGTH) {
-            throw Fault.DATA_LEN_RANGE.because("the claims can have at most 16 KiB");
+        if ((more + subject).getBytes(StandardCharsets.UTF_8).length > MAX_BYTES) {
+            throw Fault.DATA_LEN_RANGE.because("the claims and the subject can have at most 16 KiB in UTF-8");
         }
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (JsonGenerator out = JSON.createGenerator(bytes);
-                JsonParser in = JSON.createParser(more)) {
+                JsonParser in = json().createParser(more)) {
             out.writeStartObject();
             out.writeStringField("iss", issuer);
             out.writeStringField("sub", subject);

@@ -36,7 +36,7 @@ record CompactJwt(Map<String, Object> header, Map<String, Object> claims, byte[]
 
     private static Map<String, Object> members(String part) throws IOException {
         Map<String, Object> members = new HashMap<>();
-        try (JsonParser in = Claims.JSON.createParser(Base64.getUrlDecoder().decode(part))) {
+        try (JsonParser in = Claims.json().createParser(Base64.getUrlDecoder().decode(part))) {
             if (in.nextToken() != JsonToken.START_OBJECT) {
                 throw new IOException("not an object");
             }
