@@ -33,6 +33,11 @@ public final class Throttle implements RunningCall.Scheduler, AutoCloseable {
     private Call call = Call.C_Initialize;
     private boolean running;
 
+    /** Of the HTTP client that this call is for, if any. */
+    private @Nullable Semaphore clientQueue;
+
+    private @Nullable Semaphore clientPermit;
+
     /** Null while the owner is the only user, as in a private daemon: nothing is measured then. */
     private ProcessorShares.@Nullable Meter meter;
 
@@ -54,6 +59,7 @@ public final class Throttle implements RunningCall.Scheduler, AutoCloseable {
      */
     public void admit(Call next, boolean fitted) {
         call = next;
+        clientQueue = null;
         awaitTurn();
         if (user.quota().isLimited()) {
             try {
@@ -77,12 +83,20 @@ public final class Throttle implements RunningCall.Scheduler, AutoCloseable {
             running = false;
             user.queue(call).release();
         }
+        if (clientPermit != null) {
+            clientPermit.release();
+            clientPermit = null;
+        }
     }
 
     @Override
     public void slow() {
         suspend();
         call = Call.C_GenerateKeyPair;
+        if (clientQueue != null) {
+            Semaphore queue = clientQueue;
+            enter(queue, () -> clientPermit = queue);
+        }
         awaitTurn();
     }
 
@@ -90,13 +104,14 @@ public final class Throttle implements RunningCall.Scheduler, AutoCloseable {
     public void actFor(UUID token, String client) {
         if (user.quota().isLimited()) {
             user.requireRoom(token, client);
+            clientQueue = user.slowQueue(token, client);
         }
     }
 
     private void awaitTurn() {
         long began = nanoTime.getAsLong();
         if (!running && user.quota().isLimited()) {
-            enter(user.queue(call));
+            enter(user.queue(call), () -> running = true);
         }
         while (!mayRun()) {
             LockSupport.parkNanos(ProcessorShares.SAMPLE_NANOS);
@@ -119,19 +134,21 @@ public final class Throttle implements RunningCall.Scheduler, AutoCloseable {
         }
     }
 
-    private void enter(Semaphore queue) {
+    /** {@code entered} notes the permit, so that {@link #suspend} releases it even if the client has gone meanwhile. */
+    private void enter(Semaphore queue, Runnable entered) {
         try {
-            running = queue.tryAcquire(0, TimeUnit.NANOSECONDS);
-            if (!running) {
-                running = queue.tryAcquire(LONGEST_WAIT, TimeUnit.NANOSECONDS);
-                requireClient();
+            boolean atOnce = queue.tryAcquire(0, TimeUnit.NANOSECONDS);
+            if (atOnce || queue.tryAcquire(LONGEST_WAIT, TimeUnit.NANOSECONDS)) {
+                entered.run();
+                if (!atOnce) {
+                    requireClient();
+                }
+                return;
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        if (!running) {
-            throw overloaded();
-        }
+        throw overloaded();
     }
 
     private void requireClient() {

@@ -50,6 +50,8 @@ public final class User {
     private final LongSupplier nanoTime;
     private final RecordBudget records;
     private final Map<Client, RecordBudget> clientRecords = new ConcurrentHashMap<>();
+    private final Map<Client, Semaphore> clientQueues = new ConcurrentHashMap<>();
+    private final int generators;
     private final AtomicInteger connections = new AtomicInteger();
     private final Semaphore generating;
     private final Semaphore hashingPins;
@@ -61,7 +63,8 @@ public final class User {
         this.share = share;
         this.nanoTime = nanoTime;
         this.records = new RecordBudget(limits.recordsPerDay(), nanoTime);
-        this.generating = new Semaphore(Math.max(1, cores / 2), true);
+        this.generators = Math.max(1, cores / 2);
+        this.generating = new Semaphore(generators, true);
         // A try counts as wrong until it is finished, so many at once would lock the PIN.
         this.hashingPins = new Semaphore(cores < 4 ? 1 : 2, true);
         this.other = new Semaphore(2 * cores, true);
@@ -112,6 +115,11 @@ public final class User {
             throw Fault.DEVICE_MEMORY.because(client + " has reached its limit of " + perDay
                     + " audit records a day: slow it down, or raise daemon.user.records-per-day");
         }
+    }
+
+    /** A client's slow calls queue here first, so that another client of the service waits for one round of them at most. */
+    Semaphore slowQueue(UUID token, String client) {
+        return clientQueues.computeIfAbsent(new Client(token, client), absent -> new Semaphore(generators, true));
     }
 
     /** Most calls cannot be paused once they run, so only a few run at once. Slow kinds queue apart, so that they do not hold up signatures. */

@@ -44,4 +44,20 @@ class ClientSharesTest {
         }
         assertEquals(1, user.queue(Call.C_GenerateKey).availablePermits());
     }
+
+    @Test
+    void a_clients_slow_calls_queue_among_themselves_first() {
+        UUID token = new UUID(1, 2);
+        try (Throttle throttle = user.throttle(() -> false)) {
+            throttle.admit(Call.C_Administer, true);
+            RunningCall.actFor(token, "client:greedy");
+            RunningCall.slow();
+            assertEquals(0, user.slowQueue(token, "client:greedy").availablePermits());
+            assertEquals(1, user.slowQueue(token, "client:modest").availablePermits());
+            throttle.suspend();
+            throttle.admit(Call.C_Administer, true);
+            RunningCall.slow();
+            assertEquals(1, user.slowQueue(token, "client:greedy").availablePermits());
+        }
+    }
 }
