@@ -199,7 +199,8 @@ public final class WireWriter {
         if (least > Integer.MAX_VALUE - HEADER) {
             throw Fault.HOST_MEMORY.because("the message is too large: " + least + " bytes");
         }
-        int capacity = (int) Math.min(Math.max(least, 2L * target.capacity()), Integer.MAX_VALUE - HEADER);
+        // With room for the small parts that follow a large one, which would otherwise double it.
+        int capacity = (int) Math.min(Math.max(least + least / 8, 2L * target.capacity()), Integer.MAX_VALUE - HEADER);
         byte[] larger = new byte[capacity];
         target.get(0, larger, 0, Math.min(at, target.capacity()));
         wipeOwn();

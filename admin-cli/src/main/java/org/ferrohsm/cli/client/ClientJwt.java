@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.ferrohsm.cli.command.Hsm;
 import org.ferrohsm.cli.command.Invocation;
 import org.ferrohsm.cli.command.TextFile;
 import org.ferrohsm.cli.output.CliException;
@@ -58,6 +59,8 @@ public final class ClientJwt extends CredentialFileVerb {
     @Nullable
     Path ca;
 
+    private boolean ownIssuer;
+
     ClientJwt(Invocation invocation) {
         super(invocation);
     }
@@ -82,8 +85,17 @@ public final class ClientJwt extends CredentialFileVerb {
                 .forEach(file.putArray("algorithms")::add);
         return write(
                 ".jwt",
-                secret -> file.put("secret", secret).toPrettyString() + "\n",
+                secret -> file.put("ownIssuer", ownIssuer).put("secret", secret).toPrettyString() + "\n",
                 "The client can send its JWTs as Authorization: Bearer.");
+    }
+
+    @Override
+    protected void prepare(Hsm hsm) {
+        ownIssuer = hsm.admin()
+                .issuers()
+                .find(issuer)
+                .filter(found -> found.settings().url().equals(issuer))
+                .isPresent();
     }
 
     private String keySet() {

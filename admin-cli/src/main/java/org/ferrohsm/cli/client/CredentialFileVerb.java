@@ -46,6 +46,7 @@ abstract class CredentialFileVerb extends CredentialVerb {
     final ExitCode write(String extension, UnaryOperator<String> content, String advice) {
         Path file = folder(client + extension).resolve(client + extension);
         try (Hsm hsm = invocation.open()) {
+            prepare(hsm);
             NewCredential made = hsm.admin()
                     .clients()
                     .createCredential(login(hsm), client, true, days, Optional.of(Account.of(account)));
@@ -59,6 +60,9 @@ abstract class CredentialFileVerb extends CredentialVerb {
         }
         return ExitCode.OK;
     }
+
+    /** Looks up what the file needs, before the credential is created. */
+    protected void prepare(Hsm hsm) {}
 
     /** Checked first, so that no approval is spent on a credential that cannot be saved. */
     private Path folder(String file) {

@@ -43,6 +43,7 @@ public record AuditRoutes(ServiceOperations service) {
 
     private Reply export(Exchange call) {
         ExportPart first = service.export(call.credential(), 0);
+        call.hold(first.text().length());
         return Reply.stream(TEXT, out -> {
             ExportPart part = first;
             out.send(part.text());

@@ -223,7 +223,7 @@ public record OperationRoutes(ServiceOperations service, String url, Waits waits
                 ? Math.min(LONGEST_WAIT, Integer.parseInt(preference.group(1)))
                 : 0;
         CallResult result = first;
-        for (int second = 0; second < seconds && result.waiting().isPresent() && waits.pause(); second++) {
+        for (int second = 0; second < seconds && result.waiting().isPresent() && waits.pause(call); second++) {
             result = service.result(call.credential(), result.waiting().get().call());
         }
         return result;
@@ -245,7 +245,9 @@ public record OperationRoutes(ServiceOperations service, String url, Waits waits
                 && Set.of(Right.SIGN, Right.ENCRYPT, Right.DECRYPT, Right.WRAP).contains(result.operation())) {
             return Reply.of(
                             Uploads.TYPE,
-                            result.operation() == Right.ENCRYPT ? Versioned.binary(result) : result.data())
+                            result.operation() == Right.ENCRYPT
+                                    ? Versioned.binary(result)
+                                    : new byte[][] {result.data()})
                     .header("FerroHSM-Version", Long.toString(result.version()))
                     .header("FerroHSM-Algorithm", result.algorithm());
         }
@@ -253,7 +255,7 @@ public record OperationRoutes(ServiceOperations service, String url, Waits waits
         return switch (result.operation()) {
             case SIGN -> Reply.json(view.put("signature", result.data()));
             case VERIFY -> Reply.json(view.put("valid", result.data()[0] == 1));
-            case ENCRYPT -> Reply.json(view.put("ciphertext", Versioned.write("fhsm", result)));
+            case ENCRYPT -> Reply.json(view.set("ciphertext", Versioned.json(result)));
             case DECRYPT -> Reply.json(view.put("plaintext", result.data()));
             case WRAP -> Reply.json(view.put("wrapped", result.data()));
             default -> Reply.empty(204);

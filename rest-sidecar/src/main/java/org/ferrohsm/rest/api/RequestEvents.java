@@ -13,7 +13,7 @@ import org.ferrohsm.rest.http.Waits;
 public record RequestEvents(ServiceOperations service, Waits waits) {
     private static final int HEARTBEAT_SECONDS = 5;
 
-    /** A certificate or a JWT is only checked when a request begins. */
+    /** Streams end, so that callers who found no room get their turn. */
     private static final int LONGEST_SECONDS = 60;
 
     public void addTo(Router router) {
@@ -25,12 +25,14 @@ public record RequestEvents(ServiceOperations service, Waits waits) {
         long first = service.requestsVersion(call.credential());
         if (!waits.admit(call)) {
             throw new Problem(
-                    429, "too-many-streams", "the service has too many event streams: poll /api/v1/requests instead");
+                    429,
+                    "too-many-streams",
+                    "this client has used up its share of the event streams: poll /api/v1/requests instead");
         }
         return Reply.stream("text/event-stream", out -> {
                     long seen = first;
                     out.send(event(seen));
-                    for (int second = 1; second <= seconds && waits.pause(); second++) {
+                    for (int second = 1; second <= seconds && waits.pause(call); second++) {
                         long version = service.requestsVersion(call.credential());
                         if (version != seen || second % HEARTBEAT_SECONDS == 0) {
                             out.send(version != seen ? event(version) : ":\n\n");

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.rest.api;
 
-import java.nio.ByteBuffer;
+import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Base64;
@@ -10,6 +10,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.ferrohsm.core.admin.ServiceOperations.CallResult;
 import org.ferrohsm.rest.http.Fields;
+import org.ferrohsm.rest.http.Json;
 import org.ferrohsm.rest.http.Problem;
 
 /** Bytes with the version of the key that made them, written as {@code PREFIX:v1:BASE64}. */
@@ -38,15 +39,20 @@ public record Versioned(long version, byte[] bytes) {
         return new Versioned(Long.parseLong(start.group(1)), Arrays.copyOfRange(body, start.end(), body.length));
     }
 
-    static byte[] binary(CallResult result) {
-        byte[] prefix = ("fhsm:v" + result.version() + ":").getBytes(StandardCharsets.US_ASCII);
-        return ByteBuffer.allocate(prefix.length + result.data().length)
-                .put(prefix)
-                .put(result.data())
-                .array();
+    /** The binary form, in parts. */
+    static byte[][] binary(CallResult result) {
+        return new byte[][] {prefix("fhsm", result).getBytes(StandardCharsets.US_ASCII), result.data()};
+    }
+
+    static JsonNode json(CallResult result) {
+        return Json.base64(prefix("fhsm", result), result.data());
     }
 
     public static String write(String prefix, CallResult result) {
-        return prefix + ":v" + result.version() + ":" + Base64.getEncoder().encodeToString(result.data());
+        return prefix(prefix, result) + Base64.getEncoder().encodeToString(result.data());
+    }
+
+    private static String prefix(String name, CallResult result) {
+        return name + ":v" + result.version() + ":";
     }
 }

@@ -101,8 +101,13 @@ public final class Main {
             if (own != null) {
                 own.ensureRunning();
             }
-            try (Service service =
-                    new Service(settings, daemon.administration(), log, Clock.systemUTC(), System::nanoTime)) {
+            try (Service service = new Service(
+                    settings,
+                    daemon.administration(),
+                    log,
+                    Clock.systemUTC(),
+                    System::nanoTime,
+                    Runtime.getRuntime().maxMemory())) {
                 service.warmUp();
                 service.start();
                 welcome(settings, service);

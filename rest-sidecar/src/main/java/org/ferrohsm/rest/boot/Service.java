@@ -26,6 +26,7 @@ import org.ferrohsm.rest.api.RequestRoutes;
 import org.ferrohsm.rest.api.StatusRoutes;
 import org.ferrohsm.rest.api.UploadedCalls;
 import org.ferrohsm.rest.api.Uploads;
+import org.ferrohsm.rest.http.Capacity;
 import org.ferrohsm.rest.http.Router;
 import org.ferrohsm.rest.http.Waits;
 import org.ferrohsm.rest.http.WebServer;
@@ -55,12 +56,13 @@ final class Service implements AutoCloseable {
 
     private final Settings settings;
     private final Log log;
+    private final Capacity capacity;
     private final WebServer server;
     private final ServerCertificate certificate;
     private final CertificateClients clients;
     private final Optional<AcmeRenewal> acme;
     private final JwtClients jwts;
-    private final Waits waits;
+    private final Waits waits = new Waits();
     private final DaemonCalls calls;
     private final Clock clock;
     private final Timer timer = new Timer("ferrohsm-deadlines", true);
@@ -74,7 +76,8 @@ final class Service implements AutoCloseable {
     private final int mtlsPort;
     private @Nullable WebServer kms;
 
-    Service(Settings settings, Administration hsm, Log log, Clock clock, LongSupplier nanos) throws IOException {
+    Service(Settings settings, Administration hsm, Log log, Clock clock, LongSupplier nanos, long heap)
+            throws IOException {
         this.settings = settings;
         this.log = log;
         this.clock = clock;
@@ -87,7 +90,8 @@ final class Service implements AutoCloseable {
             certificate.createIfAbsent(settings.host(), clock.instant());
             tls = certificate.loadIfChanged().orElseThrow();
         }
-        server = new WebServer(settings.connections());
+        capacity = new Capacity(settings.connections(), heap);
+        server = new WebServer(settings.connections(), capacity);
         url = settings.publicUrl(
                 server.listen(settings.listen(), Settings.isSecure(settings.listen()) ? tls : null, false));
         mtlsPort = settings.listenMtls().isPresent()
@@ -99,14 +103,13 @@ final class Service implements AutoCloseable {
         service = calls.watch(ServiceOperations.class, hsm.service());
         IssuerOperations issuers = calls.watch(IssuerOperations.class, hsm.issuers());
         jwts = new JwtClients(settings.folder().resolve("clients"), issuers, log, clock, nanos);
-        waits = new Waits(settings.connections() / 2);
         health = new Health(service, calls.watch(SealOperations.class, hsm.seals()), log, nanos);
         traces = settings.collector().map(collector -> new Traces(collector, service, log, clock));
         Metrics metrics = new Metrics(service, operations, health, certificate::expiry, clock);
         addRoutes(issuers, metrics);
         dispatcher = new Dispatcher(
                 router,
-                new Authenticator(service, clients, jwts, settings.rate(), settings.concurrency(), nanos),
+                new Authenticator(service, clients, jwts, capacity, settings.rate(), settings.concurrency(), nanos),
                 metrics,
                 health,
                 traces,
@@ -125,12 +128,7 @@ final class Service implements AutoCloseable {
     }
 
     private void addRoutes(IssuerOperations issuers, Metrics metrics) {
-        new OperationRoutes(
-                        service,
-                        url,
-                        waits,
-                        new UploadedCalls(
-                                service, new Uploads(Runtime.getRuntime().maxMemory())))
+        new OperationRoutes(service, url, waits, new UploadedCalls(service, new Uploads(capacity.largestUpload())))
                 .addTo(router);
         new CertificateRoutes(service, url).addTo(router);
         new IssuerRoutes(issuers).addTo(router);
@@ -160,12 +158,12 @@ final class Service implements AutoCloseable {
         } else {
             server.start(dispatcher::answer);
         }
-        kms = settings.kmsSocket().isPresent() ? startKms(settings, service, log) : null;
+        kms = settings.kmsSocket().isPresent() ? startKms() : null;
     }
 
     /** It has a server of its own, so that callers from the network cannot take its connections. */
-    private static WebServer startKms(Settings settings, ServiceOperations service, Log log) throws IOException {
-        WebServer plugin = new WebServer(settings.connections());
+    private WebServer startKms() throws IOException {
+        WebServer plugin = WebServer.forGrpc(capacity);
         plugin.startGrpc(
                 settings.kmsSocket().orElseThrow(),
                 new KmsPlugin(service, settings.kmsKey(), settings.folder().resolve("kms.token"), log)::answer);

@@ -3,49 +3,51 @@
 package org.ferrohsm.rest.http;
 
 import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
-import java.util.function.IntConsumer;
 import org.eclipse.jetty.http.HttpException;
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.http.QuotedQualityCSV;
-import org.eclipse.jetty.io.Content;
 import org.eclipse.jetty.io.EndPoint;
 import org.eclipse.jetty.server.Request;
-import org.eclipse.jetty.util.Blocker;
 import org.ferrohsm.core.text.TextLines;
 import org.ferrohsm.core.text.Trace;
 import org.jspecify.annotations.Nullable;
 
 /** A request. Its body is read only when a route asks for it. */
 public final class Exchange {
+    private static final Set<String> READS = Set.of("GET", "HEAD", "LIST");
     private static final int MAX_BODY = 1 << 20;
     private static final int MAX_LOGIN_BODY = 32 * 1024;
     private static final int BODY_SECONDS = 30;
+    private static final int UPLOAD_SECONDS = 300;
 
     private final Request request;
-    private Map<String, String> variables = Map.of();
-    private final Runnable onAuthenticated;
+    private final RequestMemory memory;
+    private final Consumer<Account> onIdentified;
     private final List<Runnable> cleanUps = new ArrayList<>(2);
+    private Map<String, String> variables = Map.of();
     private @Nullable Principal caller;
-    private IntConsumer meter = calls -> {};
+    private Admission admission = Admission.NONE;
+    private byte @Nullable [] secret;
 
-    Exchange(Request request, Runnable onAuthenticated) {
-        this.onAuthenticated = onAuthenticated;
+    /** The request counts for {@code account} until its client is known. */
+    Exchange(Request request, Account account, Consumer<Account> onIdentified) {
         this.request = request;
+        this.memory = new RequestMemory(account, READS.contains(request.getMethod()));
+        this.onIdentified = onIdentified;
     }
 
     public String method() {
@@ -78,11 +80,45 @@ public final class Exchange {
         return tls == null || tls.peerCertificates() == null ? List.of() : List.of(tls.peerCertificates());
     }
 
-    /** Sets the caller's credential, and what counts its calls. */
-    public void authenticated(Principal who, IntConsumer rateLimit) {
+    /** Counts the request and its connection for a client from now on. */
+    public void identified(Account client) {
+        memory.moveTo(client);
+        onIdentified.accept(client);
+    }
+
+    /** Sets the caller's credential, and waits for the memory that its call needs. */
+    public void admit(Principal who, Admission client) {
+        SharedPool.Share requests = memory.account().requests;
+        if (!requests.tryTake(1)) {
+            throw new Problem(
+                    429,
+                    "too-many-at-once",
+                    "this client's requests in progress fill its share of serve.connections: wait for one to finish");
+        }
+        whenAnswered(() -> requests.giveBack(1));
         caller = who;
-        onAuthenticated.run();
-        meter = rateLimit;
+        admission = client;
+        memory.work(0);
+        memory.requireRoom();
+        admission.checkProof();
+    }
+
+    /** Waits for the memory to parse so many bytes of JSON. Reading a body does that by itself. */
+    public void reserveForJson(long length) {
+        memory.work(Json.memoryFor(length));
+    }
+
+    /** Counts what a route collects for its answer, if no limit bounds that. Refuses the call once the client's share is used up. */
+    public void hold(long bytes) {
+        memory.hold(bytes);
+    }
+
+    RequestMemory memory() {
+        return memory;
+    }
+
+    Admission admission() {
+        return admission;
     }
 
     public String credential() {
@@ -98,19 +134,33 @@ public final class Exchange {
         caller = new Principal(trace.attachTo(credential()), caller().until());
     }
 
-    /** Runs {@code cleanUp} once the reply is complete, which for a stream is long after its route has returned. */
+    /** Runs {@code cleanUp} once the reply has been written, which can be long after its route has returned. */
     public void whenAnswered(Runnable cleanUp) {
         cleanUps.add(cleanUp);
     }
 
+    /** Wipes the body when the route has returned. */
+    public void wipeAfterRoute(byte[] body) {
+        secret = body;
+    }
+
+    void routeReturned() {
+        if (secret != null) {
+            Arrays.fill(secret, (byte) 0);
+            secret = null;
+        }
+    }
+
     void answered() {
+        routeReturned();
+        memory.release();
         cleanUps.forEach(Runnable::run);
         cleanUps.clear();
     }
 
     /** Counts calls against the client's rate limit. */
     public void charge(int calls) {
-        meter.accept(calls);
+        admission.charge(calls);
     }
 
     void matched(Map<String, String> found) {
@@ -208,54 +258,17 @@ public final class Exchange {
     }
 
     private byte[] body(int limit) {
-        ByteArrayOutputStream body = new ByteArrayOutputStream();
-        read(limit, BODY_SECONDS, part -> append(part, body));
-        return body.toByteArray();
+        return new RequestBody(request, memory, admission, limit, BODY_SECONDS).whole(Json::memoryFor);
     }
 
-    public static void append(ByteBuffer part, ByteArrayOutputStream body) {
-        byte[] bytes = new byte[part.remaining()];
-        part.get(bytes);
-        body.writeBytes(bytes);
+    /** A body of data. At most two and a half further copies of it exist at once, on its way to the daemon and back. */
+    public byte[] upload(int limit) {
+        return new RequestBody(request, memory, admission, limit, UPLOAD_SECONDS).whole(length -> length * 5 / 2);
     }
 
-    /** Passes the body to {@code sink} as it arrives. */
-    public void read(int limit, int seconds, Consumer<ByteBuffer> sink) {
-        requireSize(request.getLength(), limit);
-        long total = 0;
-        for (boolean last = false; !last; ) {
-            Content.Chunk chunk = nextChunk();
-            try {
-                if (chunk.getFailure() instanceof TimeoutException
-                        || System.nanoTime() - request.getHeadersNanoTime() > TimeUnit.SECONDS.toNanos(seconds)) {
-                    throw new Problem(408, "timeout", "the body stalled, or took more than " + seconds + " seconds");
-                }
-                if (chunk.getFailure() != null) {
-                    throw Problem.invalid("the body is incomplete");
-                }
-                total += chunk.remaining();
-                requireSize(total, limit);
-                sink.accept(chunk.getByteBuffer());
-                last = chunk.isLast();
-            } finally {
-                chunk.release();
-            }
-        }
-    }
-
-    /** The connection's idle timeout bounds the wait. */
-    private Content.Chunk nextChunk() {
-        Content.Chunk chunk = request.read();
-        while (chunk == null) {
-            try (Blocker.Runnable arrived = Blocker.runnable()) {
-                request.demand(arrived);
-                arrived.block();
-            } catch (IOException e) {
-                throw Problem.invalid("the body is incomplete");
-            }
-            chunk = request.read();
-        }
-        return chunk;
+    /** Passes a body of data to {@code sink} as it arrives. */
+    public void upload(int limit, Consumer<ByteBuffer> sink) {
+        new RequestBody(request, memory, admission, limit, UPLOAD_SECONDS).streamTo(sink);
     }
 
     /** The media type that the caller likes best (RFC 9110 section 12.5.1). The first one is the default. */
@@ -281,18 +294,6 @@ public final class Exchange {
             return request.getHeaders().getQualityCSV(HttpHeader.ACCEPT, QuotedQualityCSV.MOST_SPECIFIC_MIME_ORDERING);
         } catch (RuntimeException e) {
             throw Problem.invalid("the header Accept is malformed");
-        }
-    }
-
-    private static void requireSize(long length, int limit) {
-        if (length > limit) {
-            throw new Problem(
-                    413,
-                    "too-large",
-                    limit >= MAX_BODY
-                            ? "this body can have at most " + (limit >> 20)
-                                    + " MiB: sign a digest, or encrypt a data key"
-                            : "a login can have at most 32 KiB");
         }
     }
 }

@@ -6,14 +6,14 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.eclipse.jetty.http.HttpField;
 import org.eclipse.jetty.http.HttpFields;
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.http.PreEncodedHttpField;
-import org.eclipse.jetty.io.Content;
 import org.eclipse.jetty.server.Response;
-import org.eclipse.jetty.util.Callback;
 import org.jspecify.annotations.Nullable;
 
 /** An answer. Unless it says otherwise, nobody may cache it. */
@@ -33,17 +33,26 @@ public final class Reply {
     private static final HttpField JSON_TYPE = new PreEncodedHttpField(HttpHeader.CONTENT_TYPE, "application/json");
 
     private final HttpFields.Mutable headers = HttpFields.build(4).add(NO_STORE).add(NO_SNIFFING);
-    private final byte[] body;
+    private final List<byte[]> parts;
     private Map<String, String> trailers = Map.of();
     private int status = 200;
+    private boolean constant;
     private @Nullable Producer producer;
 
-    private Reply(byte[] body) {
-        this.body = body;
+    private Reply(List<byte[]> parts) {
+        this.parts = parts;
     }
 
-    public static Reply of(String type, byte[] body) {
-        return new Reply(body).header("Content-Type", type);
+    /** The body is the parts, one after the other. */
+    public static Reply of(String type, byte[]... parts) {
+        return new Reply(Stream.of(parts).filter(part -> part.length > 0).toList()).header("Content-Type", type);
+    }
+
+    /** A body that the service keeps anyway, and that so costs its reader no memory. */
+    public static Reply constant(String type, byte[] body) {
+        Reply reply = of(type, body);
+        reply.constant = true;
+        return reply;
     }
 
     public static Reply text(String type, String body) {
@@ -51,19 +60,19 @@ public final class Reply {
     }
 
     public static Reply json(JsonNode body) {
-        Reply reply = new Reply(Json.bytes(body));
+        Reply reply = new Reply(Json.write(body));
         reply.headers.add(JSON_TYPE);
         return reply;
     }
 
     public static Reply stream(String type, Producer producer) {
-        Reply reply = of(type, new byte[0]);
+        Reply reply = of(type);
         reply.producer = producer;
         return reply;
     }
 
     public static Reply empty(int status) {
-        return new Reply(new byte[0]).status(status);
+        return new Reply(List.of()).status(status);
     }
 
     public Reply status(int code) {
@@ -85,8 +94,7 @@ public final class Reply {
         return this;
     }
 
-    /** Sends all but the last write, which {@link #finish} makes. */
-    void begin(Response response) throws IOException {
+    void setHead(Response response) {
         response.setStatus(status);
         for (HttpField header : headers) {
             response.getHeaders().put(header);
@@ -96,12 +104,36 @@ public final class Reply {
             trailers.forEach(fields::put);
             response.setTrailersSupplier(() -> fields);
         }
-        if (producer != null) {
-            producer.writeTo(text -> Content.Sink.write(response, false, StandardCharsets.UTF_8.encode(text)));
-        }
     }
 
-    void finish(Response response, Callback done) {
-        response.write(true, ByteBuffer.wrap(body), done);
+    @Nullable
+    Producer producer() {
+        return producer;
+    }
+
+    /** None of them is empty. */
+    List<byte[]> parts() {
+        return parts;
+    }
+
+    boolean isConstant() {
+        return constant;
+    }
+
+    long length() {
+        long length = 0;
+        for (byte[] part : parts) {
+            length += part.length;
+        }
+        return length;
+    }
+
+    ByteBuffer joined() {
+        if (parts.size() == 1) {
+            return ByteBuffer.wrap(parts.get(0));
+        }
+        ByteBuffer body = ByteBuffer.allocate(Math.toIntExact(length()));
+        parts.forEach(body::put);
+        return body.flip();
     }
 }

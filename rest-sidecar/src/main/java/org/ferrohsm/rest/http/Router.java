@@ -35,6 +35,9 @@ public final class Router {
     private static final Pattern AMBIGUOUS =
             Pattern.compile(";|/\\.\\.?(/|$)|%(2[d-f]|3[0-9]|[46][1-9a-f]|[57][0-9a]|5f)", Pattern.CASE_INSENSITIVE);
 
+    /** More than any route has. The rest of a longer path stays in one piece, which matches nothing. */
+    private static final int MAX_SEGMENTS = 16;
+
     private final List<Entry> entries = new ArrayList<>();
 
     /** Adds a route that needs a credential. */
@@ -104,6 +107,6 @@ public final class Router {
     }
 
     private static String[] split(String path) {
-        return path.split("/", -1);
+        return path.split("/", MAX_SEGMENTS);
     }
 }

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.net.ConnectException;
 import java.net.URI;
 import java.net.UnixDomainSocketAddress;
+import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -46,16 +47,38 @@ public final class WebServer implements AutoCloseable {
     private static final long TIMEOUT_MILLIS = 30_000;
     private static final long IDLE_AT_SHUTDOWN_MILLIS = 200;
 
+    /** Callers wait here while the service makes room for them. Otherwise TCP would drop them, and try again seconds later. */
+    private static final int BACKLOG = 1024;
+
+    private static final int GRPC_CONNECTIONS = 16;
+    private static final int GRPC_STREAMS = 32;
+
     private final Server server;
+    private final Account account;
     private final WaitingConnections waiting;
     private final BusyConnections busy = new BusyConnections();
     private final List<SslContextFactory> secured = new ArrayList<>();
 
-    /** Each connection can have a thread, so slow callers cannot starve the others. */
+    /** A server whose few small requests need not share a capacity with others. */
     public WebServer(int connections) {
-        server = new Server(new QueuedThreadPool(connections + SPARE_THREADS));
+        this(connections, new Capacity(connections, Runtime.getRuntime().maxMemory()));
+    }
+
+    public WebServer(int connections, Capacity capacity) {
+        this(connections, connections, capacity.newAnonymous());
+    }
+
+    /** For {@link #startGrpc}. All its callers count as one client. */
+    public static WebServer forGrpc(Capacity capacity) {
+        return new WebServer(GRPC_CONNECTIONS, GRPC_CONNECTIONS * GRPC_STREAMS, capacity.newClient());
+    }
+
+    /** Each request can have a thread, so slow callers cannot starve the others. */
+    private WebServer(int connections, int requests, Account account) {
+        this.account = account;
+        server = new Server(new QueuedThreadPool(requests + SPARE_THREADS));
         server.addBean(new NetworkConnectionLimit(connections, server));
-        waiting = new WaitingConnections(connections);
+        waiting = new WaitingConnections(connections, account);
         server.setStopTimeout(TIMEOUT_MILLIS);
         server.setErrorHandler((request, response, done) -> {
             int status = response.getStatus();
@@ -66,10 +89,10 @@ public final class WebServer implements AutoCloseable {
                             : new Problem(
                                     status,
                                     "invalid-request",
-                                    "the request's path or headers are malformed or too long");
+                                    "the request's path or headers are malformed, or are more than 16 KiB or 100 headers");
             Reply reply = problem.reply(UUID.randomUUID());
-            reply.begin(response);
-            reply.finish(response, done);
+            reply.setHead(response);
+            response.write(true, reply.joined(), done);
             return true;
         });
     }
@@ -87,6 +110,7 @@ public final class WebServer implements AutoCloseable {
                         http);
         connector.setHost(address.getHost());
         connector.setPort(address.getPort());
+        connector.setAcceptQueueSize(BACKLOG);
         connector.setIdleTimeout(TIMEOUT_MILLIS);
         connector.setShutdownIdleTimeout(IDLE_AT_SHUTDOWN_MILLIS);
         try {
@@ -110,7 +134,7 @@ public final class WebServer implements AutoCloseable {
         if (secure) {
             config.addCustomizer(new SecureRequestCustomizer(false));
         }
-        HttpConnectionFactory http = new HttpConnectionFactory(config);
+        HttpConnectionFactory http = new HeaderCountLimit(config);
         http.addBean(waiting);
         http.addBean(busy);
         return http;
@@ -132,20 +156,8 @@ public final class WebServer implements AutoCloseable {
             @Override
             public boolean handle(Request request, Response response, Callback done) throws IOException {
                 Connection connection = request.getConnectionMetaData().getConnection();
-                Exchange exchange = new Exchange(request, () -> waiting.busy(connection));
                 long requested = request.getBeginNanoTime();
-                Reply reply;
-                try {
-                    reply = application.apply(exchange);
-                    if (!request.consumeAvailable()) {
-                        reply.header("Connection", "close");
-                    }
-                    reply.begin(response);
-                } finally {
-                    exchange.answered();
-                    waiting.answered(connection);
-                }
-                reply.finish(response, done);
+                response.write(true, answer(request, response, application), done);
                 busy.awaitNext(connection, requested);
                 return true;
             }
@@ -154,6 +166,26 @@ public final class WebServer implements AutoCloseable {
             server.start();
         } catch (Exception e) {
             throw new IOException("cannot start the HTTP server: " + Causes.of(e), e);
+        }
+    }
+
+    /** Runs the route, and writes all but the end of its answer. The request counts for its client until then. */
+    private ByteBuffer answer(Request request, Response response, Function<Exchange, Reply> application)
+            throws IOException {
+        Connection connection = request.getConnectionMetaData().getConnection();
+        Exchange exchange = new Exchange(request, account, client -> waiting.busy(connection, client));
+        // Time that the service takes is not the caller's fault. Reads and writes still time out.
+        request.addIdleTimeoutListener(timeout -> false);
+        try {
+            Reply reply = application.apply(exchange);
+            exchange.routeReturned();
+            if (!request.consumeAvailable() || waiting.mustClose(connection)) {
+                reply.header("Connection", "close");
+            }
+            return new ReplyWriter(response, exchange.memory(), exchange.admission()).writeUpToEnd(reply);
+        } finally {
+            exchange.answered();
+            waiting.answered(connection);
         }
     }
 
@@ -181,7 +213,9 @@ public final class WebServer implements AutoCloseable {
 
     /** Serves HTTP/2 on a socket that only this user and root can use. */
     public void startGrpc(Path socket, Function<Exchange, Reply> application) throws IOException {
-        startOn(socket, new HTTP2CServerConnectionFactory(new HttpConfiguration()), "rw-------", application);
+        HTTP2CServerConnectionFactory http2 = new HTTP2CServerConnectionFactory(new HttpConfiguration());
+        http2.setMaxConcurrentStreams(GRPC_STREAMS);
+        startOn(socket, http2, "rw-------", application);
     }
 
     /** Also serves plain HTTP on a socket. Like a loopback port, it is open to all local users. */
@@ -201,6 +235,7 @@ public final class WebServer implements AutoCloseable {
         // Bound in a private folder first, because its mode depends on the umask.
         Path hidden = privateFolderBeside(socket).resolve("s");
         connector.setUnixDomainPath(hidden);
+        connector.setAcceptQueueSize(BACKLOG);
         connector.setShutdownIdleTimeout(IDLE_AT_SHUTDOWN_MILLIS);
         server.addConnector(connector);
         start(application);

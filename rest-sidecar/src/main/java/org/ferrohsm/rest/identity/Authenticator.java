@@ -9,12 +9,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
+import java.util.function.IntConsumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.ferrohsm.core.admin.ServiceOperations;
 import org.ferrohsm.core.admin.ServiceOperations.Identity;
 import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.rest.http.Admission;
+import org.ferrohsm.rest.http.Capacity;
 import org.ferrohsm.rest.http.Exchange;
 import org.ferrohsm.rest.http.Principal;
 import org.ferrohsm.rest.http.Problem;
@@ -29,50 +34,66 @@ public final class Authenticator {
     private static final String BEARER = "Bearer ";
     private static final int MAX_REMEMBERED = 10_000;
 
+    /** How long a check holds for a request that waits. */
+    private static final long RECHECK = TimeUnit.SECONDS.toNanos(1);
+
+    /** {@code checked} is when the daemon was last asked about the credential. */
+    private record Known(ClientLimits limits, AtomicLong checked) {}
+
     private final ServiceOperations service;
     private final CertificateClients certificates;
     private final JwtClients jwts;
     private final Supplier<ClientLimits> newLimit;
+    private final LongSupplier nanos;
     private final Map<String, ClientLimits> byClient = new ConcurrentHashMap<>();
-    private final Map<ByteBuffer, ClientLimits> byCredential = new ConcurrentHashMap<>();
+    private final Map<ByteBuffer, Known> byCredential = new ConcurrentHashMap<>();
 
     public Authenticator(
             ServiceOperations service,
             CertificateClients certificates,
             JwtClients jwts,
+            Capacity capacity,
             int rate,
             int concurrency,
             LongSupplier nanos) {
         this.jwts = jwts;
         this.service = service;
         this.certificates = certificates;
-        this.newLimit = () -> new ClientLimits(rate, concurrency, nanos);
+        this.newLimit = () -> new ClientLimits(capacity.newClient(), rate, concurrency, nanos);
+        this.nanos = nanos;
     }
 
     public Reply authenticated(Exchange exchange, Function<Exchange, Reply> handler) {
-        Principal caller = caller(exchange);
-        String credential = caller.credential();
-        ByteBuffer digest = ByteBuffer.wrap(Sha256.of(credential));
-        ClientLimits limit = byCredential.get(digest);
-        if (limit == null) {
-            Identity identity = service.identify(credential);
-            limit = byClient.computeIfAbsent(
-                    identity.slot() + " " + identity.client().name(), name -> newLimit.get());
-            if (byCredential.size() >= MAX_REMEMBERED) {
-                byCredential.clear();
-            }
-            byCredential.put(digest, limit);
-        }
-        limit.enter();
-        exchange.whenAnswered(limit::leave);
-        exchange.authenticated(caller, limit::charge);
+        Principal caller = caller(exchange, exchange::reserveForJson);
+        ByteBuffer digest = ByteBuffer.wrap(Sha256.of(caller.credential()));
+        Known known = find(digest, caller.credential());
+        exchange.identified(known.limits.account());
+        known.limits.enter();
+        exchange.whenAnswered(known.limits::leave);
         try {
+            exchange.admit(caller, new Admitted(exchange, caller.credential(), known));
             return handler.apply(exchange);
         } catch (HsmException | Problem e) {
             // Otherwise a revoked credential could go on using up its client's limit.
             byCredential.remove(digest);
             throw e;
         }
+    }
+
+    private Known find(ByteBuffer digest, String credential) {
+        Known known = byCredential.get(digest);
+        if (known == null) {
+            Identity identity = service.identify(credential);
+            known = new Known(
+                    byClient.computeIfAbsent(
+                            identity.slot() + " " + identity.client().name(), name -> newLimit.get()),
+                    new AtomicLong(nanos.getAsLong()));
+            if (byCredential.size() >= MAX_REMEMBERED) {
+                byCredential.clear();
+            }
+            byCredential.put(digest, known);
+        }
+        return known;
     }
 
     /** The tokens in a request's headers. An authenticated request has one, or a certificate. */
@@ -87,7 +108,7 @@ public final class Authenticator {
         return tokens;
     }
 
-    private Principal caller(Exchange exchange) {
+    private Principal caller(Exchange exchange, IntConsumer beforeParsing) {
         List<String> tokens = tokens(exchange);
         List<X509Certificate> chain = exchange.certificates();
         if (tokens.size() > (chain.isEmpty() ? 1 : 0)) {
@@ -102,9 +123,55 @@ public final class Authenticator {
             return new Principal(token, Optional.empty());
         }
         if (token.contains(".")) {
-            return jwts.caller(token);
+            return jwts.caller(token, beforeParsing);
         }
         throw Problem.unauthenticated(
                 "missing", "send an API token from `ferrohsm client token`, or a JWT, as Authorization: Bearer");
+    }
+
+    private final class Admitted implements Admission {
+        private final Exchange exchange;
+        private final String credential;
+        private final Known known;
+        private long proved = nanos.getAsLong();
+
+        Admitted(Exchange exchange, String credential, Known known) {
+            this.exchange = exchange;
+            this.credential = credential;
+            this.known = known;
+        }
+
+        @Override
+        public void charge(int calls) {
+            known.limits.charge(calls);
+        }
+
+        /** A daemon that is away ends no transfer: it may be back when the request needs it. */
+        @Override
+        public void checkCredential() {
+            long now = nanos.getAsLong();
+            if (now - known.checked.get() >= RECHECK) {
+                try {
+                    service.identify(credential);
+                } catch (HsmException e) {
+                    if (Problem.of(e).status() == 401) {
+                        throw e;
+                    }
+                }
+                known.checked.set(now);
+            }
+        }
+
+        @Override
+        public void checkProof() {
+            long now = nanos.getAsLong();
+            if (now - proved >= RECHECK) {
+                if (!caller(exchange, length -> {}).credential().equals(credential)) {
+                    throw Problem.unauthenticated(
+                            "credential", "the client's credential file has changed during this call: repeat it");
+                }
+                proved = now;
+            }
+        }
     }
 }

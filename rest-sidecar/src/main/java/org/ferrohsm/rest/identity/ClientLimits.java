@@ -6,25 +6,32 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
+import org.ferrohsm.rest.http.Account;
 import org.ferrohsm.rest.http.Problem;
 
 /**
- * One client's rate, and its requests in progress. The rate follows the generic cell rate algorithm, with bursts of two seconds. A
+ * One client's rate, its requests in progress, and its account. The rate follows the generic cell rate algorithm, with bursts of two seconds. A
  * batch may overdraw, and the client then waits for longer.
  */
 final class ClientLimits {
     private static final long BURST = TimeUnit.SECONDS.toNanos(2);
 
+    private final Account account;
     private final long interval;
     private final LongSupplier nanos;
     private final AtomicLong paidUntil;
     private final Semaphore permits;
 
-    ClientLimits(int perSecond, int concurrency, LongSupplier nanos) {
+    ClientLimits(Account account, int perSecond, int concurrency, LongSupplier nanos) {
+        this.account = account;
         this.interval = TimeUnit.SECONDS.toNanos(1) / perSecond;
         this.nanos = nanos;
         this.paidUntil = new AtomicLong(nanos.getAsLong());
         this.permits = new Semaphore(concurrency);
+    }
+
+    Account account() {
+        return account;
     }
 
     /** Counts a request until {@link #leave}, or refuses it. */

@@ -29,8 +29,14 @@ import org.ferrohsm.rest.http.Fields;
 import org.ferrohsm.rest.http.Json;
 import org.ferrohsm.rest.http.Problem;
 
-/** A file from {@code ferrohsm client jwt}: which tokens identify a client, and the credential to use for them. */
-record JwtBinding(KeySet.Source source, String subject, String audience, List<String> algorithms, String secret) {
+/** A file from {@code ferrohsm client jwt}: which tokens identify a client, and the credential to use for them. {@code ownIssuer} says that the issuer was in this store when the file was written. */
+record JwtBinding(
+        KeySet.Source source,
+        String subject,
+        String audience,
+        List<String> algorithms,
+        String secret,
+        boolean ownIssuer) {
     static final int SKEW_SECONDS = 60;
 
     private static final int MIN_RSA_BITS = 2048;
@@ -47,7 +53,8 @@ record JwtBinding(KeySet.Source source, String subject, String audience, List<St
                 file.text("subject"),
                 file.text("audience"),
                 file.texts("algorithms"),
-                file.text("secret"));
+                file.text("secret"),
+                file.flag("ownIssuer"));
     }
 
     String client() {

@@ -5,6 +5,7 @@ package org.ferrohsm.rest.identity;
 import com.nimbusds.jwt.JWT;
 import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.JWTParser;
+import com.nimbusds.jwt.SignedJWT;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -20,6 +21,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.IntConsumer;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.ferrohsm.core.admin.IssuerOperations;
@@ -36,13 +38,14 @@ public final class JwtClients {
     private static final int MAX_REMEMBERED = 10_000;
     private static final long REMEMBER = TimeUnit.MINUTES.toNanos(1);
 
-    private record Accepted(Principal caller, long at) {}
+    private record Accepted(AcceptedToken token, long at) {}
 
     private record Loaded(
             List<JwtBinding> bindings, Map<KeySet.Source, KeySet> keySets, Map<ByteBuffer, Accepted> accepted) {}
 
     private final Path folder;
     private final IssuerOperations issuers;
+    private final OwnIssuers own;
     private final Log log;
     private final Clock clock;
     private final LongSupplier nanos;
@@ -51,6 +54,7 @@ public final class JwtClients {
     public JwtClients(Path folder, IssuerOperations issuers, Log log, Clock clock, LongSupplier nanos) {
         this.folder = folder;
         this.issuers = issuers;
+        this.own = new OwnIssuers(issuers);
         this.log = log;
         this.clock = clock;
         this.nanos = nanos;
@@ -89,37 +93,38 @@ public final class JwtClients {
         }
     }
 
-    /** The caller with a JWT or a login token. A token's signature is checked once a minute. */
-    Principal caller(String token) {
+    /** The caller with a JWT or a login token. Its signature is checked once a minute; {@code beforeParsing} is then told its length. */
+    Principal caller(String text, IntConsumer beforeParsing) {
         Loaded now = loaded;
-        ByteBuffer digest = ByteBuffer.wrap(Sha256.of(token));
+        ByteBuffer digest = ByteBuffer.wrap(Sha256.of(text));
         Accepted known = now.accepted.get(digest);
-        if (known != null && nanos.getAsLong() - known.at < REMEMBER && isCurrent(known.caller)) {
-            return known.caller;
+        if (known != null && nanos.getAsLong() - known.at < REMEMBER && isCurrent(known.token)) {
+            return known.token.caller();
         }
-        Principal caller = token.startsWith(LoginToken.PREFIX)
-                ? LoginToken.open(token, now.bindings)
+        beforeParsing.accept(text.length());
+        AcceptedToken token = text.startsWith(LoginToken.PREFIX)
+                ? LoginToken.open(text, now.bindings)
                         .filter(this::isCurrent)
                         .orElseThrow(() -> Problem.unauthenticated(
                                 "login-token", "the token is invalid or has expired: log in again"))
-                : verify(now, token, "");
+                : verify(now, text, "");
         if (now.accepted.size() >= MAX_REMEMBERED) {
             now.accepted.clear();
         }
-        now.accepted.put(digest, new Accepted(caller, nanos.getAsLong()));
-        return caller;
+        now.accepted.put(digest, new Accepted(token, nanos.getAsLong()));
+        return token.caller();
     }
 
     /** The caller with a JWT. Unless it is empty, {@code client} says which client the token is for. */
     public Principal login(String jwt, String client) {
-        return verify(loaded, jwt, client);
+        return verify(loaded, jwt, client).caller();
     }
 
-    private boolean isCurrent(Principal caller) {
-        return caller.until().orElseThrow().isAfter(clock.instant());
+    private boolean isCurrent(AcceptedToken token) {
+        return token.until().isAfter(clock.instant()) && !own.hasWithdrawn(token.binding(), token.kid());
     }
 
-    private Principal verify(Loaded now, String text, String client) {
+    private AcceptedToken verify(Loaded now, String text, String client) {
         JWT jwt;
         JWTClaimsSet claims;
         try {
@@ -144,22 +149,21 @@ public final class JwtClients {
                 .orElseThrow(() -> refusal(JwtVerdict.WRONG_ISSUER));
         CheckedJwt result =
                 binding.check(jwt, claims, Objects.requireNonNull(now.keySets.get(binding.source())), clock.instant());
-        if (result.verdict() == JwtVerdict.VALID && (claimed.size() != 1 || isAboutAnother(claims))) {
-            result = new CheckedJwt(JwtVerdict.WRONG_SUBJECT, result.kid());
+        if (result.verdict() == JwtVerdict.VALID) {
+            result = new CheckedJwt(
+                    claimed.size() == 1
+                            ? own.judge(binding, (SignedJWT) jwt, claims, result.kid())
+                            : JwtVerdict.WRONG_SUBJECT,
+                    result.kid());
         }
         issuers.recordCheck(binding.secret(), binding.source().issuer(), result);
         if (result.verdict() != JwtVerdict.VALID) {
             throw refusal(result.verdict());
         }
-        return new Principal(
-                binding.secret(),
-                Optional.of(claims.getExpirationTime().toInstant().plusSeconds(JwtBinding.SKEW_SECONDS)));
-    }
-
-    /** Clients of our own issuers can get tokens about others, which must not make them those others here. */
-    private boolean isAboutAnother(JWTClaimsSet claims) {
-        return !claims.getSubject().equals(claims.getClaim("client_id"))
-                && issuers.find(claims.getIssuer()).isPresent();
+        return new AcceptedToken(
+                binding,
+                Optional.of(result.kid()),
+                claims.getExpirationTime().toInstant().plusSeconds(JwtBinding.SKEW_SECONDS));
     }
 
     private static Problem refusal(JwtVerdict verdict) {

@@ -14,7 +14,6 @@ import java.time.Instant;
 import java.util.Date;
 import java.util.List;
 import java.util.Optional;
-import org.ferrohsm.rest.http.Principal;
 import org.ferrohsm.rest.http.Sha256;
 
 /** What a Vault client gets for its JWT. It is signed with the client's credential, so every service that has that file accepts it. */
@@ -42,16 +41,17 @@ public final class LoginToken {
     }
 
     /** Whom a token was issued to, even if it has expired. */
-    static Optional<Principal> open(String text, List<JwtBinding> bindings) {
+    static Optional<AcceptedToken> open(String text, List<JwtBinding> bindings) {
         try {
             SignedJWT token = SignedJWT.parse(text.substring(PREFIX.length()));
             JWTClaimsSet claims = token.getJWTClaimsSet();
             for (JwtBinding binding : bindings) {
                 if (binding.client().equals(claims.getSubject())
                         && token.verify(new MACVerifier(key(binding.secret())))) {
-                    return Optional.of(new Principal(
-                            binding.secret(),
-                            Optional.of(claims.getExpirationTime().toInstant())));
+                    return Optional.of(new AcceptedToken(
+                            binding,
+                            Optional.empty(),
+                            claims.getExpirationTime().toInstant()));
                 }
             }
             return Optional.empty();

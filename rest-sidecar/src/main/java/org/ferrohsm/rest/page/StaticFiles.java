@@ -48,7 +48,7 @@ public final class StaticFiles {
         byte[] content = text.getBytes(StandardCharsets.UTF_8);
         router.publish(
                 path,
-                call -> Reply.of(type + "; charset=utf-8", content)
+                call -> Reply.constant(type + "; charset=utf-8", content)
                         .header("Content-Security-Policy", POLICY)
                         .header("Referrer-Policy", "no-referrer")
                         .header("Cross-Origin-Opener-Policy", "same-origin"));

@@ -168,13 +168,85 @@ class JwtLoginTest {
                 .refused(401, "subject");
     }
 
+    @Test
+    void an_issuer_that_withdraws_a_key_or_is_removed_ends_its_tokens_and_logins_at_once() throws Exception {
+        Web portal = portal();
+        bind("portal", ownUrl());
+        String revoked = portal.post("issuers/own/tokens", "{}").text("token");
+        String next = portal.post("issuers/own/tokens", "{'key':'next'}").text("token");
+        String login =
+                site.with("").post("/v1/auth/jwt/login", "{'jwt':'%s'}", next).text("auth/client_token");
+        List.of(revoked, next, login).forEach(token -> whoami(token).expect(200));
+
+        site.admin.issuers().revoke(site.so, "own", false);
+        whoami(revoked).refused(401, "key set");
+        whoami(next).expect(200);
+
+        site.admin.issuers().remove(site.so, "own");
+        whoami(next).refused(401, "key set");
+        whoami(login).expect(401);
+        site.with("").post("/v1/auth/jwt/login", "{'jwt':'%s'}", next).expect(403);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void a_service_that_never_saw_the_issuer_still_refuses_its_tokens_about_others(boolean marked) throws Exception {
+        Web portal = portal();
+        String aboutCi = portal.post("issuers/own/tokens", "{'subject':'ci'}").text("token");
+        String aboutItself = portal.post("issuers/own/tokens", "{}").text("token");
+        Path keys = Files.writeString(
+                folder.resolve("jwks.json"),
+                portal.get("/issuers/own/jwks.json").body());
+        site.admin.issuers().remove(site.so, "own");
+        for (String client : List.of("ci", "portal")) {
+            bind(client, ownUrl(), keys.toString(), marked ? "\"ownIssuer\": true," : "");
+        }
+
+        whoami(aboutCi).refused(401, "subject");
+        site.with("").post("/v1/auth/jwt/login", "{'jwt':'%s'}", aboutCi).refused(403, "subject");
+        whoami(aboutItself).expect(marked ? 401 : 200);
+    }
+
+    @Test
+    void another_providers_token_may_name_any_client_id() throws Exception {
+        whoami(sign(key, claims().claim("client_id", "runner").jwtID("1").claim("iat", now())))
+                .expect(200);
+    }
+
+    @Test
+    void a_jwt_that_expires_while_its_body_is_awaited_is_refused() throws Exception {
+        try (RawCall call = RawCall.json(site.with(good()), "keys", 2)) {
+            assertEquals(100, call.status());
+            site.pass(Duration.ofMinutes(7));
+            assertEquals(401, call.send("{}").status());
+        }
+    }
+
+    private String ownUrl() {
+        return site.service.url() + "/issuers/own";
+    }
+
+    /** A client that can get tokens about anybody from a new issuer. */
+    private Web portal() {
+        site.admin
+                .issuers()
+                .create(site.so, new IssuerSettings("own", ownUrl(), "ES256", List.of("hsm"), 300, 600, 300));
+        return site.client(new Client("portal", List.of("olga"), List.of(), List.of(), List.of("own"), List.of("*")));
+    }
+
     private void bind(String client, String url) throws IOException {
+        bind(client, url, "", "");
+    }
+
+    private void bind(String client, String url, String jwks, String more) throws IOException {
         Files.writeString(Files.createDirectories(folder.resolve("clients")).resolve(client + ".jwt"), """
-    {"ferrohsm-jwt-credential": 1, "issuer": "%s", "subject": "%s", "audience": "hsm", "jwks": "", "ca": "",
+    {"ferrohsm-jwt-credential": 1, "issuer": "%s", "subject": "%s", "audience": "hsm", "jwks": "%s", "ca": "", %s
      "algorithms": ["RS256", "ES256", "EdDSA"], "secret": "%s"}
     """.formatted(
                         url,
                         client,
+                        jwks,
+                        more,
                         site.admin
                                 .clients()
                                 .createCredential(site.so, client, true, 2, Optional.of("uid:990"))

@@ -3,16 +3,20 @@
 package org.ferrohsm.rest.boot;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.ferrohsm.core.admin.ClientOperations.Client;
 import org.ferrohsm.core.admin.ClientOperations.Right;
+import org.ferrohsm.core.admin.IssuerOperations.IssuerSettings;
 import org.ferrohsm.core.admin.ServiceOperations;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.quota.Quota;
@@ -47,6 +51,41 @@ class LimitsTest {
             create.accept(modest, "m0");
             modest.destroy("keys/k0?version=1").expect(204);
             create.accept(greedy, "k0");
+        }
+    }
+
+    @Test
+    void one_client_cannot_take_all_streams() throws IOException {
+        try (Site site = new Site(folder, Map.of("serve.connections", "8"))) {
+            Web greedy = site.client("greedy", "*", Right.values());
+            Web modest = site.client("modest", "*", Right.values());
+            try (Stream<String> first = greedy.lines("events");
+                    Stream<String> second = greedy.lines("events")) {
+                assertEquals("event: requests", first.iterator().next());
+                assertEquals("event: requests", second.iterator().next());
+                greedy.get("events?seconds=0").refused(429, "too-many-streams");
+                modest.get("events?seconds=0").expect(200);
+            }
+        }
+    }
+
+    @Test
+    void claims_are_measured_in_bytes() throws IOException {
+        try (Site site = new Site(folder)) {
+            site.admin
+                    .issuers()
+                    .create(
+                            site.so,
+                            new IssuerSettings("own", "https://example.org", "ES256", List.of("shop"), 300, 600, 300));
+            Web portal = site.client(
+                    new Client("portal", List.of("olga"), List.of(), List.of(), List.of("own"), List.of("*")));
+            String order = "{'subject':'%s','claims':{'note':'%s'}}";
+            String key = Character.toString(0x1f511);
+            String token = portal.post("issuers/own/tokens", order, "a", key.repeat(4000))
+                    .text("token");
+            assertTrue(Base64.getUrlDecoder().decode(token.split("\\.", -1)[1]).length < 17 * 1024);
+            portal.post("issuers/own/tokens", order, "a", key.repeat(4100)).refused(422, "16 KiB");
+            portal.post("issuers/own/tokens", order, "\u00e4".repeat(8200), "").refused(422, "16 KiB");
         }
     }
 

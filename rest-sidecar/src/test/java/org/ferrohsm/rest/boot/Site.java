@@ -74,6 +74,11 @@ final class Site implements AutoCloseable {
     }
 
     Site(Path folder, Map<String, String> more) throws IOException {
+        this(folder, more, 1 << 30);
+    }
+
+    /** The service shares out {@code heap}, whatever this process really has. */
+    Site(Path folder, Map<String, String> more, long heap) throws IOException {
         Map<String, String> settings = new HashMap<>(Map.of(
                 "store",
                 "memory:",
@@ -108,7 +113,7 @@ final class Site implements AutoCloseable {
                 web.clients(),
                 encoded(web, "issuers", IssuerOperations.class),
                 encoded(web, "service", ServiceOperations.class));
-        service = new Service(Settings.of(config), wired, new Log(log::add, passed::get), clock, passed::get);
+        service = new Service(Settings.of(config), wired, new Log(log::add, passed::get), clock, passed::get, heap);
         service.start();
     }
 
@@ -119,18 +124,24 @@ final class Site implements AutoCloseable {
                     ByteBuffer request = ByteBuffer.allocate(1 << 18);
                     WireWriter out = WireWriter.request(request, Call.C_Administer);
                     operation.writeRequest(arguments == null ? List.of() : List.of(arguments), out);
-                    WireReader in = new WireReader(request, out.end());
+                    WireReader in = reader(request, out);
                     in.u32();
                     in.request(Call.C_Administer);
                     in.exactText();
                     ByteBuffer answer = ByteBuffer.allocate(1 << 18);
                     out = WireWriter.answer(answer, Call.C_Administer);
                     operation.answer(() -> target, in, out);
-                    in = new WireReader(answer, out.end());
+                    in = reader(answer, out);
                     in.u32();
                     in.signature(Call.C_Administer.response());
                     return operation.readResult(in).orElse(null);
                 }));
+    }
+
+    private static WireReader reader(ByteBuffer buffer, WireWriter out) {
+        int length = out.end();
+        byte[] overflow = out.overflow(length);
+        return new WireReader(overflow == null ? buffer : ByteBuffer.wrap(overflow), length);
     }
 
     long slot() {
