@@ -152,7 +152,7 @@ $(SERVICE_CHECKS): dist
 # Debian's Python has the libraries that provision.sh installs.
 CLUSTER_PYTHON = PYTHONPATH=interop-tests/service:interop-tests/cluster /usr/bin/python3 -B
 .PHONY: cluster
-cluster: dist  ## checks nodes on PostgreSQL from outside, with random faults for SECONDS (600); see docs/cluster.md
+cluster: dist  ## checks nodes on PostgreSQL from outside, with random faults for SECONDS (600); see docs/testing.md
 	@.ci/provision.sh cluster
 	@cd interop-tests/cluster/linearizable && go build -buildvcs=false -o "$(CURDIR)/target/cluster/" .
 	@$(CLUSTER_PYTHON) interop-tests/cluster/run.py $(SECONDS:%=--seconds %) $(OUTAGE:%=--outage %) $(ROUNDS:%=--rounds %) $(CHECKS)

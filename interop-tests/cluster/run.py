@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: The FerroHSM authors
 # SPDX-License-Identifier: Apache-2.0
-"""Checks a cluster from outside. `make cluster` runs it; docs/cluster.md lists the checks."""
+"""Checks a cluster from outside. `make cluster` runs it; docs/testing.md lists the checks."""
 import argparse
 import collections
 import json
@@ -139,7 +139,7 @@ def use_until_absent(client, label):
 
 
 def nonces():
-    """The limit that docs/cluster.md states."""
+    """The limit that docs/operate/cluster.md states."""
     a, b = (Client(node) for node in cluster(2))
     a.expect("create-aes counted")
     for client in a, b:

@@ -2,7 +2,7 @@
 # SPDX-FileCopyrightText: The FerroHSM authors
 # SPDX-License-Identifier: Apache-2.0
 #
-# Runs the README's commands for the container image, which `make image` must have built. Needs root.
+# Runs the commands of docs/start/install.md for the container image, which `make image` must have built. Needs root.
 set -euo pipefail
 project=$(realpath "$(dirname "$0")/../..")
 work=$(mktemp -d)
@@ -21,8 +21,8 @@ podman() {
         --runtime runc --cgroup-manager cgroupfs --events-backend none "$@"
 }
 
-echo "The README's first signature, in the image"
-sed -n '/^```sh needs=podman/,/^```$/p' "$project/README.md" | sed '1d; $d' >commands.sh
+echo "A first signature, in the image"
+sed -n '/^```sh needs=podman/,/^```$/p' "$project/docs/start/install.md" | sed '1d; $d' >commands.sh
 # shellcheck disable=SC1091 # written above
 time . ./commands.sh | tee output
 grep -qx 'Verified OK' output

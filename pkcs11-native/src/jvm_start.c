@@ -15,7 +15,7 @@
 #include "jvm_guard.h"
 #include "signals.h"
 
-#define ADVICE "Use a daemon instead: run `ferrohsm daemon` and set FERROHSM_MODE=daemon (docs/daemon.md)"
+#define ADVICE "Use a daemon instead: run `ferrohsm daemon` and set FERROHSM_MODE=daemon (docs/operate/daemon.md)"
 
 #define PAGE ((size_t) 4096)
 #define LEAST_SPACE ((size_t) 512 << 20)

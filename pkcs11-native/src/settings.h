@@ -10,7 +10,7 @@
 
 enum mode { MODE_AUTO, MODE_EMBEDDED, MODE_DAEMON };
 
-/* The part of the configuration (docs/configuration.md) that the C library needs; Java reads the rest. */
+/* The part of the configuration (docs/reference/configuration.md) that the C library needs; Java reads the rest. */
 struct settings {
     enum mode mode;
     /* The daemon's possible sockets, in search order. */

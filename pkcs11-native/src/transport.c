@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: The FerroHSM authors
 // SPDX-License-Identifier: Apache-2.0
-/* Chooses the transport: see docs/daemon.md, "Modes". */
+/* Chooses the transport: see docs/operate/daemon.md, "Modes". */
 #include "transport.h"
 
 #include <errno.h>
@@ -131,7 +131,7 @@ static CK_RV open_store(const struct settings *settings)
     if (rv == CKR_DEVICE_REMOVED) {
         rv = open_embedded(settings);
         debug(rv == CKR_OK ? "falling back to embedded mode: the keys are in this program's memory"
-                           : "use the machine's daemon (docs/daemon.md), or lift this program's restrictions and set mode = embedded");
+                           : "use the machine's daemon (docs/operate/daemon.md), or lift this program's restrictions and set mode = embedded");
     }
     return rv;
 }

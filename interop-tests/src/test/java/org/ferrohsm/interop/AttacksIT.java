@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Attacks T5 to T20 of docs/profiles.md through the C functions, in each profile; T21 is in CallsIT and CallTableIT. */
+/** Attacks T5 to T20 of docs/reference/profiles.md through the C functions, in each profile; T21 is in CallsIT and CallTableIT. */
 class AttacksIT {
     private static final String OK = "CKR_OK";
     private static final String TEMPLATE = "CKR_TEMPLATE_INCONSISTENT";
@@ -52,7 +52,7 @@ class AttacksIT {
     /**
      * One attack, and the return value of its last call in each profile.
      *
-     * @param number of docs/profiles.md
+     * @param number of docs/reference/profiles.md
      */
     record Attack(String number, String byDefault, String strict, String compat, Function<Attacker, String> run) {
         String expected(String profile) {

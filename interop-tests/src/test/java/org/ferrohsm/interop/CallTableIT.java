@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Every function of PKCS#11 3.2 at the C ABI, in every situation that applies to it (src/test/c/abi). */
 class CallTableIT {
-    private static final Path DOCUMENT = Product.PROJECT.resolve("docs/differences.md");
+    private static final Path DOCUMENT = Product.PROJECT.resolve("docs/reference/softhsm.md");
     private static final String ANEW = "mvn verify -pl interop-tests -am -Dit.test=CallTableIT -Dtest=None"
             + " -Dsurefire.failIfNoSpecifiedTests=false -Dfailsafe.failIfNoSpecifiedTests=false -Ddifferences.write=true";
 
@@ -47,13 +47,12 @@ class CallTableIT {
 
     @Test
     void the_differences_from_softhsm_are_the_documented_ones() throws IOException {
-        String rendered = DifferencesDocument.render(TableRow.parse(TableRow.run(SoftHsm.withToken(folder))), ANEW);
-        String document = Files.readString(DOCUMENT);
-        String whole = rendered + document.substring(document.indexOf(DifferencesDocument.BY_HAND));
+        String whole = DifferencesDocument.render(TableRow.parse(TableRow.run(SoftHsm.withToken(folder))));
         if (Boolean.getBoolean("differences.write")) {
             Files.writeString(DOCUMENT, whole, StandardCharsets.UTF_8);
         }
-        assertEquals(whole, Files.readString(DOCUMENT), "docs/differences.md is out of date; write it anew: " + ANEW);
+        assertEquals(
+                whole, Files.readString(DOCUMENT), "docs/reference/softhsm.md is out of date; write it anew: " + ANEW);
     }
 
     private Home homeWithToken() {

@@ -9,36 +9,26 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.ferrohsm.interop.fixture.TableRow;
 
-/** docs/differences.md: where SoftHSM2 does not answer as the specification says, and so not as FerroHSM does. */
+/** docs/reference/softhsm.md: where SoftHSM2 does not answer as the specification says, and so not as FerroHSM does. */
 final class DifferencesDocument {
-    /** What begins here is written by hand and stays. */
-    static final String BY_HAND = "\n## Keys that protect others\n";
-
     private static final String ABSENT = "no such function";
     private static final String UNSUPPORTED = "CKR_FUNCTION_NOT_SUPPORTED";
 
     private DifferencesDocument() {}
 
-    static String render(List<TableRow> softHsm, String anew) {
+    static String render(List<TableRow> softHsm) {
         List<TableRow> wrong = softHsm.stream().filter(row -> !row.isRight()).toList();
         Set<String> absent = functions(wrong, ABSENT);
         Set<String> unsupported = functions(wrong, UNSUPPORTED);
         List<String> lines = new ArrayList<>();
         lines.add("# Where FerroHSM and SoftHSM2 differ");
         lines.add("");
-        lines.add(
-                "`CallTableIT` calls both libraries through their C functions. It tries every function of PKCS#11 3.2 before `C_Initialize`,");
-        lines.add(
-                "with bad handles, with NULL arguments, out of order, with no buffer or one that is too short, and in sessions that do not");
-        lines.add(
-                "allow the call: " + softHsm.size()
-                        + " calls in all. FerroHSM returns what the specification requires each time. This page lists where SoftHSM2");
-        lines.add("(2.6.1, Debian 12) does not, with the section of PKCS#11 3.2.");
-        lines.add("");
-        lines.add(
-                "The test generates this page, except for the last section, and fails if it is out of date. To generate it again:");
-        lines.add("");
-        lines.add("    " + anew);
+        lines.add("Both libraries get every function of PKCS#11 3.2 before `C_Initialize`, with bad handles, with NULL"
+                + " arguments, out of order, with no buffer or one that is too short,");
+        lines.add("and in sessions that do not allow the call: " + softHsm.size()
+                + " calls in all. FerroHSM returns what the specification requires each time.");
+        lines.add("This page lists where SoftHSM2 (2.6.1, Debian 12) does not, with the section of PKCS#11 3.2. The"
+                + " [profiles](profiles.md#refused-calls) also refuse calls that could reveal a key.");
         lines.add("");
         lines.add("## Functions that SoftHSM2 lacks");
         lines.add("");

@@ -17,7 +17,7 @@ import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.interop.AttacksIT.Attack;
 import org.ferrohsm.interop.fixture.Attacker;
 
-/** Attacks on what docs/key-rules.md claims, through the C functions. In strict no key wraps that nobody trusts. */
+/** Attacks on what docs/reference/key-rules.md claims, through the C functions. In strict no key wraps that nobody trusts. */
 final class KeyRuleAttacks {
     private static final String OK = "CKR_OK";
     private static final String TEMPLATE = "CKR_TEMPLATE_INCONSISTENT";

@@ -18,7 +18,7 @@ import org.ferrohsm.interop.fixture.Home;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** C programs for other HSMs, which leave the IV of AES-GCM to the token (docs/programs.md). */
+/** C programs for other HSMs, which leave the IV of AES-GCM to the token (docs/use/programs.md). */
 class LeftIvIT {
     private static final String GCM = Long.toString(Ckm.CKM_AES_GCM);
     private static final String DATA = "00112233445566778899aabbccddeeff";

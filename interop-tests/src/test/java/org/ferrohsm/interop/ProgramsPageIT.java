@@ -11,7 +11,7 @@ import org.ferrohsm.interop.fixture.Page;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The commands of docs/programs.md, run as they are written. */
+/** The commands of docs/use/programs.md, run as they are written. */
 class ProgramsPageIT {
     @TempDir
     Path folder;
@@ -19,7 +19,7 @@ class ProgramsPageIT {
     @Test
     void every_command_on_the_page_succeeds() {
         Home home = new Home(folder);
-        String commands = String.join("\n", Page.of("programs.md").blocks("sh"));
+        String commands = String.join("\n", Page.of("use/programs.md").blocks("sh"));
         assertTrue(commands.contains("certutil"), commands);
         // Served: each program would start a JVM of its own.
         try (Daemon daemon = home.daemon()) {

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.interop;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -10,6 +11,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.ferrohsm.interop.fixture.Home;
+import org.ferrohsm.interop.fixture.Links;
 import org.ferrohsm.interop.fixture.Outcome;
 import org.ferrohsm.interop.fixture.Page;
 import org.ferrohsm.interop.fixture.Product;
@@ -17,9 +19,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The README's commands, run as they are written. */
+/** The commands of the README and of docs/start/first-signature.md, run as they are written. */
 class ReadmeIT {
     private static final Path README = Product.PROJECT.resolve("README.md");
+    private static final Path FIRST = Product.PROJECT.resolve("docs/start/first-signature.md");
 
     @TempDir
     Path folder;
@@ -34,42 +37,34 @@ class ReadmeIT {
 
     @Test
     void one_key_signs_from_c_and_java_and_the_command_line_shows_both() throws IOException {
-        String first = block("sh", "A first signature");
+        String first = block(README, "sh", "A first signature");
+        assertEquals(first, block(FIRST, "sh", "With the command"));
         Page.follow(home, first).succeeded().says("Verified OK");
 
         home.with("PIN", "24681357");
-        Page.follow(home, block("sh", "From C (PKCS#11)"))
+        Page.follow(home, block(FIRST, "sh", "From C (PKCS#11)"))
                 .succeeded()
                 .says("Key pair generated")
                 .says("Verified OK");
-        runJava(block("java", "From Java"));
+        runJava(block(FIRST, "java", "From Java"));
 
         Outcome operator =
-                Page.follow(home, block("sh", "From the command line")).succeeded();
+                Page.follow(home, block(FIRST, "sh", "See what happened")).succeeded();
         operator.says("private  ec:P-256  signer   01").says("KEY_GENERATE").says("OK: the audit log");
         operator.says("\"pkcs11 pkcs11-tool\"").says("\"java Program\"");
     }
 
     @Test
-    void every_file_it_points_to_is_there() throws IOException {
-        List<String> targets = Pattern.compile("\\]\\(([^):]+)\\)")
-                .matcher(Files.readString(README))
-                .results()
-                .map(result -> result.group(1))
-                .toList();
-        assertTrue(targets.size() > 5, targets.toString());
-        for (String target : targets) {
-            assertTrue(Files.exists(Product.PROJECT.resolve(target)), target);
-        }
-    }
-
-    @Test
-    void every_make_target_it_names_is_one() throws IOException {
+    void every_make_target_that_a_page_names_is_one() throws IOException {
         String help = home.run("make", "-C", Product.PROJECT.toString(), "help")
                 .succeeded()
                 .text();
-        List<String> targets = Pattern.compile("(?:^|`)make ([a-z]+)", Pattern.MULTILINE)
-                .matcher(Files.readString(README))
+        StringBuilder pages = new StringBuilder(Files.readString(README));
+        for (Path page : new Links(Product.PROJECT.resolve("docs")).pages()) {
+            pages.append(Files.readString(page));
+        }
+        List<String> targets = Pattern.compile("(?:^|`)make ([a-z0-9-]+)", Pattern.MULTILINE)
+                .matcher(pages)
                 .results()
                 .map(result -> result.group(1))
                 .toList();
@@ -93,8 +88,8 @@ class ReadmeIT {
         home.run(java + "java", "-cp", path + ":.", "Program").succeeded();
     }
 
-    private static String block(String language, String section) throws IOException {
-        String text = Files.readString(README);
+    private static String block(Path page, String language, String section) throws IOException {
+        String text = Files.readString(page);
         int start = text.indexOf("\n## " + section + "\n");
         assertTrue(start >= 0, section);
         String fence = "\n```" + language + "\n";

@@ -28,10 +28,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Web servers that fork, whose TLS key is on a token: the configurations of docs/programs.md under load and reload. */
+/** Web servers that fork, whose TLS key is on a token: the configurations of docs/use/programs.md under load and reload. */
 @Timeout(value = 3, unit = TimeUnit.MINUTES)
 class WebServersIT {
-    private static final Page PAGE = Page.of("programs.md");
+    private static final Page PAGE = Page.of("use/programs.md");
     private static final boolean ROOT = System.getProperty("user.name").equals("root");
     /** Whom root's servers have as workers. */
     private static final String WORKER = "www-data";

@@ -52,8 +52,8 @@ class JavaPageTest {
                 "-cp",
                 TestProcess.classPath(),
                 PagePrograms.class.getName()));
-        command.addAll(sources("java.md"));
-        command.addAll(sources("java-examples.md"));
+        command.addAll(sources("use/java.md"));
+        command.addAll(sources("use/java-examples.md"));
         TestProcess.Result result = TestProcess.run(folder, command);
         assertEquals(0, result.status(), result.output());
         long run =

@@ -26,7 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The JDK's own tools, run as docs/java.md says. */
+/** The JDK's own tools, run as docs/use/java.md says. */
 class ToolsTest {
 
     @TempDir

@@ -8,7 +8,7 @@ import org.ferrohsm.cli.output.ExitCode;
 import picocli.CommandLine.Command;
 
 /** {@code daemon}, which the launcher starts in a process that has no command line; here it is a word in the lists. */
-@Command(name = "daemon", description = "serves the tokens to other programs; docs/daemon.md has its options")
+@Command(name = "daemon", description = "serves the tokens to other programs; docs/reference/cli.md has its options")
 public final class DaemonCommand implements Callable<Integer> {
     @Override
     public Integer call() {

@@ -10,7 +10,7 @@ import org.ferrohsm.cli.input.Token;
 import org.ferrohsm.core.admin.KeyOperations;
 import org.ferrohsm.core.service.KeyConcern;
 
-/** What the doctor says of keys that were made under fewer rules than hold now (docs/profiles.md). */
+/** What the doctor says of keys that were made under fewer rules than hold now (docs/operate/upgrading.md). */
 final class KeyFindings {
     private KeyFindings() {}
 

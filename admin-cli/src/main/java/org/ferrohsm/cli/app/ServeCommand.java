@@ -8,7 +8,9 @@ import org.ferrohsm.cli.output.ExitCode;
 import picocli.CommandLine.Command;
 
 /** {@code serve}, which the launcher starts with a class path of its own; here it is a word in the lists. */
-@Command(name = "serve", description = "serves keys, JWTs and approvals over HTTPS; docs/service.md has its options")
+@Command(
+        name = "serve",
+        description = "serves keys, JWTs and approvals over HTTPS; docs/reference/cli.md has its options")
 public final class ServeCommand implements Callable<Integer> {
     @Override
     public Integer call() {

@@ -34,7 +34,7 @@ public final class AuditAnchor extends Verb {
             List<AuditOperations.AnchorStatus> anchors = hsm.admin().audit().anchor();
             if (anchors.isEmpty()) {
                 throw new CliException(
-                        ExitCode.NOT_FOUND, "no anchor is configured: set audit.anchors (docs/configuration.md)");
+                        ExitCode.NOT_FOUND, "no anchor is configured: set audit.anchors (docs/operate/audit.md)");
             }
             for (AuditOperations.AnchorStatus status : anchors) {
                 Map<String, Object> row = new LinkedHashMap<>();

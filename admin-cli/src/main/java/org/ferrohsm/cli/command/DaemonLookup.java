@@ -16,7 +16,7 @@ import org.ferrohsm.core.config.ConfigKey;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 
-/** Decides whether the command works through a daemon or opens the store itself (docs/daemon.md, "Administration"). */
+/** Decides whether the command works through a daemon or opens the store itself (docs/operate/daemon.md, "Administration"). */
 final class DaemonLookup {
     private final HsmConfig config;
     private final Consumer<String> remarks;

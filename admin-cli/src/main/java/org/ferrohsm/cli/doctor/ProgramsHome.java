@@ -54,7 +54,7 @@ public final class ProgramsHome {
                 ? Finding.warning(
                         CHECK,
                         line,
-                        "until that is solved, programs run Java themselves; see docs/daemon.md, \"Where Java"
+                        "until that is solved, programs run Java themselves; see docs/operate/daemon.md, \"Where Java"
                                 + " cannot start\"")
                 : Finding.ok(CHECK, line);
     }

@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.cli.help;
 
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.StreamSupport;
@@ -16,8 +15,12 @@ final class Descriptions {
 
     private Descriptions() {}
 
+    /** The first line is a phrase without a full stop, and any others are sentences. */
     static String of(CommandSpec command) {
-        return String.join(" ", command.usageMessage().description());
+        List<String> lines = List.of(command.usageMessage().description());
+        return lines.size() < 2
+                ? String.join("", lines)
+                : lines.get(0) + ". " + String.join(" ", lines.subList(1, lines.size()));
     }
 
     static String of(OptionSpec option) {
@@ -43,9 +46,11 @@ final class Descriptions {
 
     /** A noun's verbs, or the commands of the whole. */
     static List<CommandSpec> commands(CommandLine line) {
-        List<CommandSpec> commands = new ArrayList<>();
-        line.getSubcommands().values().forEach(command -> commands.add(command.getCommandSpec()));
-        return commands;
+        // An alias is another entry for the same command.
+        return line.getSubcommands().values().stream()
+                .distinct()
+                .map(CommandLine::getCommandSpec)
+                .toList();
     }
 
     /** Whether an option's value is a file. */

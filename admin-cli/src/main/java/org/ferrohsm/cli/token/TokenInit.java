@@ -61,7 +61,7 @@ public final class TokenInit extends Verb {
             names = "--profile",
             paramLabel = "PROFILE",
             description = "its security profile: default, strict or compat (default: the configured one). It"
-                    + " cannot be changed later; see docs/profiles.md")
+                    + " cannot be changed later; see docs/reference/profiles.md")
     @Nullable
     String profile;
 

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The rules of one token, asked at each moment at which one of them has something to say. Every method throws HsmException
- * with the code that docs/profiles.md gives.
+ * with the code that docs/reference/profiles.md gives.
  */
 public final class ProfileRules {
     private final Set<Rule> rules;

@@ -10,7 +10,7 @@ import java.util.EnumSet;
 import java.util.Set;
 
 /**
- * What a profile forbids beyond the specification, each rule with the attack that it answers (docs/profiles.md). The
+ * What a profile forbids beyond the specification, each rule with the attack that it answers (docs/reference/profiles.md). The
  * profile {@link Profile#COMPAT} has none of them.
  */
 public enum Rule {
@@ -78,7 +78,7 @@ public enum Rule {
         this.profiles = Collections.unmodifiableSet(EnumSet.of(first, more));
     }
 
-    /** The numbers of the attacks in docs/profiles.md, empty if the rule answers none of them. */
+    /** The numbers of the attacks in docs/reference/profiles.md, empty if the rule answers none of them. */
     public String attacks() {
         return attacks;
     }

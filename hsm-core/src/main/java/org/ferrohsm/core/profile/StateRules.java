@@ -13,7 +13,7 @@ import org.ferrohsm.core.ck.Ckm;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.crypto.object.KeyState;
 
-/** What a key may do in each state (docs/key-lifecycle.md). */
+/** What a key may do in each state (docs/use/keys.md). */
 public final class StateRules {
     /** Uses that process what was protected before. */
     private static final Set<Long> PROCESSING =

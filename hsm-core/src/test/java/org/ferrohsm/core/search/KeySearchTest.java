@@ -23,7 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * No calls of a program that is logged in show it a sensitive key (docs/key-search.md). Each search makes its calls to a real token
+ * No calls of a program that is logged in show it a sensitive key (docs/testing.md). Each search makes its calls to a real token
  * in memory, under the rules of the product.
  */
 @Tag("one-jdk")

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: The FerroHSM authors
 // SPDX-License-Identifier: Apache-2.0
-/** A search over all calls of a program that is logged in, for ways to the value of a sensitive key (docs/key-search.md). */
+/** A search over all calls of a program that is logged in, for ways to the value of a sensitive key (docs/testing.md). */
 @NullMarked
 package org.ferrohsm.core.search;
 

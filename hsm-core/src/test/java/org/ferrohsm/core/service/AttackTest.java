@@ -20,7 +20,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A token of each profile to attack as docs/profiles.md says. */
+/** A token of each profile to attack as docs/reference/profiles.md says. */
 abstract class AttackTest {
     @TempDir
     Path folder;

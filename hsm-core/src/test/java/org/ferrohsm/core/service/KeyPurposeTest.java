@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** What a key is for, all its life and in all its copies (docs/key-rules.md). */
+/** What a key is for, all its life and in all its copies (docs/reference/key-rules.md). */
 class KeyPurposeTest extends AttackTest {
     private KeyPurpose purpose(long key) {
         return KeyPurpose.of(

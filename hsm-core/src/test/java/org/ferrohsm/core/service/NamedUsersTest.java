@@ -34,7 +34,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Users and officers with a PIN of their own by name (docs/roles.md). */
+/** Users and officers with a PIN of their own by name (docs/reference/roles.md). */
 class NamedUsersTest {
     private static final Holder DAVE = Holder.named(Role.USER, "dave");
     private static final Holder OLGA = Holder.named(Role.SO, "olga");

@@ -38,45 +38,12 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What each role may do, as a table: docs/roles.md is written from what was tried. */
+/** What each role may do, as a table: the last table of docs/reference/roles.md is written from what was tried. */
 class RolesTest {
-    private static final Path DOCUMENT = Path.of("../docs/roles.md");
-    private static final String HEAD = """
-            # Roles
-
-            This page shows who can do what with a token that has a policy. `RolesTest` tries every cell of the last table, and fails if the page is
-            wrong. To write the page again, run `mvn test -pl hsm-core -am -Dtest=RolesTest -Dferrohsm.docs.write=true
-            -Dsurefire.failIfNoSpecifiedTests=false`.
-
-            | role | who it is | identified by |
-            |---|---|---|
-            | user | the account that runs the program (`uid:1000`), as the kernel reports it, and the person who logged in by name. Policies, requests and records contain both | the user PIN, or a PIN of their own |
-            | SO | the security officer, who proposes changes but decides nothing alone | the SO PIN, or a PIN of their own |
-            | approver | a named person, in one or more groups | an Ed25519 key of their own, encrypted with a passphrase; no login |
-            | auditor | anyone who was given the log's keys | the log's verification key and checkpoint keys ([audit](spec/audit.md)); no login |
-
-            Through the machine's daemon, only [its owner and officers](daemon.md#several-users) can log in as SO.
-
-            ## PINs of their own
-
-            `ferrohsm user add alice` gives a person their own PIN; with `--so`, that person is a security officer. Alice types `alice:PIN` wherever a program asks for a PIN, so every program
-            supports it. C_LoginUser has a separate parameter for the name.
-
-            - C_SetPIN changes only her PIN, and wrong attempts lock only her PIN.
-            - Audit records of what she does have `alice` in the field `login`.
-            - An approver whose person is `alice` cannot approve her requests.
-            - The shared PINs are no longer needed every day, and can be kept in an envelope.
-
-            When the SO removes a PIN (`ferrohsm user remove alice`) or resets it, every login with that PIN ends, in all programs, before its next operation. Operations in progress
-            return CKR_OPERATION_NOT_INITIALIZED, and private keys are invisible until the program logs in again with the new PIN. People who change their own PIN stay logged in.
-
-            ## What each role can do
-
-            No role is above the [policy](spec/policy.md): its rules apply to the SO too. "asks" means that the call opens a request, which others must approve.
-
-            | | nobody | user | SO | approver | auditor |
-            |---|---|---|---|---|---|
-            """;
+    private static final Path DOCUMENT = Path.of("../docs/reference/roles.md");
+    private static final String HEAD = "| | nobody | user | SO | approver | auditor |\n|---|---|---|---|---|---|\n";
+    private static final String COMMAND = "mvn -q -pl hsm-core -am test -Dtest=RolesTest"
+            + " -Dsurefire.failIfNoSpecifiedTests=false -Dferrohsm.docs.write=true";
 
     /** What says that a role may not, and not that something else was wrong. */
     private static final Set<Fault> REFUSALS = Set.of(
@@ -206,7 +173,8 @@ class RolesTest {
 
     @Test
     void the_page_of_roles_is_what_each_of_them_may_do() throws IOException {
-        StringBuilder page = new StringBuilder(HEAD);
+        String document = Files.readString(DOCUMENT);
+        StringBuilder page = new StringBuilder(document.substring(0, document.indexOf(HEAD)) + HEAD);
         attempts().forEach((what, attempt) -> {
             String nobody = as(0, "", attempt);
             String officer = as(Cku.CKU_SO, HsmFixture.SO_PIN, attempt);
@@ -225,6 +193,7 @@ class RolesTest {
         if (Boolean.getBoolean("ferrohsm.docs.write")) {
             Files.writeString(DOCUMENT, page);
         }
-        assertEquals(page.toString(), Files.readString(DOCUMENT), "docs/roles.md is not what was tried");
+        assertEquals(
+                page.toString(), Files.readString(DOCUMENT), DOCUMENT + " is out of date; regenerate it: " + COMMAND);
     }
 }

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Attacks T12 to T20 of docs/profiles.md, which use keys and handles, each in each profile. */
+/** Attacks T12 to T20 of docs/reference/profiles.md, which use keys and handles, each in each profile. */
 @Tag("one-jdk")
 class UseAttackTest extends AttackTest {
     private static final byte[] IV = "twelve bytes".getBytes(StandardCharsets.US_ASCII);

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Attacks T5 to T12 of docs/profiles.md, which wrap, unwrap and change keys, each in each profile. */
+/** Attacks T5 to T12 of docs/reference/profiles.md, which wrap, unwrap and change keys, each in each profile. */
 class WrappingAttackTest extends AttackTest {
     private long wrapping(int bytes) {
         return aes(bytes, uses(Cka.CKA_WRAP, Cka.CKA_UNWRAP, Cka.CKA_EXTRACTABLE));

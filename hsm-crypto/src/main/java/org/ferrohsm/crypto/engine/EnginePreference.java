@@ -19,23 +19,18 @@ public record EnginePreference(String type, String prefix, List<EngineSource> or
                     "MessageDigest",
                     "",
                     EngineSource.JDK_FIRST,
-                    "intrinsics beat the JNI crossing: 12.2 M/s against 7.5 M/s at 32 bytes, equal at 16 KiB"),
-            new EnginePreference(
-                    "Mac",
-                    "Hmac",
-                    EngineSource.JDK_FIRST,
-                    "for the same reason: HMAC-SHA256 of 1 KiB, 1.25 M/s against 1.10 M/s"),
+                    "the JDK's intrinsics save a JNI call, which matters for short inputs"),
+            new EnginePreference("Mac", "Hmac", EngineSource.JDK_FIRST, "for the same reason"),
             new EnginePreference(
                     "Cipher",
                     "AES/GCM",
                     EngineSource.NATIVE_FIRST,
-                    "2.8 M/s against 2.0 M/s at 1 KiB, twice as fast at 16 KiB, and fast before the JIT has warmed up"),
+                    "faster, above all for long inputs and before the JIT has warmed up"),
             new EnginePreference(
                     "Cipher",
                     "AES/",
                     EngineSource.JDK_FIRST,
-                    "the only one with CTR and ECB. CBC is a sixth slower for encryption, and twice as fast"
-                            + " for decryption"),
+                    "the only one with CTR and ECB. CBC is a little slower for encryption, and faster for decryption"),
             new EnginePreference(
                     "Signature",
                     "EdDSA",
@@ -50,7 +45,7 @@ public record EnginePreference(String type, String prefix, List<EngineSource> or
                     "*",
                     "",
                     EngineSource.NATIVE_FIRST,
-                    "RSA twice, P-256 fifty times, Ed25519 a hundred times as fast as the JDK"));
+                    "faster than the JDK for RSA, and many times faster for P-256 and Ed25519"));
 
     static List<EngineSource> order(String type, String algorithm) {
         for (EnginePreference row : ALL) {

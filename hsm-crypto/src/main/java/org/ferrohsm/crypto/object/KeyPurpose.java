@@ -13,7 +13,7 @@ import org.ferrohsm.core.fault.Fault;
 
 /**
  * What a secret key is for, all its life and in all its copies. The token decides it when it makes the key, and seals it with the
- * key as the vendor attribute CKA_FERROHSM_PURPOSE, which nobody else can set (docs/key-rules.md).
+ * key as the vendor attribute CKA_FERROHSM_PURPOSE, which nobody else can set (docs/reference/key-rules.md).
  */
 public enum KeyPurpose {
     /** Encrypts, decrypts, signs and verifies. */

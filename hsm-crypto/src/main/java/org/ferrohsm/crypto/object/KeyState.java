@@ -6,7 +6,7 @@ import java.util.Locale;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.fault.Fault;
 
-/** Where a key is in its life (docs/key-lifecycle.md). The names are stored, so none is ever renamed. */
+/** Where a key is in its life (docs/use/keys.md). The names are stored, so none is ever renamed. */
 public enum KeyState {
     PLANNED,
     ACTIVE,

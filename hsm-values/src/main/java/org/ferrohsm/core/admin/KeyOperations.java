@@ -16,7 +16,7 @@ public interface KeyOperations {
     /** A key that was created under older rules; {@code kind} names what its owner should know. */
     record Concern(Template key, String kind) {}
 
-    /** The ways in which a key's state can be changed (docs/key-lifecycle.md). */
+    /** The ways in which a key's state can be changed (docs/use/keys.md). */
     enum Transition {
         SUSPEND,
         RESUME,

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 /** The files that are generated from the rows of {@link ConfigKey}. */
 class ConfigKeyFilesTest {
-    private static final Path PAGE = Path.of("../docs/configuration.md");
+    private static final Path PAGE = Path.of("../docs/reference/configuration.md");
     private static final Path C_LIST = Path.of("../pkcs11-native/src/configkeys.inc");
     private static final String COMMAND =
             "mvn -q -pl hsm-values test -Dtest=ConfigKeyFilesTest -Dferrohsm.docs.write=true";

@@ -17,7 +17,7 @@ import org.ferrohsm.core.text.SmallText;
 /**
  * What the provider, or one key store, has been told: which token, where its PIN is, and settings of the core that
  * replace those of the host's configuration. The keys of its own are {@code token}, {@code serial}, {@code pin} and
- * {@code pkcs11.alias}; docs/java.md explains them.
+ * {@code pkcs11.alias}; docs/use/java.md explains them.
  */
 public final class ProviderConfig {
     /** Nothing told: the host's configuration and the only token there is. */

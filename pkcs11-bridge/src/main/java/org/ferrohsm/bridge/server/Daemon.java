@@ -38,7 +38,7 @@ public final class Daemon {
     private static final String HELP = """
             Usage: ferrohsm daemon [--config FILE] [--store URL] [--socket PATH] [--status | --stop]
             Serves the tokens of a store to programs with libferrohsm-pkcs11.so or p11-kit-client.so over a Unix socket.
-            Runs in the foreground until SIGTERM; SIGHUP makes it read its configuration again. See docs/daemon.md.
+            Runs in the foreground until SIGTERM; SIGHUP makes it read its configuration again. See docs/operate/daemon.md.
             --status shows where this user's programs find the tokens, and which private daemon serves them.
             --stop stops the private daemons that this user's programs have started for the store.
             """;

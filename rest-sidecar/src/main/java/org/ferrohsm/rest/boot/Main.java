@@ -30,7 +30,7 @@ public final class Main {
             Usage: ferrohsm serve [--listen URL] [--listen-mtls URL] [--url URL]
                                   [--config FILE] [--store URL] [--socket PATH]
             Serves keys, JWT issuers, approvals and Vault's transit API over HTTPS, until
-            SIGTERM or Ctrl-C. Uses the machine's daemon, or starts one. See docs/service.md.
+            SIGTERM or Ctrl-C. Uses the machine's daemon, or starts one. See docs/operate/http-service.md.
               --listen       where to listen (default: https://127.0.0.1:8443)
               --listen-mtls  a second address, for programs with client certificates
               --url          the address at which people reach the service

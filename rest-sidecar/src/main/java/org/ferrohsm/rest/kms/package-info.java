@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: The FerroHSM authors
 // SPDX-License-Identifier: Apache-2.0
-/** The KMS v2 plugin for Kubernetes (docs/kubernetes.md). */
+/** The KMS v2 plugin for Kubernetes (docs/use/kubernetes.md). */
 @NullMarked
 package org.ferrohsm.rest.kms;
 

@@ -6,7 +6,7 @@ info:
   version: '1'
   description: >-
     Keys, JWT issuers and approvals. The credential selects the token. A client certificate can take the place of the API token.
-    Vault's transit routes, below /v1, are described in docs/transit.md.
+    Vault's transit routes, below /v1, are described in docs/use/vault.md.
   license: {name: Apache-2.0}
 servers:
   - url: /
@@ -790,7 +790,7 @@ components:
         fault: {type: string, description: "The token's name for the failure, as in the audit log."}
         title: {type: string}
         status: {type: integer, format: int64, minimum: 0}
-        code: {type: string, description: "For programs: see docs/service.md."}
+        code: {type: string, description: "For programs: see docs/use/http-api.md."}
         detail: {type: string, description: "For people: what was wrong, and what to do."}
         retry: {type: boolean, description: "Whether the same call may succeed later."}
         instance: {type: string}
@@ -844,7 +844,7 @@ components:
       type: object
       required: [version, id, state]
       properties:
-        state: {type: string, description: "Such as active or retired: see docs/key-lifecycle.md."}
+        state: {type: string, description: "Such as active or retired: see docs/use/keys.md."}
         version: {type: integer, format: int64, minimum: 0}
         id: {type: string, format: uuid, description: "The object that audit records name."}
         created: {type: string, format: date-time}

@@ -77,7 +77,7 @@ final class SealConfig {
     String text(String key) {
         String value = values.get(key);
         if (value == null) {
-            throw wrong((isEmpty() ? "is missing or empty" : "must set " + key) + ": see docs/seals.md");
+            throw wrong((isEmpty() ? "is missing or empty" : "must set " + key) + ": see docs/operate/seals.md");
         }
         return value;
     }

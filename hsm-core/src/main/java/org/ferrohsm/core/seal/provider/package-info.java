@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: The FerroHSM authors
 // SPDX-License-Identifier: Apache-2.0
-/** What protects seal keys: files, people, devices and key services (docs/seals.md). */
+/** What protects seal keys: files, people, devices and key services (docs/operate/seals.md). */
 @NullMarked
 package org.ferrohsm.core.seal.provider;
 

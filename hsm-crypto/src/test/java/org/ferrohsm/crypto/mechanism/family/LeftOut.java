@@ -8,7 +8,7 @@ import java.util.List;
  * Mechanisms of the specification that are not there, and why.
  *
  * @param mechanisms their names; with a star at the end, all that begin so
- * @param reason a sentence for docs/mechanisms.md
+ * @param reason a sentence for docs/reference/mechanisms.md
  */
 record LeftOut(List<String> mechanisms, String reason) {
     static final List<LeftOut> ALL = List.of(

@@ -18,7 +18,7 @@ import org.ferrohsm.crypto.engine.EngineSource;
 import org.ferrohsm.crypto.mechanism.Mechanism;
 import org.ferrohsm.crypto.mechanism.MechanismTable;
 
-/** docs/mechanisms.md, written from the table. */
+/** docs/reference/mechanisms.md, written from the table. */
 final class MechanismsDocument {
     private static final Map<Long, String> CAPABILITIES = capabilities();
 
@@ -51,8 +51,6 @@ final class MechanismsDocument {
         List<String> lines = new ArrayList<>();
         lines.add("# Mechanisms");
         lines.add("");
-        lines.add("`MechanismsDocumentTest` generates this page from the mechanism table, and shows the"
-                + " command if it is out of date.");
         lines.add("Key sizes are in the unit of `C_GetMechanismInfo`: bits for RSA, elliptic curves and");
         lines.add("`CKM_GENERIC_SECRET_KEY_GEN`, bytes for everything else.");
         lines.add("");

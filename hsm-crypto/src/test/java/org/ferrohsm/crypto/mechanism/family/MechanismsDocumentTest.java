@@ -17,7 +17,7 @@ import org.ferrohsm.crypto.engine.Engines;
 import org.junit.jupiter.api.Test;
 
 class MechanismsDocumentTest {
-    private static final Path DOCUMENT = Path.of("../docs/mechanisms.md");
+    private static final Path DOCUMENT = Path.of("../docs/reference/mechanisms.md");
     private static final String COMMAND =
             "mvn -pl hsm-core -am test -Dtest=MechanismsDocumentTest -Dferrohsm.docs.write=true";
 
@@ -28,7 +28,9 @@ class MechanismsDocumentTest {
             Files.writeString(DOCUMENT, rendered);
         }
         assertEquals(
-                rendered, Files.readString(DOCUMENT), "docs/mechanisms.md is out of date; write it anew: " + COMMAND);
+                rendered,
+                Files.readString(DOCUMENT),
+                "docs/reference/mechanisms.md is out of date; write it anew: " + COMMAND);
     }
 
     @Test
