@@ -98,6 +98,11 @@ demo: demo-deps dist  ## uses one key from C, Java and the command line, explain
 story: demo-deps dist  ## a release that two of three people approve, and an auditor's proof of it
 	@interop-tests/story/story.sh
 
+.PHONY: lint
+lint:  ## runs each language's linter and type checker on the files that are not exempt, or on FILES
+	@.ci/provision.sh lint
+	@python3 -B scripts/lint/lint.py $(FILES)
+
 .PHONY: format
 format: | deps  ## formats the Java sources
 	@$(MVN) -pl '!ferrohsm-bom' spotless:apply

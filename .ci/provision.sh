@@ -4,7 +4,8 @@
 #
 # Installs what the build, the tests and the demo need and this machine lacks. Looks for commands and files first, so that
 # it costs nothing where all is there; runs apt-get only when something is missing and only when it may, and else names
-# the packages. With arguments, looks for those sets only: build demo test fuzz engine image release large packages bench pages seals service cluster plot.
+# the packages. With arguments, looks for those sets only: build demo test fuzz engine image release large packages bench pages seals service cluster plot,
+# lint, and lint-* for each linter.
 set -u
 
 # set, a command or the pattern of a file, the Debian package that has it
@@ -54,6 +55,14 @@ cluster /usr/lib/python3/dist-packages/cryptography python3-cryptography
 cluster /usr/lib/*/faketime/libfaketimeMT.so.1 libfaketime
 cluster openssl        openssl
 cluster go             golang-go
+lint  python3          python3
+lint  git              git
+lint-python /usr/lib/python3*/ensurepip python3-venv
+lint-shell shellcheck  shellcheck
+lint-node node         nodejs
+lint-node npm          npm
+lint-go go             golang-go
+lint-c cppcheck        cppcheck
 fuzz  clang            clang
 fuzz  /usr/lib/llvm-*/lib/clang/*/lib/linux/libclang_rt.fuzzer-x86_64.a libclang-rt-dev
 engine docker          docker.io

@@ -4,7 +4,7 @@
 #
 # test.sh [PART]: runs every check and test, or one part of them, with the JDKs in JAVA_HOME and SECOND_JAVA_HOME.
 #
-# The Java compiler uses one core, so the C tests and the format check run alongside it.
+# The Java compiler uses one core, so the C tests, the format check and the linters run alongside it.
 set -eu
 cd "$(dirname "$0")/.."
 
@@ -20,10 +20,18 @@ case $part in
 esac
 
 # Once is enough, and the shortest part has time for it.
-check_format() {
+check_sources() {
     case $part in
-        all | daemon) nice mvn -q -B -ntp -pl '!ferrohsm-bom' spotless:check ;;
+        all | daemon) ;;
+        *) return 0 ;;
     esac
+    failed=0
+    nice mvn -q -B -ntp -pl '!ferrohsm-bom' spotless:check || { echo 'The format check failed: run `make format`.'; failed=1; }
+    nice make -s lint || failed=1
+    for folder in scripts scripts/lint; do
+        nice python3 -B -m unittest discover -s "$folder" || failed=1
+    done
+    return "$failed"
 }
 
 rm -rf ./*/target/*-reports
@@ -32,13 +40,13 @@ mkdir -p target
 # Tests in every module load these libraries.
 make -s -j "$(nproc)" -C pkcs11-native all
 
-check_format >target/format.log 2>&1 || { cat target/format.log; exit 1; } &
-format=$!
+check_sources >target/sources.log 2>&1 || { cat target/sources.log; exit 1; } &
+sources=$!
 
 status=0
 scripts/test-progress.sh target/test.log mvn -B -ntp -T 3 -Dspotless.check.skip "$@" || status=$?
-if ! wait "$format"; then
-    echo 'The format check failed: see target/format.log, and run `make format`.'
+if ! wait "$sources"; then
+    echo 'The format check or a linter failed: see target/sources.log.'
     status=1
 fi
 scripts/test-summary.sh

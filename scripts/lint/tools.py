@@ -1,0 +1,60 @@
+# SPDX-FileCopyrightText: The FerroHSM authors
+# SPDX-License-Identifier: Apache-2.0
+"""Installs the linters in target/lint when they are first needed, and again when their versions change."""
+import os
+import shutil
+import subprocess
+import sys
+from pathlib import Path
+
+CONFIG = Path("scripts/lint")
+FOLDER = Path("target/lint")
+# The last release that Debian 12's Go can build.
+ACTIONLINT = "v1.7.1"
+
+
+def provision(name: str) -> None:
+    """Installs a set of Debian packages, which the distribution pins."""
+    install(".ci/provision.sh", name)
+
+
+def python(program: str) -> Path:
+    venv = FOLDER / "venv"
+    if not is_current(venv, "requirements.txt"):
+        provision("lint-python")
+        install(sys.executable, "-m", "venv", "--clear", venv)
+        install(venv / "bin/pip", "install", "--quiet", "--disable-pip-version-check", "-r", CONFIG / "requirements.txt")
+        shutil.copy(CONFIG / "requirements.txt", venv)
+    return venv / "bin" / program
+
+
+def node() -> Path:
+    """The folder with node_modules and ESLint's configuration, which has to be beside them."""
+    folder = FOLDER / "node"
+    folder.mkdir(parents=True, exist_ok=True)
+    provision("lint-node")
+    if not is_current(folder / "node_modules", "package-lock.json"):
+        for name in ("package.json", "package-lock.json"):
+            shutil.copy(CONFIG / name, folder)
+        install("npm", "ci", "--prefix", folder, "--ignore-scripts", "--no-audit", "--no-fund", "--loglevel=error")
+        shutil.copy(CONFIG / "package-lock.json", folder / "node_modules")
+    shutil.copy(CONFIG / "eslint.config.mjs", folder)
+    return folder
+
+
+def actionlint() -> Path:
+    folder = FOLDER / f"actionlint-{ACTIONLINT}"
+    if not (folder / "actionlint").exists():
+        provision("lint-go")
+        os.environ["GOBIN"] = str(folder.resolve())
+        install("go", "install", f"github.com/rhysd/actionlint/cmd/actionlint@{ACTIONLINT}")
+    return folder / "actionlint"
+
+
+def is_current(folder: Path, pins: str) -> bool:
+    return (folder / pins).exists() and (folder / pins).read_bytes() == (CONFIG / pins).read_bytes()
+
+
+def install(*command: str | Path) -> None:
+    if subprocess.run(command, stdin=subprocess.DEVNULL, check=False).returncode != 0:
+        sys.exit(f"lint: cannot install a linter, because this command failed: {' '.join(map(str, command))}")
