@@ -13,11 +13,11 @@ from database import Database
 from machine import PROJECT
 
 CLASS_PATH = f"{PROJECT}/benchmarks/target/classes:{PROJECT}/dist/lib/java/ferrohsm-cli.jar"
-# A line of ManyObjects' output, its title, and the goal.
-PANELS = (("the first search after the login", "First search after login (ms; goal 2,000)", None),
-          ("a search by CKA_ID", "Search by id, warm (µs)", 100),
-          ("memory of the process at most, then", "Peak memory (MiB)", 1024),
-          ("verifying all", "Verifying all keys (ms, logarithmic)", None))
+# A line of ManyObjects' output, and its title.
+PANELS = (("the first search after the login", "First search after login (ms)"),
+          ("a search by CKA_ID", "Search by id, warm (µs)"),
+          ("memory of the process at most, then", "Peak memory (MiB)"),
+          ("verifying all", "Verifying all keys (ms, logarithmic)"))
 
 
 def run(part, folder, count, url):
@@ -36,11 +36,9 @@ def round_trip(database, host):
 def draw(counts, results, file):
     matplotlib.rcParams.update({"svg.fonttype": "none", "svg.hashsalt": "growth", "axes.spines.top": False, "axes.spines.right": False})
     figure = Figure(figsize=(9, 6), layout="constrained")
-    for axes, (name, title, goal) in zip(figure.subplots(2, 2).flat, PANELS):
+    for axes, (name, title) in zip(figure.subplots(2, 2).flat, PANELS):
         for (store, figures), marker in zip(results.items(), "os"):
             axes.plot(counts, [each[name] for each in figures], marker=marker, label=store)
-        if goal:
-            axes.axhline(goal, color="grey", linestyle="--", label="goal")
         axes.set(title=title, xscale="log", xlabel="keys in the token", xticks=counts)
         if "logarithmic" in title:
             axes.set_yscale("log")
