@@ -47,6 +47,7 @@ test  zsh              zsh
 test  fish             fish
 test  groff            groff
 test  /usr/lib/postgresql/*/bin/initdb postgresql
+test  /usr/sbin/pgpool pgpool2
 cluster /usr/lib/postgresql/*/bin/initdb postgresql
 cluster /usr/sbin/pgbouncer pgbouncer
 cluster /usr/lib/python3/dist-packages/PyKCS11 python3-pykcs11

@@ -10,12 +10,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Properties;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.ferrohsm.store.api.StoreException;
@@ -31,16 +34,29 @@ final class Connector {
     /** Each query is written for one index. A plan made while a table was small must still be right when it is large. */
     @SuppressWarnings("InlineFormatString")
     private static final String SETTINGS = """
-            SET search_path = "%s"; SET client_min_messages = warning; SET default_transaction_isolation = 'read committed';
+            SET search_path = ''; SET client_min_messages = warning; SET default_transaction_isolation = 'read committed';
             SET lock_timeout = %d; SET idle_in_transaction_session_timeout = %d; SET statement_timeout = 0;
             SET tcp_keepalives_idle = 2; SET tcp_keepalives_interval = 1; SET tcp_keepalives_count = 3; SET tcp_user_timeout = 5000;
             SET plan_cache_mode = force_generic_plan; SET enable_seqscan = off; SET enable_bitmapscan = off; SET enable_sort = off;
             SET jit = off; SET max_parallel_workers_per_gather = 0""";
 
+    /**
+     * Only the process that has proved to be on the primary learns where the tables are. A read that something sends to another server
+     * therefore fails instead of returning old rows, and the reads themselves need no proof.
+     */
+    private static final String BIND =
+            "SELECT set_config('search_path', quote_ident(?), false) WHERE pg_backend_pid() = ? AND NOT pg_is_in_recovery()";
+
+    /** Pgpool-II answers this itself. It passes a real process id on, so it cannot be told by that. */
+    private static final String PGPOOL = "SHOW pool_version /* FerroHSM looks for Pgpool-II; this error is expected */";
+
+    private static final String UNKNOWN_SETTING = "42704";
+
     private record Server(Durability durability, int process, boolean isStandby, long started) {}
 
     private final PostgresUrl url;
     private final String node;
+    private final Set<String> withoutPgpool = ConcurrentHashMap.newKeySet();
     private volatile int preferred;
 
     Connector(PostgresUrl url, String node) {
@@ -83,9 +99,8 @@ final class Connector {
                     + URLEncoder.encode(url.database(), StandardCharsets.UTF_8);
             Connection connection = Objects.requireNonNull(new Driver().connect(address, properties(host)));
             try {
-                Session session = new Session(connection, host, examine(connection, host).started);
-                session.execute(String.format(
-                        Locale.ROOT, SETTINGS, url.schema(), Timeouts.LOCK.toMillis(), silence.toMillis()));
+                refusePgpool(connection, host);
+                Session session = open(connection, host, silence);
                 accept.accept(session);
                 return session;
             } catch (SQLException | RuntimeException e) {
@@ -95,6 +110,36 @@ final class Connector {
         } catch (SQLException e) {
             throw PostgresFaults.of(host, e);
         }
+    }
+
+    /** A session that can read only from the primary. */
+    Session open(Connection connection, String host, Duration silence) throws SQLException {
+        Server server = examine(connection, host);
+        Session session = new Session(connection, host, server.started);
+        session.execute(
+                String.format(Locale.ROOT, SETTINGS, Timeouts.LOCK.toMillis(), silence.toMillis()) + "; " + BIND,
+                url.schema(),
+                server.process);
+        return session;
+    }
+
+    /** Asks each host only once, because PostgreSQL logs the question as an error. */
+    private void refusePgpool(Connection connection, String host) throws SQLException {
+        if (withoutPgpool.contains(host)) {
+            return;
+        }
+        try (Statement statement = connection.createStatement()) {
+            statement.execute(PGPOOL);
+        } catch (SQLException e) {
+            if (!UNKNOWN_SETTING.equals(e.getSQLState())) {
+                throw e;
+            }
+            withoutPgpool.add(host);
+            return;
+        }
+        throw PostgresFaults.refusal(
+                host,
+                "is behind the connection pooler Pgpool-II, which answers reads from standbys and from its cache; connect to the servers directly");
     }
 
     private Server examine(Connection connection, String host) throws SQLException {
@@ -143,6 +188,8 @@ final class Connector {
         properties.setProperty("tcpKeepAlive", "true");
         properties.setProperty("socketFactory", Sockets.class.getName());
         properties.setProperty(Sockets.HOST, host);
+        // Pgpool-II only answers its own commands in the simple protocol. All other statements are prepared.
+        properties.setProperty("preferQueryMode", "extendedForPrepared");
         properties.setProperty("prepareThreshold", "2");
         properties.setProperty("logServerErrorDetail", "false");
         return properties;

@@ -37,6 +37,8 @@ final class PostgresFaults {
             case "28000", "28P01", "08004" ->
                 "check the user, password-file and sslmode in the store's URL, and pg_hba.conf";
             case "3D000" -> "create the database first";
+            case "42P01" ->
+                "if a connection pooler sends reads to other servers, connect directly; otherwise restore the store from a backup";
             case "42501" ->
                 "the database's owner can do this, or grant a node's rights with `ferrohsm store migrate --grant ROLE`";
             default ->
