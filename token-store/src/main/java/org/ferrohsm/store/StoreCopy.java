@@ -8,8 +8,8 @@ import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -31,6 +31,12 @@ public final class StoreCopy {
     /** In a retired store: where it went. */
     private static final String MOVED_TO = "moved.to";
 
+    /** In a retired store: no copy of it has been usable yet. Without this entry, one may have been. */
+    private static final String UNFINISHED = "moved.unfinished";
+
+    /** In a copy that must not open yet: where it came from. */
+    private static final String PENDING_FROM = "moved.from";
+
     /** Nothing can be recorded without this entry, so renaming it also stops programs that know nothing of retirement. */
     private static final String HEAD = "audit.head";
 
@@ -45,34 +51,81 @@ public final class StoreCopy {
 
     /** Where a retired store was copied to. */
     public static Optional<String> movedTo(StoreReader tx) {
-        return tx.entry(Scopes.STORE, MOVED_TO).map(bytes -> new String(bytes, StandardCharsets.UTF_8));
+        return text(tx, MOVED_TO);
+    }
+
+    /** Where a copy came from, if it was interrupted before it could be put into use. */
+    public static Optional<String> pendingFrom(StoreReader tx) {
+        return text(tx, PENDING_FROM);
     }
 
     /**
-     * Retires first and copies second, so that a crash never leaves two usable stores. Repeating the call finishes the work.
+     * Copies in four transactions: it retires the original, writes the copy, notes in the original that the copy exists, and only
+     * then lets the copy open. So there are never two usable stores, and an original without that note has no copy that has ever been
+     * used. Repeating the call finishes the work.
      *
-     * @param force whether to copy a store that has already been copied elsewhere
-     * @throws IllegalArgumentException if the source is empty or retired, or the target is not empty
+     * @param force whether to copy a store although a copy of it may have been used
+     * @throws IllegalArgumentException if the source is empty or has been copied, or the target is not empty
      */
     public static Contents copy(TokenStore source, TokenStore target, boolean force) {
         Optional<String> moved = source.read(StoreCopy::movedTo);
-        if (moved.isPresent() && !moved.get().equals(target.location()) && !force) {
-            throw new IllegalArgumentException("The store was already copied to " + moved.get()
-                    + "; add --force only if that copy has never been used");
+        Optional<Contents> written = moved.isPresent() ? sameContents(source, target) : Optional.empty();
+        if (!force) {
+            boolean resumes = written.isPresent() && moved.equals(Optional.of(target.location()));
+            source.read(tx -> requireOnlyCopy(tx, source, resumes));
         }
-        if (moved.isPresent() && target.read(tx -> tx.entry(Scopes.STORE, HEAD)).isPresent()) {
-            Contents present = target.read(StoreCopy::contents);
-            if (present.equals(source.read(StoreCopy::contents))) {
-                return present;
+        Contents copied = written.orElseGet(() -> write(source, target, moved.isEmpty()));
+        source.write(tx -> {
+            // Checked again under the lock: of two commands that continue one copy to different places, only one may
+            // finish.
+            if (!force) {
+                requireOnlyCopy(tx, source, movedTo(tx).equals(Optional.of(target.location())));
             }
+            tx.putEntry(Scopes.STORE, MOVED_TO, location(target));
+            tx.removeEntry(Scopes.STORE, UNFINISHED);
+            return true;
+        });
+        target.write(tx -> {
+            tx.removeEntry(Scopes.STORE, PENDING_FROM);
+            return rename(tx, RETIRED_HEAD, HEAD);
+        });
+        return copied;
+    }
+
+    /** What both stores hold, if an earlier call has written the target and nothing has happened to it since. */
+    private static Optional<Contents> sameContents(TokenStore source, TokenStore target) {
+        if (target.read(tx -> tx.lastAudit().isEmpty() || movedTo(tx).isPresent())) {
+            return Optional.empty();
         }
+        return Optional.of(target.read(StoreCopy::contents)).filter(source.read(StoreCopy::contents)::equals);
+    }
+
+    private static boolean requireOnlyCopy(StoreReader tx, TokenStore source, boolean resumes) {
+        Optional<String> moved = movedTo(tx);
+        if (moved.isEmpty() && pendingFrom(tx).isPresent()) {
+            throw new IllegalArgumentException("The store " + source.location() + " is an unfinished copy of "
+                    + pendingFrom(tx).orElseThrow() + "; repeat that copy, or add --force if the original is lost");
+        }
+        if (moved.isPresent() && tx.entry(Scopes.STORE, UNFINISHED).isEmpty() && !resumes) {
+            throw new IllegalArgumentException("The store was already copied to " + moved.get()
+                    + ", and lacks every change since: keys that were destroyed there would come back."
+                    + " If that copy is lost, restore a backup; add --force only if it has never been used");
+        }
+        return true;
+    }
+
+    private static Contents write(TokenStore source, TokenStore target, boolean retires) {
         target.read(tx -> requireEmpty(tx, target));
-        source.write(tx -> retire(tx, source, target));
+        if (retires) {
+            source.write(tx -> retire(tx, source, target));
+        }
         AtomicBoolean committing = new AtomicBoolean();
         try {
             return source.read(from -> target.write(to -> {
                 requireEmpty(to, target);
                 Contents copied = walk(from, Optional.of(to));
+                to.putEntry(Scopes.STORE, PENDING_FROM, location(source));
+                rename(to, HEAD, RETIRED_HEAD);
                 if (!copied.equals(contents(to))) {
                     throw new StoreException(
                             Kind.DAMAGED,
@@ -84,7 +137,7 @@ public final class StoreCopy {
                 return copied;
             }));
         } catch (RuntimeException e) {
-            if (moved.isEmpty() && !committing.get()) {
+            if (retires && !committing.get()) {
                 source.write(StoreCopy::reinstate);
             }
             throw e;
@@ -111,20 +164,32 @@ public final class StoreCopy {
             throw new IllegalArgumentException(
                     "The store " + source.location() + " is empty; name the one to copy with --store");
         }
-        tx.putEntry(Scopes.STORE, MOVED_TO, target.location().getBytes(StandardCharsets.UTF_8));
-        rename(tx, HEAD, RETIRED_HEAD);
-        return true;
+        if (movedTo(tx).isPresent()) {
+            throw new IllegalArgumentException("Another command is copying the store " + source.location());
+        }
+        tx.putEntry(Scopes.STORE, MOVED_TO, location(target));
+        tx.putEntry(Scopes.STORE, UNFINISHED, new byte[0]);
+        return rename(tx, HEAD, RETIRED_HEAD);
     }
 
     private static boolean reinstate(StoreWriter tx) {
         tx.removeEntry(Scopes.STORE, MOVED_TO);
-        rename(tx, RETIRED_HEAD, HEAD);
-        return true;
+        tx.removeEntry(Scopes.STORE, UNFINISHED);
+        return pendingFrom(tx).isPresent() || rename(tx, RETIRED_HEAD, HEAD);
     }
 
-    private static void rename(StoreWriter tx, String from, String to) {
+    private static Optional<String> text(StoreReader tx, String name) {
+        return tx.entry(Scopes.STORE, name).map(bytes -> new String(bytes, StandardCharsets.UTF_8));
+    }
+
+    private static byte[] location(TokenStore store) {
+        return store.location().getBytes(StandardCharsets.UTF_8);
+    }
+
+    private static boolean rename(StoreWriter tx, String from, String to) {
         tx.entry(Scopes.STORE, from).ifPresent(value -> tx.putEntry(Scopes.STORE, to, value));
         tx.removeEntry(Scopes.STORE, from);
+        return true;
     }
 
     private static Contents walk(StoreReader from, Optional<StoreWriter> to) {
@@ -158,12 +223,13 @@ public final class StoreCopy {
         }
 
         void entries(UUID scope) {
-            SortedMap<String, String> storedAs = new TreeMap<>();
+            NavigableMap<String, String> storedAs = new TreeMap<>();
             from.entryNames(scope).forEach(name -> storedAs.put(name, name));
-            if (scope.equals(Scopes.STORE)
-                    && storedAs.remove(MOVED_TO) != null
-                    && storedAs.remove(RETIRED_HEAD) != null) {
-                storedAs.put(HEAD, RETIRED_HEAD);
+            if (scope.equals(Scopes.STORE)) {
+                List.of(MOVED_TO, UNFINISHED, PENDING_FROM).forEach(storedAs::remove);
+                if (storedAs.remove(RETIRED_HEAD) != null) {
+                    storedAs.put(HEAD, RETIRED_HEAD);
+                }
             }
             storedAs.forEach((name, stored) -> {
                 byte[] value = from.entry(scope, stored).orElseThrow();

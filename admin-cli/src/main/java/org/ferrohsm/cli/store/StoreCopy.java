@@ -30,8 +30,7 @@ public final class StoreCopy extends Verb {
 
     @Option(
             names = "--force",
-            description =
-                    "copy a retired store again, to another place. Only safe if its first copy has never been used")
+            description = "copy a retired store again. Only safe if its first copy has never been used")
     boolean force;
 
     StoreCopy(Invocation invocation) {

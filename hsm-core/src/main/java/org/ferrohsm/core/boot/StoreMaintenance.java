@@ -47,6 +47,7 @@ public final class StoreMaintenance {
                 status.put("tokens", tx.tokens().size());
                 status.put("records", tx.lastAudit().orElse(-1) + 1);
                 StoreCopy.movedTo(tx).ifPresent(url -> status.put("movedTo", url));
+                StoreCopy.pendingFrom(tx).ifPresent(url -> status.put("unfinishedCopyOf", url));
                 return status;
             });
         } catch (StoreException e) {

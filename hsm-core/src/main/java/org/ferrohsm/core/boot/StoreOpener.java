@@ -23,7 +23,7 @@ import org.ferrohsm.store.api.TokenStore;
 final class StoreOpener {
     private StoreOpener() {}
 
-    /** Refuses a store that {@code ferrohsm store copy} has retired. */
+    /** Refuses a store that {@code ferrohsm store copy} has retired, or has not finished. */
     static TokenStore open(HsmConfig config, Clock clock, LongSupplier nanos) {
         TokenStore store = openAny(config, clock, nanos);
         try {
@@ -32,6 +32,11 @@ final class StoreOpener {
                 throw Fault.ARGUMENTS_BAD.because(
                         "the store " + store.location() + " was retired when it was copied to " + successor.get()
                                 + ": set store to that, or repeat `ferrohsm store copy` if it did not finish");
+            }
+            Optional<String> original = new Transactions(store).read(StoreCopy::pendingFrom);
+            if (original.isPresent()) {
+                throw Fault.ARGUMENTS_BAD.because("the store " + store.location() + " is an unfinished copy of "
+                        + original.get() + ": repeat `ferrohsm store copy` with that as the store");
             }
             return store;
         } catch (RuntimeException e) {

@@ -42,14 +42,14 @@ record Inspection(Commands commands) {
     private static final Map<Long, String> CLASSES =
             Map.of(Cko.CKO_PRIVATE_KEY, "private", Cko.CKO_PUBLIC_KEY, "public", Cko.CKO_SECRET_KEY, "secret");
 
-    /** Empty if the store has no audit log yet. */
+    /** Empty if the store has no audit log yet, or is a copy that does not open yet. */
     Map<String, String> state() {
         try {
             String report = commands.run("audit verify --json");
             assertTrue(
                     Pattern.compile("\"macsCheckedFrom\" ?: ?0").matcher(report).find(), report);
         } catch (CliException e) {
-            if (e.exit() == ExitCode.NOT_FOUND) {
+            if (e.exit() == ExitCode.NOT_FOUND || String.valueOf(e.getMessage()).contains("is an unfinished copy")) {
                 return Map.of();
             }
             if (String.valueOf(e.getMessage()).contains("was retired")) {
