@@ -7,7 +7,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.ferrohsm.core.admin.ClientOperations.Right;
@@ -30,10 +29,15 @@ public record KmsPlugin(ServiceOperations service, String label, Path tokenFile,
     private static final String SERVICE = "/v2.KeyManagementService/";
 
     /** gRPC's codes for HTTP's. */
-    private static final Map<Integer, String> CODES =
-            Map.of(400, "3", 422, "3", 401, "16", 403, "7", 404, "5", 405, "12", 409, "9", 503, "14");
+    private static final Map<Integer, String> CODES = Map.of(
+            400, "3", 422, "3", 401, "16", 403, "7", 404, "5", 405, "12", 409, "9", 413, "8", 429, "8", 503, "14");
 
     private static final String INTERNAL = "13";
+
+    /** As long as the API server's own data keys. */
+    private static final int PROBE_BYTES = 32;
+
+    private record Sealed(byte[] data, KeyVersion version) {}
 
     public Reply answer(Exchange call) {
         try {
@@ -52,32 +56,49 @@ public record KmsPlugin(ServiceOperations service, String label, Path tokenFile,
     public byte[] invoke(String method, byte[] frame) {
         GrpcMessage request = GrpcMessage.decode(frame);
         String credential = credential();
-        List<KeyVersion> versions = service.key(credential, label).versions();
-        KeyVersion newest = versions.get(versions.size() - 1);
         return switch (method) {
-            case SERVICE + "Status" -> {
-                service.checkReady();
-                yield GrpcMessage.encode(ascii("v2"), ascii("ok"), ascii(newest.id()));
-            }
+            case SERVICE + "Status" ->
+                GrpcMessage.encode(
+                        ascii("v2"), ascii("ok"), ascii(probe(credential).id()));
             case SERVICE + "Encrypt" -> {
-                // The daemon picks the version, because a rotation may just have retired the one that was read.
-                CallResult sealed = use(credential, Right.ENCRYPT, 0, request.field(1));
-                KeyVersion used = service.key(credential, label).versions().stream()
-                        .filter(each -> each.number() == sealed.version())
-                        .findFirst()
-                        .orElseThrow(() -> Problem.notFound("the key has just been destroyed"));
-                yield GrpcMessage.encode(sealed.data(), ascii(used.id()));
+                Sealed sealed = encrypt(credential, request.field(1));
+                yield GrpcMessage.encode(sealed.data, ascii(sealed.version.id()));
             }
             case SERVICE + "Decrypt" -> {
-                KeyVersion version = versions.stream()
+                KeyVersion version = service.key(credential, label).versions().stream()
                         .filter(each -> Arrays.equals(ascii(each.id()), request.field(3)))
                         .findFirst()
                         .orElseThrow(() -> Problem.notFound("the key has no version with that key id"));
-                yield GrpcMessage.encode(use(credential, Right.DECRYPT, version.number(), request.field(1))
-                        .data());
+                yield GrpcMessage.encode(decrypt(credential, version, request.field(1)));
             }
             default -> throw new Problem(405, "method-not-allowed", "this socket serves KMS v2 only");
         };
+    }
+
+    /**
+     * Encrypts and decrypts, and returns the version that did. The call itself has to fail: as long as Status answers with the same
+     * key id, healthy or not, the API server goes on writing secrets under its cached data key.
+     */
+    private KeyVersion probe(String credential) {
+        service.checkReady();
+        Sealed sealed = encrypt(credential, new byte[PROBE_BYTES]);
+        decrypt(credential, sealed.version, sealed.data);
+        return sealed.version;
+    }
+
+    /** The daemon picks the version, because a rotation could retire one that was read before. */
+    private Sealed encrypt(String credential, byte[] plaintext) {
+        CallResult sealed = use(credential, Right.ENCRYPT, 0, plaintext);
+        return new Sealed(
+                sealed.data(),
+                service.key(credential, label).versions().stream()
+                        .filter(each -> each.number() == sealed.version())
+                        .findFirst()
+                        .orElseThrow(() -> Problem.notFound("the key has just been destroyed")));
+    }
+
+    private byte[] decrypt(String credential, KeyVersion version, byte[] ciphertext) {
+        return use(credential, Right.DECRYPT, version.number(), ciphertext).data();
     }
 
     /** The associated data keeps the socket from opening anything else that the key has encrypted. */

@@ -12,6 +12,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.Random;
+import org.ferrohsm.core.admin.ClientOperations.Right;
+import org.ferrohsm.core.admin.KeyOperations.Transition;
+import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.rest.http.Problem;
 import org.ferrohsm.rest.kms.KmsPlugin;
 import org.ferrohsm.rest.watch.Log;
@@ -50,6 +54,23 @@ class KmsTest extends SiteTest {
         all.post("keys/k8s/rotate", "").expect(200);
         assertFalse(call("Status", "").contains(id));
         assertEquals(plaintext, call("Decrypt", encrypted.replace("1224" + id, "1a24" + id)));
+    }
+
+    @Test
+    void status_fails_unless_the_plugin_can_both_encrypt_and_decrypt(@TempDir Path folder) throws IOException {
+        all.create("probed", "aes:256");
+        Path token = folder.resolve("kms.token");
+        KmsPlugin probed = new KmsPlugin(site.admin.service(), "probed", token, new Log(site.log::add, () -> 0));
+        Runnable status = () -> probed.invoke("/v2.KeyManagementService/Status", new byte[5]);
+
+        Files.writeString(token, site.client("writer", "probed", Right.ENCRYPT).token());
+        assertEquals(
+                403, Problem.of(assertThrows(HsmException.class, status::run)).status());
+
+        Files.writeString(token, all.token());
+        status.run();
+        site.change(site.user("ann"), "probed", Transition.RETIRE);
+        Site.assertFault(Fault.KEY_FUNCTION_NOT_PERMITTED, status::run);
     }
 
     @Test
