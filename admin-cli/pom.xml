@@ -30,6 +30,10 @@
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
     </dependency>
+    <dependency>
+      <groupId>org.bouncycastle</groupId>
+      <artifactId>bcpkix-jdk18on</artifactId>
+    </dependency>
     <!-- For the SQLite binding, which would else search every jar for it and load java.util.logging: 60 ms of a start. -->
     <dependency>
       <groupId>org.slf4j</groupId>

@@ -22,6 +22,7 @@ template   pkcs11-wire/src/test/fuzz/template    org.ferrohsm.wire.codec.Templat
 mechanism  pkcs11-wire/src/test/fuzz/mechanism   org.ferrohsm.wire.codec.MechanismFuzzTest
 softhsm    admin-cli/src/test/fuzz/softhsm       org.ferrohsm.cli.softhsm.SoftHsmFuzzTest
 nss        admin-cli/src/test/fuzz/nss           org.ferrohsm.cli.nss.NssFuzzTest
+pkcs12     admin-cli/src/test/fuzz/pkcs12        org.ferrohsm.cli.pki.KeyStoreFuzzTest
 object     hsm-core/src/test/fuzz/object         org.ferrohsm.core.token.ObjectFuzzTest
 record     hsm-audit/src/test/fuzz/record        org.ferrohsm.audit.record.RecordFuzzTest
 config     hsm-core/src/test/fuzz/config         org.ferrohsm.core.boot.ConfigFuzzTest
@@ -32,7 +33,8 @@ approval   hsm-core/src/test/fuzz/approval       org.ferrohsm.core.governance.ap
 jwt        hsm-core/src/test/fuzz/jwt            org.ferrohsm.core.issuer.JwtFuzzTest
 '
 classes="pkcs11-bridge/target/test-classes:pkcs11-bridge/target/classes:hsm-values/target/test-classes:pkcs11-wire/target/test-classes:hsm-audit/target/test-classes:hsm-core/target/test-classes:$(
-    cat pkcs11-bridge/target/fuzz-classpath 2>/dev/null):admin-cli/target/test-classes:admin-cli/target/classes"
+    cat pkcs11-bridge/target/fuzz-classpath 2>/dev/null):admin-cli/target/test-classes:admin-cli/target/classes:$(
+    cat admin-cli/target/fuzz-classpath 2>/dev/null)"
 
 # $1 target, $2 its class or -, then libFuzzer's words
 fuzzer() {

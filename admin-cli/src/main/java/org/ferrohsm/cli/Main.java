@@ -125,7 +125,7 @@ public final class Main {
         }
         String message = String.valueOf(exception.getMessage());
         if (exception instanceof CliException refused) {
-            return end(invocation, new ExitFailure(refused.exit().code(), null, message));
+            return end(invocation, new ExitFailure(refused.exit().code(), refused.faultName(), message));
         }
         if (exception instanceof HsmException failed) {
             ExitCode exit = failed.request() == null ? ExitCode.of(failed.fault()) : ExitCode.APPROVAL_NEEDED;

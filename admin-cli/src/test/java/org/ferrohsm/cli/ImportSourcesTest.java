@@ -80,6 +80,18 @@ class ImportSourcesTest extends CliTest {
         operator.succeeds("cert", "show", "web");
     }
 
+    /** Debian's NSS is older, so version 3.118 wrote this database. */
+    @Test
+    void a_database_of_current_nss_opens_with_its_password_and_its_trust_setting_is_skipped() {
+        operator.hasToken("t");
+        operator.environment().put("PASSWORD", "Grüße");
+        Operator.Outcome outcome = run("import nss src/test/resources/nss-3.118 --passphrase env:PASSWORD --json");
+        assertEquals(
+                List.of("imported", "imported", "imported", "skipped"),
+                outcome.json().findValuesAsText("result").stream().sorted().toList(),
+                outcome.toString());
+    }
+
     @Test
     void sources_that_are_something_else_are_named_as_such() {
         assertEquals(ExitCode.NOT_FOUND.code(), run("import nss @tokens").code());

@@ -33,6 +33,8 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A token that the real SoftHSM2 wrote. */
 class SoftHsmImportTest extends CliTest {
@@ -101,6 +103,18 @@ class SoftHsmImportTest extends CliTest {
         Operator.Outcome refused = imports();
         assertEquals(ExitCode.REFUSED.code(), refused.code());
         assertEquals(2, count(refused, "refused"));
+        assertEquals(0, operator.succeeds("token", "list", "--json").json().size());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"PIN, 123, --softhsm-pin", "SO_PIN, officer:2024, a name and a colon", "SO_PIN, '', is not set"})
+    void a_dry_run_refuses_the_pins_that_the_import_would(String variable, String pin, String cause) {
+        operator.environment().put("OLD", Operator.PIN);
+        operator.environment().put(variable, pin);
+        Operator.Outcome dry = imports("--softhsm-pin", "env:OLD", "--profile", "compat", "--dry-run");
+        assertEquals(ExitCode.USAGE.code(), dry.code());
+        assertTrue(dry.err().contains(cause), dry.err());
+        assertEquals(dry, imports("--softhsm-pin", "env:OLD", "--profile", "compat"));
         assertEquals(0, operator.succeeds("token", "list", "--json").json().size());
     }
 

@@ -95,7 +95,7 @@ abstract class ImportFiles extends ImportVerb {
         }
     }
 
-    @Command(name = "pkcs12", description = "copies the keys and certificates in PKCS#12 files")
+    @Command(name = "pkcs12", description = "copies the keys and certificates in PKCS#12 files and Java key stores")
     static final class Pkcs12 extends ImportFiles {
         Pkcs12(Invocation invocation) {
             super(invocation);
@@ -103,7 +103,7 @@ abstract class ImportFiles extends ImportVerb {
 
         @Override
         void add(FileObjects objects, byte[] content, Path file, Supplier<SecretBytes> secret) {
-            objects.addPkcs12(content, file.toString(), DataFiles.nameOf(file), secret);
+            objects.addKeyStore(content, file.toString(), DataFiles.nameOf(file), secret);
         }
     }
 }

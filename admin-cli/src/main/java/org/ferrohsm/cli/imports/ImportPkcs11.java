@@ -43,6 +43,11 @@ public final class ImportPkcs11 extends ImportToken {
     }
 
     @Override
+    String sourcePinOption() {
+        return "--source-pin";
+    }
+
+    @Override
     protected ExitCode run() {
         try (SecretBytes oldPin = invocation.pins().current(sourcePin, "source's user PIN", "--source-pin");
                 SecretBytes userPin = userPin()) {

@@ -32,6 +32,11 @@ public final class ImportSoftHsm extends ImportToken {
     }
 
     @Override
+    String sourcePinOption() {
+        return "--softhsm-pin";
+    }
+
+    @Override
     protected ExitCode run() {
         SoftHsmToken source = SoftHsmToken.in(folder);
         try (SecretBytes userPin = userPin();

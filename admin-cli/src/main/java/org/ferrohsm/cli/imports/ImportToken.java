@@ -4,6 +4,7 @@ package org.ferrohsm.cli.imports;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.ferrohsm.cli.command.Hsm;
 import org.ferrohsm.cli.command.Invocation;
 import org.ferrohsm.cli.input.Token;
@@ -14,8 +15,10 @@ import org.ferrohsm.cli.source.SourceObject;
 import org.ferrohsm.client.Session;
 import org.ferrohsm.core.ck.Ckf;
 import org.ferrohsm.core.ck.Cku;
+import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.profile.Profile;
 import org.ferrohsm.core.secret.SecretBytes;
+import org.ferrohsm.core.token.TokenAdmin;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -38,17 +41,52 @@ abstract class ImportToken extends ImportVerb {
             Optional<Token> existing = existing(hsm, label);
             String rules = profile(hsm, existing);
             // An interrupted import can leave a token that has no user PIN yet.
-            Optional<Session> session = existing.filter(
-                            target -> (target.info().flags() & Ckf.CKF_USER_PIN_INITIALIZED) != 0)
-                    .map(target -> hsm.login(target, Cku.CKU_USER, userPin));
-            return copy(
-                    hsm,
-                    source,
-                    rules,
-                    session,
-                    () -> existing.map(target -> finish(hsm, target, userPin))
-                            .orElseGet(() -> create(hsm, label, rules, userPin)));
+            if (existing.isPresent() && (existing.get().info().flags() & Ckf.CKF_USER_PIN_INITIALIZED) != 0) {
+                Session session = hsm.login(existing.get(), Cku.CKU_USER, userPin);
+                return copy(hsm, source, Destination.of(hsm, existing.get(), session));
+            }
+            requireUserPin(userPin);
+            if (dryRun) {
+                checkSoPin(hsm, existing);
+            }
+            Supplier<Session> prepare = () -> existing.map(target -> finish(hsm, target, userPin))
+                    .orElseGet(() -> create(hsm, label, rules, userPin));
+            return copy(hsm, source, new Destination(label, rules, Optional.empty(), prepare));
         }
+    }
+
+    /** The option that gives the source's PIN when the token is to have another. */
+    abstract String sourcePinOption();
+
+    private void requireUserPin(SecretBytes userPin) {
+        try {
+            TokenAdmin.requireRolePin(userPin);
+        } catch (HsmException e) {
+            throw e.fault()
+                    .because(
+                            "the new token cannot have this user PIN, because " + e.getMessage()
+                                    + ". Give the new PIN with --pin, and the source's with " + sourcePinOption(),
+                            e);
+        }
+    }
+
+    /** A dry run does not ask for the SO PIN, but checks one that is given. */
+    private void checkSoPin(Hsm hsm, Optional<Token> existing) {
+        if (soPin == null) {
+            invocation.remark("The import will also need an SO PIN for the token, from --so-pin or the terminal.");
+            return;
+        }
+        try (SecretBytes officer = officerPin(existing.isEmpty())) {
+            existing.ifPresentOrElse(
+                    target -> hsm.login(target, Cku.CKU_SO, officer).logout(),
+                    () -> TokenAdmin.requireRolePin(officer));
+        }
+    }
+
+    private SecretBytes officerPin(boolean isNew) {
+        return isNew
+                ? invocation.pins().fresh(soPin, "SO PIN", "--so-pin")
+                : invocation.pins().current(soPin, "SO PIN", "--so-pin");
     }
 
     private Optional<Token> existing(Hsm hsm, String label) {
@@ -73,7 +111,7 @@ abstract class ImportToken extends ImportVerb {
     }
 
     private Session create(Hsm hsm, String label, String rules, SecretBytes userPin) {
-        try (SecretBytes officer = invocation.pins().fresh(soPin, "SO PIN", "--so-pin")) {
+        try (SecretBytes officer = officerPin(true)) {
             Token created = hsm.createToken(hsm.freeSlot(), label, Optional.of(rules), officer, userPin);
             invocation.remark("Created the token with " + created.described() + ".");
             return hsm.login(created, Cku.CKU_USER, userPin);
@@ -81,7 +119,7 @@ abstract class ImportToken extends ImportVerb {
     }
 
     private Session finish(Hsm hsm, Token target, SecretBytes userPin) {
-        try (SecretBytes officer = invocation.pins().current(soPin, "SO PIN", "--so-pin")) {
+        try (SecretBytes officer = officerPin(false)) {
             hsm.setUserPin(target, officer, userPin);
             return hsm.login(target, Cku.CKU_USER, userPin);
         }

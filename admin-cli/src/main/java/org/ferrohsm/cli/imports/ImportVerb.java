@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.ferrohsm.cli.command.Hsm;
 import org.ferrohsm.cli.command.Invocation;
 import org.ferrohsm.cli.command.ProgressBar;
@@ -27,6 +28,16 @@ import picocli.CommandLine.Option;
 
 /** What all imports share: every object is tried out first, what the token already has is left out, and one report lists them. */
 abstract class ImportVerb extends Verb {
+    static final String SHARED_LABEL = "another key has this label too: `ferrohsm key repair` gives each its own";
+
+    /** The token to import into. {@code create} is called if there is no {@code existing} session and the import goes ahead. */
+    record Destination(String label, String profile, Optional<Session> existing, Supplier<Session> create) {
+        static Destination of(Hsm hsm, Token token, Session session) {
+            return new Destination(
+                    "trial", hsm.admin().tokens().profile(token.slot()), Optional.of(session), () -> session);
+        }
+    }
+
     @Option(
             names = "--pin",
             paramLabel = "SOURCE",
@@ -63,28 +74,40 @@ abstract class ImportVerb extends Verb {
                 SecretBytes userPin = userPin()) {
             Token target = TokenChoice.of(token, hsm.tokens());
             Session session = hsm.login(target, Cku.CKU_USER, userPin);
-            return copy(hsm, source, hsm.admin().tokens().profile(target.slot()), Optional.of(session), () -> session);
+            return copy(hsm, source, Destination.of(hsm, target, session));
         }
     }
 
-    /** {@code create} is called if there is no {@code existing} session and something is to be stored. */
-    final ExitCode copy(
-            Hsm hsm, List<SourceObject> source, String profile, Optional<Session> existing, Supplier<Session> create) {
-        List<ObjectImport> objects = tryOut(source, profile);
+    final ExitCode copy(Hsm hsm, List<SourceObject> source, Destination destination) {
+        List<ObjectImport> objects = tryOut(source, destination);
+        Optional<Session> existing = destination.existing;
         Set<Long> matched = new HashSet<>();
         existing.ifPresent(target -> objects.forEach(object -> object.findIn(target, matched)));
+        noteSharedLabels(objects);
         boolean blocked = !partial && objects.stream().anyMatch(ObjectImport::isRefused);
         if (!dryRun && !blocked) {
             store(
                     objects.stream().filter(ObjectImport::isReady).toList(),
                     hsm.admin().keys(),
-                    existing.orElseGet(create));
+                    existing.orElseGet(destination.create));
         }
         return report(objects, blocked);
     }
 
-    private List<ObjectImport> tryOut(List<SourceObject> source, String profile) {
-        try (TrialToken trial = new TrialToken(profile)) {
+    private static void noteSharedLabels(List<ObjectImport> objects) {
+        objects.stream()
+                .filter(object -> object.isReady()
+                        && object.holdsSecret()
+                        && !object.label().isEmpty())
+                .collect(Collectors.groupingBy(ObjectImport::label))
+                .values()
+                .stream()
+                .filter(keys -> keys.size() > 1)
+                .forEach(keys -> keys.forEach(key -> key.note(SHARED_LABEL)));
+    }
+
+    private List<ObjectImport> tryOut(List<SourceObject> source, Destination destination) {
+        try (TrialToken trial = new TrialToken(destination.label, destination.profile)) {
             return source.stream()
                     .map(object -> new ObjectImport(object, trial, hasLabels()))
                     .toList();
@@ -113,14 +136,17 @@ abstract class ImportVerb extends Verb {
                                 .sorted(Comparator.comparing(row -> row.get("label") + " " + row.get("class")))
                                 .toList());
         invocation.out().flush();
+        boolean refused = objects.stream().anyMatch(ObjectImport::isRefused);
         if (blocked) {
             invocation.remark(
                     "Nothing was imported. Add --partial to leave the refused objects behind. Weak keys need a token with the profile compat.");
         } else if (dryRun) {
             invocation.remark("This was a dry run: nothing was imported.");
+        } else if (refused) {
+            invocation.remark("Keep the source: it has objects that were not imported.");
         } else {
             invocation.remark("The source still has the keys: delete them there once your programs work.");
         }
-        return objects.stream().anyMatch(ObjectImport::isRefused) ? ExitCode.REFUSED : ExitCode.OK;
+        return refused ? ExitCode.REFUSED : ExitCode.OK;
     }
 }

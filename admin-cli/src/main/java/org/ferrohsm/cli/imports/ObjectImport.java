@@ -86,6 +86,18 @@ final class ObjectImport {
         return object.template().toBuilder().put(Cka.CKA_TOKEN, true).build();
     }
 
+    String label() {
+        return String.valueOf(names.get("label"));
+    }
+
+    boolean holdsSecret() {
+        return List.of("private", "secret").contains(String.valueOf(names.get("class")));
+    }
+
+    void note(String note) {
+        object = object.noting(note);
+    }
+
     boolean isReady() {
         return is(Result.READY);
     }

@@ -20,7 +20,7 @@ import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Cku;
 import org.ferrohsm.core.secret.SecretBytes;
 
-/** A token in memory that shows whether a profile accepts an object, without leaving a trace in the real store. */
+/** A token in memory that shows whether the real one would accept its label and objects, without leaving a trace in the real store. */
 final class TrialToken implements AutoCloseable {
     private static final long[] NAMES = {
         Cka.CKA_CLASS,
@@ -37,7 +37,7 @@ final class TrialToken implements AutoCloseable {
     private final Hsm hsm;
     private final Session session;
 
-    TrialToken(String profile) throws IOException {
+    TrialToken(String label, String profile) throws IOException {
         folder = Files.createTempDirectory("ferrohsm-trial");
         hsm = Hsm.open(HsmConfig.load(
                 Map.of("FERROHSM_CONF", "/dev/null", "HOME", folder.toString()),
@@ -54,7 +54,10 @@ final class TrialToken implements AutoCloseable {
                         "2")));
         try (SecretBytes pin = SecretBytes.adopt(UUID.randomUUID().toString().getBytes(StandardCharsets.US_ASCII))) {
             session = hsm.login(
-                    hsm.createToken(hsm.freeSlot(), "trial", Optional.of(profile), pin, pin), Cku.CKU_USER, pin);
+                    hsm.createToken(hsm.freeSlot(), label, Optional.of(profile), pin, pin), Cku.CKU_USER, pin);
+        } catch (RuntimeException e) {
+            close();
+            throw e;
         }
     }
 

@@ -14,6 +14,7 @@ import org.ferrohsm.cli.command.Invocation;
 import org.ferrohsm.cli.command.PinOption;
 import org.ferrohsm.cli.command.Plural;
 import org.ferrohsm.cli.command.StoredKey;
+import org.ferrohsm.cli.command.TextFile;
 import org.ferrohsm.cli.command.TokenOption;
 import org.ferrohsm.cli.command.Verb;
 import org.ferrohsm.cli.input.KeyId;
@@ -21,6 +22,7 @@ import org.ferrohsm.cli.input.KeyUsage;
 import org.ferrohsm.cli.input.Token;
 import org.ferrohsm.cli.input.Unreadable;
 import org.ferrohsm.cli.output.ExitCode;
+import org.ferrohsm.cli.pki.CertificateChains;
 import org.ferrohsm.cli.pki.KeyFile;
 import org.ferrohsm.client.Session;
 import org.ferrohsm.core.attribute.Template;
@@ -38,8 +40,6 @@ import picocli.CommandLine.Parameters;
         name = "import",
         description = "imports a private key, and its certificates, from a PEM, DER, OpenSSH or PKCS#12 file")
 public final class KeyImport extends Verb {
-    private static final int LONGEST_FILE = 1 << 20;
-
     @Mixin
     TokenOption choice = new TokenOption();
 
@@ -74,7 +74,7 @@ public final class KeyImport extends Verb {
     @Nullable
     String passphrase;
 
-    @Option(names = "--entry", paramLabel = "NAME", description = "which key to import, if a PKCS#12 file has several")
+    @Option(names = "--entry", paramLabel = "NAME", description = "which key to import, if the file has several")
     @Nullable
     String entry;
 
@@ -88,13 +88,14 @@ public final class KeyImport extends Verb {
         Unreadable.refuse(name, "--label");
         Set<KeyUsage> uses = KeyUsage.of(usage);
         byte[] keyId = id == null ? KeyGenerate.randomId() : KeyId.parse(id);
-        byte[] content = DataFiles.read(file, in -> in.readNBytes(LONGEST_FILE));
+        byte[] content = TextFile.bytes(file);
         try (KeyFile found = KeyFile.read(
                         content,
                         file.toString(),
                         () -> invocation.pins().current(passphrase, "passphrase of " + file, "--passphrase"),
                         entry);
                 Hsm hsm = invocation.open()) {
+            CertificateChains chains = new CertificateChains(found.certificates());
             Token token = choice.in(hsm);
             Session session = pin.login(invocation, hsm, token);
             Template.Builder secret =
@@ -107,7 +108,8 @@ public final class KeyImport extends Verb {
             KeyPairHandles pair =
                     hsm.admin().keys().importPair(session.handle(), found.pkcs8(), open.build(), secret.build());
             StoredKey key = StoredKey.read(session, pair.privateKey());
-            int certificates = new CertificateShelf(session).storeChain(key, found.certificates());
+            List<byte[]> chain = chains.of(key.publicKeyInfo());
+            int certificates = new CertificateShelf(session).storeChain(key, chain);
             Map<String, Object> fields = new LinkedHashMap<>(key.fields());
             fields.put("certificates", certificates);
             fields.put("token", token.info().serial());
@@ -115,13 +117,17 @@ public final class KeyImport extends Verb {
             invocation
                     .output()
                     .statement(
-                            List.of(
-                                    "Imported " + key.described() + beside + ".",
-                                    "The file still contains the key: delete it and all its copies unless something else"
-                                            + " needs them."),
+                            List.of("Imported " + key.described() + beside + ".", aboutFile(found.besides(chain))),
                             fields);
         }
         return ExitCode.OK;
+    }
+
+    private static String aboutFile(List<String> rest) {
+        return rest.isEmpty()
+                ? "The file still contains the key: delete it and all its copies unless something else needs them."
+                : "The file still contains the key, and what was not imported: " + String.join("; ", rest)
+                        + ". `ferrohsm import` takes whole files.";
     }
 
     private static Template.Builder half(String label, byte[] id) {

@@ -23,8 +23,10 @@ import org.bouncycastle.asn1.pkcs.EncryptedPrivateKeyInfo;
 import org.bouncycastle.asn1.pkcs.PBKDF2Params;
 import org.bouncycastle.asn1.pkcs.PKCSObjectIdentifiers;
 import org.bouncycastle.asn1.x509.AlgorithmIdentifier;
+import org.bouncycastle.crypto.Digest;
 import org.bouncycastle.crypto.digests.SHA1Digest;
 import org.bouncycastle.crypto.digests.SHA256Digest;
+import org.bouncycastle.crypto.digests.SHA384Digest;
 import org.bouncycastle.crypto.generators.PKCS5S2ParametersGenerator;
 import org.bouncycastle.crypto.params.KeyParameter;
 import org.ferrohsm.core.fault.Fault;
@@ -37,13 +39,16 @@ final class NssCipher implements AutoCloseable {
     private static final int KEY_BITS = 256;
     private static final int BLOCK = 16;
 
+    /** Current NSS writes a salt of this length, and nothing else says that it hashes the password with SHA-384. */
+    private static final int SHA384_SALT = 48;
+
     private final SecretBytes passwordHash;
 
     /** The structure of both: {@code {{scheme, {key derivation, algorithm}}, data}}. */
     private record Protected(PBKDF2Params derivation, AlgorithmIdentifier algorithm, byte[] data) {}
 
     NssCipher(byte[] salt, SecretBytes password) {
-        SHA1Digest digest = new SHA1Digest();
+        Digest digest = salt.length == SHA384_SALT ? new SHA384Digest() : new SHA1Digest();
         digest.update(salt, 0, salt.length);
         passwordHash = SecretBytes.adopt(password.use(bytes -> {
             byte[] hash = new byte[digest.getDigestSize()];

@@ -13,6 +13,7 @@ import org.ferrohsm.cli.source.SourceObject;
 import org.ferrohsm.core.attribute.AttributeValue;
 import org.ferrohsm.core.attribute.ValueKind;
 import org.ferrohsm.core.ck.Cka;
+import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.crypto.object.AttributeRule;
 import org.ferrohsm.crypto.object.Note;
@@ -48,10 +49,10 @@ final class NssObjects {
     SourceObject decode(String origin, String id, Map<String, byte[]> row) {
         Map<Long, AttributeValue> attributes = new LinkedHashMap<>();
         try {
-            if (number(column(row, Cka.CKA_CLASS)) >= VENDOR_CLASSES) {
+            long objectClass = number(column(row, Cka.CKA_CLASS));
+            if (objectClass == Cko.CKO_TRUST || objectClass >= VENDOR_CLASSES) {
                 return SourceObject.of(origin, Map.of())
-                        .with(SourceObject.Result.SKIPPED)
-                        .noting("a trust setting, CRL or S/MIME profile, which only NSS uses");
+                        .skipped("a trust setting, CRL or S/MIME profile, which only NSS uses");
             }
             for (long type : List.of(Cka.CKA_CLASS, Cka.CKA_LABEL, Cka.CKA_KEY_TYPE, Cka.CKA_CERTIFICATE_TYPE)) {
                 put(attributes, type, column(row, type));

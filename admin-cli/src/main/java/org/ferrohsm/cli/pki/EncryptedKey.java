@@ -40,17 +40,17 @@ final class EncryptedKey {
 
     private EncryptedKey() {}
 
-    /** The key in the clear. {@code name} is the file's, for messages. */
-    static SecretBytes decrypt(ASN1Sequence encrypted, String name, Supplier<SecretBytes> passphrase) {
+    /** The key in the clear, for the caller to wipe. {@code name} is the file's, for messages. */
+    static byte[] decrypt(ASN1Sequence encrypted, String name, Supplier<SecretBytes> passphrase) {
         EncryptedPrivateKeyInfo info = EncryptedPrivateKeyInfo.getInstance(encrypted);
         byte[] key = new byte[0];
         try {
             key = cipher(info.getEncryptionAlgorithm(), name, passphrase).doFinal(info.getEncryptedData());
             // One wrong passphrase in 256 gives valid padding.
             PrivateKeyInfo.getInstance(key);
-            return SecretBytes.copyOf(key);
+            return key.clone();
         } catch (BadPaddingException | IllegalArgumentException | IllegalStateException e) {
-            throw Passphrase.wrong(name, e);
+            throw Passphrase.wrong(name);
         } catch (GeneralSecurityException e) {
             throw unsupported(name);
         } finally {

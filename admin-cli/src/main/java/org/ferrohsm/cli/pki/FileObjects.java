@@ -2,20 +2,21 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.cli.pki;
 
-import java.security.Key;
-import java.security.PrivateKey;
 import java.security.cert.CertificateEncodingException;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.BinaryOperator;
 import java.util.function.Supplier;
 import org.ferrohsm.cli.output.CliException;
-import org.ferrohsm.cli.output.ExitCode;
+import org.ferrohsm.cli.output.PlainText;
+import org.ferrohsm.cli.pki.FileEntry.Kind;
 import org.ferrohsm.cli.source.SourceObject;
 import org.ferrohsm.cli.source.SourceObject.Result;
 import org.ferrohsm.core.attribute.AttributeValue;
@@ -28,7 +29,6 @@ import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.secret.SecretBytes;
 import org.ferrohsm.core.service.KeyImport;
-import org.ferrohsm.core.text.SmallText;
 import org.ferrohsm.crypto.engine.Engines;
 import org.ferrohsm.crypto.mechanism.MechanismTable;
 import org.ferrohsm.crypto.mechanism.family.Families;
@@ -48,6 +48,7 @@ public final class FileObjects {
     private final Template privateTemplate;
     private final Template secretTemplate;
     private final List<SourceObject> objects = new ArrayList<>();
+    private final Set<Template> secrets = new HashSet<>();
     private final Map<AttributeValue, String> keyLabels = new HashMap<>();
     private final Map<AttributeValue, String> publicKeyFiles = new LinkedHashMap<>();
     private final Map<X509Certificate, Found> certificates = new LinkedHashMap<>();
@@ -60,113 +61,109 @@ public final class FileObjects {
     }
 
     public void addPem(byte[] content, String file, String label, Supplier<SecretBytes> passphrase) {
-        attempt(file, () -> {
-            List<PemText.Block> blocks =
-                    PemText.isDer(content) ? List.of() : PemText.read(SmallText.clean(content, file), file);
-            if (blocks.isEmpty()) {
+        addAll(file, label, "this is not a PEM file", () -> {
+            if (PemText.isDer(content) || KeyStoreFile.isJks(content)) {
                 throw Fault.DATA_INVALID.because(
-                        "this is not a PEM file; use `ferrohsm key import` or `ferrohsm cert import` for DER");
+                        "this is not a PEM file; use `ferrohsm import pkcs12` for a key store, and `ferrohsm key import` or `ferrohsm cert import` for DER");
             }
-            for (PemText.Block block : blocks) {
-                attempt(file, () -> addBlock(block, file, label, passphrase));
-            }
-            PemText.certificates(content, file).forEach(certificate -> addCertificate(file, "", certificate));
+            return PemFile.read(content, file, passphrase);
         });
     }
 
-    private void addBlock(PemText.Block block, String file, String label, Supplier<SecretBytes> passphrase) {
-        if (block.type().endsWith("PRIVATE KEY")) {
-            addPair(file, label, KeyFile.ofBlock(block, file, passphrase));
-        } else if (block.type().endsWith("PUBLIC KEY")) {
-            publicKeyFiles.put(id(block.content()), file);
-        } else if (!block.type().matches(".*CERTIFICATE|PKCS7|EC PARAMETERS")) {
-            objects.add(
-                    SourceObject.of(file, Map.of()).with(Result.SKIPPED).noting("the " + block.type() + " in " + file));
+    /** Adds a PKCS#12, JKS or JCEKS file. */
+    public void addKeyStore(byte[] content, String file, String label, Supplier<SecretBytes> passphrase) {
+        addAll(file, label, "the key store is empty", () -> KeyStoreFile.read(content, file, passphrase));
+    }
+
+    private void addAll(String file, String label, String ifEmpty, Supplier<List<FileEntry>> reader) {
+        List<FileEntry> entries = FileEntry.attempt(Kind.OTHER, "", reader);
+        if (entries.isEmpty()) {
+            objects.add(SourceObject.of(file, Map.of()).refused(ifEmpty));
+        }
+        for (FileEntry entry : entries) {
+            // Some programs number the entries that have no name, or name them after their ids.
+            String name = entry.name().matches("[0-9]?|[0-9a-f]{40}") ? label : entry.name();
+            try {
+                entry.require();
+                add(file, name, entry);
+            } catch (HsmException | CliException e) {
+                objects.add(named(file, entry.kind(), name).refused(String.valueOf(e.getMessage())));
+            } finally {
+                entry.wipe();
+            }
         }
     }
 
-    public void addPkcs12(byte[] content, String file, String label, Supplier<SecretBytes> passphrase) {
-        attempt(
-                file,
-                () -> Pkcs12File.open(content, file, passphrase, (store, typed) -> {
-                    if (store.size() == 0) {
-                        throw Fault.DATA_INVALID.because(
-                                "it has no encrypted keys and no trusted certificates: convert it with `openssl pkcs12 -in FILE`, and use `ferrohsm import pem`");
-                    }
-                    for (String alias : Collections.list(store.aliases())) {
-                        // Java numbers the entries that have no name, and Bouncy Castle uses their ids.
-                        String name = alias.matches("[0-9]|[0-9a-f]{40}") ? label : alias;
-                        Key key = store.getKey(alias, typed);
-                        if (key == null) {
-                            addCertificate(
-                                    file, name, store.getCertificate(alias).getEncoded());
-                        } else if (key instanceof PrivateKey) {
-                            attempt(file, () -> addPair(file, name, SecretBytes.adopt(key.getEncoded())));
-                            Pkcs12File.chain(store, alias)
-                                    .forEach(certificate -> addCertificate(file, "", certificate));
-                        } else {
-                            attempt(file, () -> addSecret(file, name, key));
-                        }
-                    }
-                    return true;
-                }));
+    private void add(String file, String label, FileEntry entry) {
+        switch (entry.kind()) {
+            case PRIVATE_KEY -> addPair(file, label, entry);
+            case AES_KEY, HMAC_KEY, SECRET -> addSecret(file, label, entry);
+            case PUBLIC_KEY -> publicKeyFiles.put(id(entry.content()), file);
+            case CERTIFICATE -> addCertificate(file, entry.name().isEmpty() ? "" : label, entry.content());
+            case OTHER -> objects.add(SourceObject.of(file, Map.of()).skipped("the " + entry.name() + " in " + file));
+        }
     }
 
-    private void addPair(String file, String label, SecretBytes pkcs8) {
-        try (pkcs8) {
+    private void addPair(String file, String label, FileEntry entry) {
+        PrivateKeyForms.requireNamedCurve(entry.content(), file);
+        try (SecretBytes pkcs8 = entry.secret()) {
             KeyImport.Halves halves = KeyImport.halves(mechanisms, pkcs8, publicTemplate, privateTemplate);
             AttributeValue id = id(halves.publicKeyInfo());
-            if (keyLabels.putIfAbsent(id, label) == null) {
-                for (Template half : List.of(halves.privateKey(), halves.publicKey())) {
-                    objects.add(ready(
-                            file,
-                            half.toBuilder()
-                                    .put(Cka.CKA_ID, id)
-                                    .put(Cka.CKA_LABEL, label)
-                                    .build()));
-                }
+            String first = keyLabels.putIfAbsent(id, label);
+            if (first != null) {
+                objects.add(repeated(file, entry.kind(), label, first));
+                return;
+            }
+            for (Template half : List.of(halves.privateKey(), halves.publicKey())) {
+                objects.add(ready(
+                        file,
+                        half.toBuilder()
+                                .put(Cka.CKA_ID, id)
+                                .put(Cka.CKA_LABEL, label)
+                                .build()));
             }
         }
     }
 
-    private void addSecret(String file, String label, Key key) {
-        boolean aes = key.getAlgorithm().startsWith("AES");
-        if (!aes && !key.getAlgorithm().startsWith("Hmac")) {
-            throw Fault.KEY_TYPE_INCONSISTENT.because("the entry " + label + " is for " + key.getAlgorithm()
-                    + ": only AES and HMAC secrets can be imported");
-        }
-        SourceObject object = ready(
-                file,
-                secretTemplate.toBuilder()
-                        .put(Cka.CKA_CLASS, Cko.CKO_SECRET_KEY)
-                        .put(Cka.CKA_KEY_TYPE, aes ? Ckk.CKK_AES : Ckk.CKK_GENERIC_SECRET)
-                        .put(Cka.CKA_LABEL, label)
-                        .put(Cka.CKA_ID, label)
-                        .put(Cka.CKA_VALUE, key.getEncoded())
-                        .put(Cka.CKA_ENCRYPT, aes)
-                        .put(Cka.CKA_DECRYPT, aes)
-                        .put(Cka.CKA_SIGN, !aes)
-                        .put(Cka.CKA_VERIFY, !aes)
-                        .build());
-        if (objects.stream().noneMatch(other -> other.template().equals(object.template()))) {
-            objects.add(object);
-        }
+    private void addSecret(String file, String label, FileEntry entry) {
+        boolean aes = entry.kind() == Kind.AES_KEY;
+        Template key = secretTemplate.toBuilder()
+                .put(Cka.CKA_CLASS, Cko.CKO_SECRET_KEY)
+                .put(Cka.CKA_KEY_TYPE, aes ? Ckk.CKK_AES : Ckk.CKK_GENERIC_SECRET)
+                .put(Cka.CKA_LABEL, label)
+                .put(Cka.CKA_ID, label)
+                .put(Cka.CKA_VALUE, entry.content())
+                .put(Cka.CKA_ENCRYPT, aes)
+                .put(Cka.CKA_DECRYPT, aes)
+                .put(Cka.CKA_SIGN, !aes)
+                .put(Cka.CKA_VERIFY, !aes)
+                .build();
+        objects.add(secrets.add(key) ? ready(file, key) : repeated(file, entry.kind(), label, label));
     }
 
+    /** Chains share their issuers, so a certificate that comes again gets a row only if that loses a name. */
     private void addCertificate(String file, String label, byte[] encoded) {
-        attempt(file, () -> {
-            X509Certificate certificate = X509Text.read(encoded);
-            certificates.merge(
-                    certificate,
-                    new Found(file, label, certificate),
-                    (first, next) -> first.label.isEmpty() ? next : first);
-        });
+        X509Certificate certificate = X509Text.read(encoded);
+        Found first = certificates.get(certificate);
+        if (first == null || first.label.isEmpty()) {
+            certificates.put(certificate, new Found(file, label, certificate));
+        } else if (!label.isEmpty() && !label.equals(first.label)) {
+            objects.add(repeated(file, Kind.CERTIFICATE, label, first.label));
+        }
     }
 
     /** Everything that was added. */
     public List<SourceObject> objects() {
         List<SourceObject> all = new ArrayList<>(objects);
-        certificates.values().forEach(found -> all.add(certificate(found)));
+        Map<AttributeValue, X509Certificate> newest = new HashMap<>();
+        for (X509Certificate certificate : certificates.keySet()) {
+            newest.merge(id(certificate), certificate, BinaryOperator.maxBy(CertificateChains.BY_AGE));
+        }
+        for (Found found : certificates.values()) {
+            AttributeValue id = id(found.certificate);
+            boolean replaced = keyLabels.containsKey(id) && !found.certificate.equals(newest.get(id));
+            all.add(replaced ? certificate(found).skipped("its key has a newer certificate") : certificate(found));
+        }
         publicKeyFiles.forEach((id, file) -> {
             if (!keyLabels.containsKey(id)) {
                 all.add(SourceObject.of(file, Map.of())
@@ -177,7 +174,7 @@ public final class FileObjects {
     }
 
     private SourceObject certificate(Found found) {
-        AttributeValue id = id(found.certificate.getPublicKey().getEncoded());
+        AttributeValue id = id(found.certificate);
         try {
             return ready(
                             found.file,
@@ -189,25 +186,31 @@ public final class FileObjects {
         }
     }
 
-    /** Damage is a row in the report; a missing or wrong passphrase ends the command. */
-    private void attempt(String file, Runnable step) {
-        try {
-            step.run();
-        } catch (HsmException e) {
-            if (e.fault() == Fault.PIN_INCORRECT) {
-                throw e;
-            }
-            objects.add(SourceObject.unreadable(file, e));
-        } catch (CliException e) {
-            if (e.exit() != ExitCode.INVALID) {
-                throw e;
-            }
-            objects.add(SourceObject.unreadable(file, e));
+    private static SourceObject repeated(String file, Kind kind, String label, String first) {
+        return named(file, kind, label).skipped("the same as " + PlainText.quoted(first) + ", again in " + file);
+    }
+
+    /** The row of an entry that is not imported. */
+    private static SourceObject named(String file, Kind kind, String label) {
+        if (kind == Kind.OTHER) {
+            return SourceObject.of(file, Map.of());
         }
+        long objectClass = switch (kind) {
+            case PRIVATE_KEY -> Cko.CKO_PRIVATE_KEY;
+            case PUBLIC_KEY -> Cko.CKO_PUBLIC_KEY;
+            case CERTIFICATE -> Cko.CKO_CERTIFICATE;
+            default -> Cko.CKO_SECRET_KEY;
+        };
+        return SourceObject.of(
+                file, Map.of(Cka.CKA_CLASS, AttributeValue.of(objectClass), Cka.CKA_LABEL, AttributeValue.of(label)));
     }
 
     private static SourceObject ready(String file, Template template) {
         return new SourceObject(file, template, Result.READY, List.of());
+    }
+
+    private static AttributeValue id(X509Certificate certificate) {
+        return id(certificate.getPublicKey().getEncoded());
     }
 
     private static AttributeValue id(byte[] publicKeyInfo) {

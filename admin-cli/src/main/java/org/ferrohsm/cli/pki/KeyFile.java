@@ -2,136 +2,142 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.cli.pki;
 
-import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.function.Supplier;
-import org.bouncycastle.asn1.ASN1Encodable;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.bouncycastle.asn1.ASN1Integer;
-import org.bouncycastle.asn1.ASN1ObjectIdentifier;
-import org.bouncycastle.asn1.ASN1Primitive;
 import org.bouncycastle.asn1.ASN1Sequence;
-import org.bouncycastle.asn1.DERNull;
-import org.bouncycastle.asn1.pkcs.PKCSObjectIdentifiers;
-import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
-import org.bouncycastle.asn1.sec.ECPrivateKey;
-import org.bouncycastle.asn1.x509.AlgorithmIdentifier;
-import org.bouncycastle.asn1.x9.X9ObjectIdentifiers;
-import org.bouncycastle.crypto.util.OpenSSHPrivateKeyUtil;
-import org.bouncycastle.crypto.util.PrivateKeyInfoFactory;
 import org.ferrohsm.cli.output.CliException;
 import org.ferrohsm.cli.output.ExitCode;
-import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.cli.pki.FileEntry.Kind;
 import org.ferrohsm.core.secret.SecretBytes;
-import org.ferrohsm.core.text.SmallText;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A private key as people have it in a file: PKCS#8, PKCS#1, SEC 1 or OpenSSH in PEM or DER, or PKCS#12.
+ * One private key as people have it in a file: PKCS#8, PKCS#1, SEC 1 or OpenSSH in PEM or DER, or in a key store.
  *
- * @param pkcs8 the key
- * @param certificates in DER, the key's own first; empty if the file has none
+ * @param certificates all that the file has, in DER
+ * @param others a few words for each other thing in the file
  */
-public record KeyFile(SecretBytes pkcs8, List<byte[]> certificates) implements AutoCloseable {
+public record KeyFile(SecretBytes pkcs8, List<byte[]> certificates, List<String> others) implements AutoCloseable {
+    private static final ASN1Integer PKCS12_VERSION = new ASN1Integer(3);
+
     /**
-     * Reads a file.
+     * Reads a file, and fails unless everything but the keys that were not chosen can be read.
      *
      * @param name the file's, for messages
      * @param passphrase asked only if the file needs one
-     * @param entry which key of a PKCS#12 file that has several
+     * @param entry which key, if the file has several
      */
     public static KeyFile read(byte[] content, String name, Supplier<SecretBytes> passphrase, @Nullable String entry) {
+        List<FileEntry> entries = entries(content, name, passphrase);
         try {
-            if (!PemText.isDer(content)) {
-                return ofPem(SmallText.clean(content, name), name, passphrase);
-            }
-            ASN1Sequence outer = ASN1Sequence.getInstance(content);
-            boolean isPkcs12 =
-                    outer.size() >= 2 && outer.getObjectAt(0).toASN1Primitive().equals(new ASN1Integer(3));
-            return isPkcs12
-                    ? Pkcs12File.read(content, name, passphrase, entry)
-                    : new KeyFile(key(outer, content, name, passphrase), List.of());
-        } catch (IllegalArgumentException | IllegalStateException | ClassCastException | IndexOutOfBoundsException e) {
-            throw noKey(name);
-        }
-    }
-
-    private static KeyFile ofPem(String text, String name, Supplier<SecretBytes> passphrase) {
-        SecretBytes key = null;
-        List<byte[]> certificates = new ArrayList<>();
-        for (PemText.Block block : PemText.read(text, name)) {
-            if (block.type().endsWith("CERTIFICATE")) {
-                certificates.add(block.content());
-            } else if (block.type().endsWith("PRIVATE KEY")) {
-                if (key != null) {
-                    key.close();
-                    throw new CliException(
-                            ExitCode.AMBIGUOUS, name + " has several private keys: put each in a file of its own");
+            List<byte[]> certificates = new ArrayList<>();
+            List<String> others = new ArrayList<>();
+            List<FileEntry> keys = new ArrayList<>();
+            for (FileEntry each : entries) {
+                switch (each.kind()) {
+                    case PRIVATE_KEY -> keys.add(each);
+                    case AES_KEY, HMAC_KEY, SECRET -> others.add("the secret key " + each.name());
+                    case CERTIFICATE -> {
+                        each.require();
+                        certificates.add(each.content().clone());
+                    }
+                    case PUBLIC_KEY, OTHER -> {
+                        each.require();
+                        others.add(each.kind() == Kind.OTHER ? "the " + each.name() : "the PUBLIC KEY");
+                    }
                 }
-                key = ofBlock(block, name, passphrase);
+            }
+            List<String> names = names(keys);
+            int chosen = choose(names, name, entry);
+            keys.get(chosen).require();
+            PrivateKeyForms.requireNamedCurve(keys.get(chosen).content(), name);
+            IntStream.range(0, keys.size())
+                    .filter(index -> index != chosen)
+                    .forEach(index -> others.add("the private key " + names.get(index)));
+            return new KeyFile(keys.get(chosen).secret(), certificates, others);
+        } finally {
+            entries.forEach(FileEntry::wipe);
+        }
+    }
+
+    private static List<FileEntry> entries(byte[] content, String name, Supplier<SecretBytes> passphrase) {
+        if (KeyStoreFile.isJks(content)) {
+            return KeyStoreFile.read(content, name, passphrase);
+        }
+        if (!PemText.isDer(content)) {
+            return PemFile.read(content, name, passphrase);
+        }
+        return Der.split(content, name).stream()
+                .flatMap(der -> ofDer(der, name, passphrase).stream())
+                .toList();
+    }
+
+    private static List<FileEntry> ofDer(byte[] der, String name, Supplier<SecretBytes> passphrase) {
+        ASN1Sequence outer = ASN1Sequence.getInstance(der);
+        if (outer.size() >= 2 && PKCS12_VERSION.equals(outer.getObjectAt(0).toASN1Primitive())) {
+            return Pkcs12File.read(der, name, passphrase);
+        }
+        // Of the structures that begin with a sequence, a certificate has three parts, and an encrypted key two.
+        return List.of(
+                outer.size() == 3 && outer.getObjectAt(0) instanceof ASN1Sequence
+                        ? FileEntry.of(Kind.CERTIFICATE, "", der)
+                        : FileEntry.of(Kind.PRIVATE_KEY, "", PrivateKeyForms.ofDer(der, name, passphrase)));
+    }
+
+    /** What {@code --entry} calls each key: its name, with a number if several have that, or only a number if it has none. */
+    private static List<String> names(List<FileEntry> keys) {
+        Map<String, Long> counts = keys.stream().collect(Collectors.groupingBy(FileEntry::name, Collectors.counting()));
+        Map<String, Integer> seen = new HashMap<>();
+        List<String> names = new ArrayList<>();
+        for (FileEntry key : keys) {
+            int number = seen.merge(key.name(), 1, Integer::sum);
+            if (key.name().isEmpty()) {
+                names.add(Integer.toString(number));
+            } else {
+                names.add(counts.getOrDefault(key.name(), 0L) > 1 ? key.name() + "#" + number : key.name());
             }
         }
-        if (key == null) {
-            throw noKey(name);
-        }
-        return new KeyFile(key, List.copyOf(certificates));
+        return names;
     }
 
-    /** The key in a PEM block, as PKCS#8. */
-    static SecretBytes ofBlock(PemText.Block block, String name, Supplier<SecretBytes> passphrase) {
-        if (block.content().length == 0) {
-            throw noKey(name);
+    private static int choose(List<String> names, String file, @Nullable String wanted) {
+        if (names.isEmpty()) {
+            throw PrivateKeyForms.noKey(file);
         }
-        try {
-            return block.type().equals("OPENSSH PRIVATE KEY")
-                    ? ofOpenSsh(block.content(), name)
-                    : key(ASN1Sequence.getInstance(block.content()), block.content(), name, passphrase);
-        } catch (IllegalArgumentException | IllegalStateException | ClassCastException | IndexOutOfBoundsException e) {
-            throw noKey(name);
+        if (wanted == null && names.size() == 1) {
+            return 0;
         }
+        return IntStream.range(0, names.size())
+                .filter(index -> names.get(index).equalsIgnoreCase(wanted))
+                .findFirst()
+                .orElseThrow(() -> new CliException(
+                        ExitCode.AMBIGUOUS,
+                        file + (wanted == null ? " has several private keys" : " has no private key " + wanted)
+                                + ": choose one of " + String.join(", ", names)
+                                + " with --entry, or import all with `ferrohsm import`"));
     }
 
-    /** The key in whichever structure it stands: each begins in its own way. */
-    private static SecretBytes key(ASN1Sequence outer, byte[] content, String name, Supplier<SecretBytes> passphrase) {
-        if (outer.getObjectAt(0) instanceof ASN1Sequence) {
-            return EncryptedKey.decrypt(outer, name, passphrase);
+    /** A few words for each thing in the file other than the key and this chain. */
+    public List<String> besides(List<byte[]> chain) {
+        Set<ByteBuffer> seen =
+                new HashSet<>(chain.stream().map(ByteBuffer::wrap).toList());
+        List<String> rest = new ArrayList<>(others);
+        for (byte[] certificate : certificates) {
+            if (seen.add(ByteBuffer.wrap(certificate))) {
+                rest.add("a certificate of "
+                        + X509Text.read(certificate).getSubjectX500Principal().getName());
+            }
         }
-        ASN1Primitive second = outer.getObjectAt(1).toASN1Primitive();
-        if (second instanceof ASN1Sequence) {
-            return SecretBytes.copyOf(content);
-        }
-        if (second instanceof ASN1Integer) {
-            return wrapped(PKCSObjectIdentifiers.rsaEncryption, DERNull.INSTANCE, outer);
-        }
-        ECPrivateKey sec1 = ECPrivateKey.getInstance(outer);
-        return wrapped(X9ObjectIdentifiers.id_ecPublicKey, sec1.getParametersObject(), sec1);
-    }
-
-    private static SecretBytes wrapped(ASN1ObjectIdentifier algorithm, ASN1Encodable parameters, ASN1Encodable key) {
-        try {
-            return SecretBytes.adopt(
-                    new PrivateKeyInfo(new AlgorithmIdentifier(algorithm, parameters), key).getEncoded());
-        } catch (IOException e) {
-            throw Fault.WRAPPED_KEY_INVALID.because("the key cannot be written as PKCS#8", e);
-        }
-    }
-
-    private static SecretBytes ofOpenSsh(byte[] content, String name) {
-        try {
-            return SecretBytes.adopt(
-                    PrivateKeyInfoFactory.createPrivateKeyInfo(OpenSSHPrivateKeyUtil.parsePrivateKeyBlob(content))
-                            .getEncoded());
-        } catch (IOException | IllegalStateException e) {
-            throw new CliException(
-                    ExitCode.INVALID,
-                    "the OpenSSH key in " + name
-                            + " has a passphrase: remove it from a copy with `ssh-keygen -p -N '' -f COPY`, and import that");
-        }
-    }
-
-    static CliException noKey(String name) {
-        return new CliException(
-                ExitCode.INVALID, name + " has no private key: use a PEM, DER or PKCS#12 file (.p12, .pfx)");
+        return rest;
     }
 
     @Override

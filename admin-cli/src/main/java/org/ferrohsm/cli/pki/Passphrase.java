@@ -7,8 +7,8 @@ import java.nio.CharBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.function.Supplier;
+import org.ferrohsm.cli.output.CliException;
 import org.ferrohsm.core.fault.Fault;
-import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.secret.SecretBytes;
 
 /** A passphrase for the Java classes that want characters. */
@@ -27,7 +27,8 @@ final class Passphrase {
         }
     }
 
-    static HsmException wrong(String file, Exception cause) {
-        return Fault.PIN_INCORRECT.because("wrong passphrase for " + file, cause);
+    /** Not the token's own exception, which would be followed by advice on PINs that lock. */
+    static CliException wrong(String file) {
+        return new CliException(Fault.PIN_INCORRECT, "wrong passphrase for " + file);
     }
 }

@@ -7,7 +7,6 @@ import java.util.Base64;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.ferrohsm.cli.output.CliException;
 import org.ferrohsm.cli.output.ExitCode;
 import org.ferrohsm.core.text.SmallText;
@@ -16,14 +15,26 @@ import org.ferrohsm.core.text.SmallText;
 public final class PemText {
     private static final int LINE = 64;
     private static final int SEQUENCE = 0x30;
-    /** Also matches a boundary whose dashes a word processor has replaced. */
-    private static final Pattern BOUNDARY = Pattern.compile("\\p{Pd}(BEGIN|END) [A-Z]");
+    /** Also matches a boundary whose dashes a word processor has replaced, one of SSH2's, and one in which the file ends. */
+    private static final Pattern BOUNDARY =
+            Pattern.compile("\\p{Pd}(BEGIN|END) [A-Z]|---- BEGIN SSH2|-----B(E(G(IN?)?)?)?\\s*\\z");
 
     private static final Pattern BLOCK =
             Pattern.compile("-----BEGIN ([A-Z0-9 ]+)-----\\s*(.*?)-----END \\1-----", Pattern.DOTALL);
 
     /** One block: what it says it is, and its bytes. */
-    public record Block(String type, byte[] content) {}
+    public record Block(String type, byte[] content) {
+        boolean hasCertificates() {
+            return type.endsWith("CERTIFICATE") || type.equals("PKCS7");
+        }
+
+        /** OpenSSL's trust settings follow the certificate in their block. */
+        List<byte[]> certificates(String file) {
+            return type.startsWith("TRUSTED")
+                    ? Der.split(content, file).stream().limit(1).toList()
+                    : X509Text.split(content, file);
+        }
+    }
 
     private PemText() {}
 
@@ -74,11 +85,8 @@ public final class PemText {
             return X509Text.split(file, name);
         }
         return read(SmallText.clean(file, name), name).stream()
-                .filter(block ->
-                        block.type().endsWith("CERTIFICATE") || block.type().equals("PKCS7"))
-                .flatMap(block -> block.type().startsWith("TRUSTED")
-                        ? Stream.of(block.content())
-                        : X509Text.split(block.content(), name).stream())
+                .filter(Block::hasCertificates)
+                .flatMap(block -> block.certificates(name).stream())
                 .toList();
     }
 

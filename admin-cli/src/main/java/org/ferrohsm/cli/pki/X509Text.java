@@ -16,8 +16,12 @@ import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.ferrohsm.cli.output.OutsideText;
 import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.core.fault.HsmException;
 
 /** X.509 certificates for people. */
 public final class X509Text {
@@ -33,7 +37,7 @@ public final class X509Text {
             return (X509Certificate)
                     CertificateFactory.getInstance("X.509").generateCertificate(new ByteArrayInputStream(encoded));
         } catch (CertificateException e) {
-            throw Fault.DATA_INVALID.because("this is not an X.509 certificate", e);
+            throw unreadable("this is not an X.509 certificate", e);
         }
     }
 
@@ -82,18 +86,38 @@ public final class X509Text {
         return names;
     }
 
-    /** Each certificate in DER data, which is one certificate or a PKCS#7 bundle. */
+    /** Each certificate in DER data, which consists of certificates and PKCS#7 bundles. */
     static List<byte[]> split(byte[] der, String name) {
         try {
             List<byte[]> certificates = new ArrayList<>();
-            for (Certificate one :
-                    CertificateFactory.getInstance("X.509").generateCertificates(new ByteArrayInputStream(der))) {
-                certificates.add(one.getEncoded());
+            CertificateFactory factory = CertificateFactory.getInstance("X.509");
+            for (byte[] value : Der.split(der, name)) {
+                for (Certificate one : factory.generateCertificates(new ByteArrayInputStream(value))) {
+                    certificates.add(one.getEncoded());
+                }
             }
             return certificates;
         } catch (CertificateException e) {
-            throw Fault.DATA_INVALID.because(
+            throw unreadable(
                     name + " is not a valid certificate file; for PKCS#12 (.p12, .pfx), use `ferrohsm key import`", e);
         }
+    }
+
+    /** The JDK also rejects valid certificates for the encoding of their EC key, and only its message tells. */
+    private static HsmException unreadable(String otherwise, CertificateException cause) {
+        String said = Stream.<Throwable>iterate(cause, Objects::nonNull, Throwable::getCause)
+                .map(Throwable::toString)
+                .collect(Collectors.joining());
+        if (said.contains("uncompressed point")) {
+            return Fault.DATA_INVALID.because(
+                    "a certificate has a compressed EC point, which Java cannot read: convert its key with `openssl ec -conv_form uncompressed`, and have it issued again",
+                    cause);
+        }
+        if (said.contains("named ECParameters")) {
+            return Fault.DATA_INVALID.because(
+                    "a certificate has explicit curve parameters, which Java cannot read: convert its key with `openssl ec -param_enc named_curve`, and have it issued again",
+                    cause);
+        }
+        return Fault.DATA_INVALID.because(otherwise, cause);
     }
 }

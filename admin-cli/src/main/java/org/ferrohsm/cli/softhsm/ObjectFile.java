@@ -38,7 +38,11 @@ record ObjectFile(Template attributes, Set<Long> byteStrings) {
             if (channel.tryLock(0, Long.MAX_VALUE, true) == null) {
                 throw Fault.FUNCTION_FAILED.because("a program is changing " + file + ": try again");
             }
-            return parse(Channels.newInputStream(channel).readNBytes(MAX_LENGTH));
+            byte[] content = Channels.newInputStream(channel).readNBytes(MAX_LENGTH + 1);
+            if (content.length > MAX_LENGTH) {
+                throw Fault.DATA_LEN_RANGE.because(file + " is larger than 64 MiB");
+            }
+            return parse(content);
         } catch (IOException e) {
             throw Fault.ARGUMENTS_BAD.because("cannot read " + file + ": run the command as the user who owns it", e);
         }

@@ -42,7 +42,7 @@ public record SourceObject(String origin, Template template, Result result, List
 
     private static final AttributeValue TRUE = AttributeValue.of(true);
 
-    /** Where the import of an object stands. Only metadata of the source is ever skipped. */
+    /** Where the import of an object stands. No key is skipped unless another row has it. */
     public enum Result {
         READY,
         IMPORTED,
@@ -82,6 +82,10 @@ public record SourceObject(String origin, Template template, Result result, List
 
     public SourceObject refused(String reason) {
         return with(Result.REFUSED).noting(reason);
+    }
+
+    public SourceObject skipped(String reason) {
+        return with(Result.SKIPPED).noting(reason);
     }
 
     public SourceObject with(Result other) {

@@ -1,0 +1,103 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.cli.pki;
+
+import java.io.IOException;
+import java.util.function.Supplier;
+import org.bouncycastle.asn1.ASN1Encodable;
+import org.bouncycastle.asn1.ASN1Integer;
+import org.bouncycastle.asn1.ASN1ObjectIdentifier;
+import org.bouncycastle.asn1.ASN1Primitive;
+import org.bouncycastle.asn1.ASN1Sequence;
+import org.bouncycastle.asn1.DERNull;
+import org.bouncycastle.asn1.pkcs.PKCSObjectIdentifiers;
+import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
+import org.bouncycastle.asn1.sec.ECPrivateKey;
+import org.bouncycastle.asn1.x509.AlgorithmIdentifier;
+import org.bouncycastle.asn1.x9.X9ObjectIdentifiers;
+import org.bouncycastle.crypto.util.OpenSSHPrivateKeyUtil;
+import org.bouncycastle.crypto.util.PrivateKeyInfoFactory;
+import org.ferrohsm.cli.output.CliException;
+import org.ferrohsm.cli.output.ExitCode;
+import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.core.secret.SecretBytes;
+
+/** Turns a private key in PKCS#8, PKCS#1, SEC 1 or OpenSSH's format into plain PKCS#8, which the caller wipes. */
+final class PrivateKeyForms {
+    private PrivateKeyForms() {}
+
+    static byte[] ofBlock(PemText.Block block, String name, Supplier<SecretBytes> passphrase) {
+        if (block.content().length == 0) {
+            throw noKey(name);
+        }
+        return block.type().equals("OPENSSH PRIVATE KEY")
+                ? ofOpenSsh(block.content(), name)
+                : ofDer(block.content(), name, passphrase);
+    }
+
+    /** Each structure begins in its own way. */
+    static byte[] ofDer(byte[] der, String name, Supplier<SecretBytes> passphrase) {
+        try {
+            ASN1Sequence outer = ASN1Sequence.getInstance(der);
+            if (outer.getObjectAt(0) instanceof ASN1Sequence) {
+                return EncryptedKey.decrypt(outer, name, passphrase);
+            }
+            ASN1Primitive second = outer.getObjectAt(1).toASN1Primitive();
+            if (second instanceof ASN1Sequence) {
+                return der;
+            }
+            if (second instanceof ASN1Integer) {
+                return wrapped(PKCSObjectIdentifiers.rsaEncryption, DERNull.INSTANCE, outer);
+            }
+            ECPrivateKey sec1 = ECPrivateKey.getInstance(outer);
+            return wrapped(X9ObjectIdentifiers.id_ecPublicKey, sec1.getParametersObject(), sec1);
+        } catch (IllegalArgumentException | IllegalStateException | ClassCastException | IndexOutOfBoundsException e) {
+            throw noKey(name);
+        }
+    }
+
+    /** The token would only say that it does not know the curve. */
+    static void requireNamedCurve(byte[] pkcs8, String name) {
+        AlgorithmIdentifier algorithm;
+        try {
+            algorithm = PrivateKeyInfo.getInstance(pkcs8).getPrivateKeyAlgorithm();
+        } catch (RuntimeException e) {
+            // Bouncy Castle reports malformed ASN.1 with many kinds of exception.
+            throw new CliException(ExitCode.INVALID, "a private key in " + name + " is damaged");
+        }
+        if (algorithm.getAlgorithm().equals(X9ObjectIdentifiers.id_ecPublicKey)
+                && algorithm.getParameters() instanceof ASN1Sequence) {
+            throw new CliException(
+                    ExitCode.UNSUPPORTED,
+                    "the key in " + name
+                            + " has explicit curve parameters instead of the curve's name: convert it with `openssl ec -param_enc named_curve`");
+        }
+    }
+
+    private static byte[] wrapped(ASN1ObjectIdentifier algorithm, ASN1Encodable parameters, ASN1Encodable key) {
+        try {
+            return new PrivateKeyInfo(new AlgorithmIdentifier(algorithm, parameters), key).getEncoded();
+        } catch (IOException e) {
+            throw Fault.WRAPPED_KEY_INVALID.because("the key cannot be written as PKCS#8", e);
+        }
+    }
+
+    private static byte[] ofOpenSsh(byte[] content, String name) {
+        try {
+            return PrivateKeyInfoFactory.createPrivateKeyInfo(OpenSSHPrivateKeyUtil.parsePrivateKeyBlob(content))
+                    .getEncoded();
+        } catch (IOException | IllegalStateException e) {
+            throw new CliException(
+                    ExitCode.INVALID,
+                    "the OpenSSH key in " + name
+                            + " has a passphrase: remove it from a copy with `ssh-keygen -p -N '' -f COPY`, and import that");
+        } catch (IllegalArgumentException | ClassCastException | IndexOutOfBoundsException e) {
+            throw noKey(name);
+        }
+    }
+
+    static CliException noKey(String name) {
+        return new CliException(
+                ExitCode.INVALID, name + " has no private key: use a PEM, DER or PKCS#12 file (.p12, .pfx)");
+    }
+}
