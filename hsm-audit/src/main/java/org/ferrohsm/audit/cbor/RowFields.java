@@ -21,9 +21,15 @@ public final class RowFields {
 
     /** Decodes a row that has been unsealed. */
     public static <T> T decode(byte[] row, Function<RecordFields, T> decoder) {
+        return decode(row, FORMAT, decoder);
+    }
+
+    /** The same for a row whose format has versions up to {@code newest}. */
+    public static <T> T decode(byte[] row, long newest, Function<RecordFields, T> decoder) {
         try {
             RecordFields fields = RecordFields.parseSealed(row);
-            if (fields.number(1) != FORMAT) {
+            long format = fields.number(1);
+            if (format < FORMAT || format > newest) {
                 throw new CborException("unsupported format version");
             }
             T value = decoder.apply(fields);

@@ -89,7 +89,8 @@ public final class Clients {
         requireOfficer(session);
         change(session, rows -> {
             require(rows, name);
-            return Optional.of(new Registry.Change("remove the client " + name, false, ClientRow.KIND + name, null));
+            return Optional.of(new Registry.Change(
+                    "remove the client " + name, false, ClientRow.KIND + name, null, Requesters.client(name)));
         });
     }
 

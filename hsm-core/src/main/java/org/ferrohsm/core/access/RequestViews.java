@@ -36,6 +36,8 @@ import org.ferrohsm.core.service.GovernanceService;
 
 /** Approval requests for clients. A client sees its own; with the right "review" it sees all, and can submit votes. */
 public final class RequestViews {
+    private static final int MAX_PAGE_BYTES = 2 << 20;
+
     private final GovernanceService governance;
     private final Clock clock;
 
@@ -58,13 +60,19 @@ public final class RequestViews {
                 .sorted(Comparator.comparing(
                         each -> !awaits(each, caller.client().owners(), people)))
                 .toList();
+        List<RequestInfo> page = new ArrayList<>();
+        long bytes = 0;
+        for (long at = from; at < matching.size() && page.size() < limit && bytes < MAX_PAGE_BYTES; at++) {
+            RequestInfo request = view(matching.get((int) at), people, List.of());
+            page.add(request);
+            bytes += request.encoded().length
+                    + request.votes().stream()
+                            .mapToLong(vote -> vote.encoded().length)
+                            .sum();
+        }
         return new RequestPage(
-                matching.stream()
-                        .skip(from)
-                        .limit(limit)
-                        .map(each -> view(each, people, List.of()))
-                        .toList(),
-                matching.size() - from > limit ? Optional.of(from + limit) : Optional.empty(),
+                page,
+                matching.size() - from > page.size() ? Optional.of(from + page.size()) : Optional.empty(),
                 matching.size(),
                 visible.stream()
                         .filter(each -> each.state() == RequestState.PENDING)

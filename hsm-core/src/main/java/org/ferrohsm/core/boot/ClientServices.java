@@ -20,14 +20,14 @@ import org.ferrohsm.core.issuer.JwtVerifier;
 import org.ferrohsm.core.keyring.DeletionGuard;
 import org.ferrohsm.core.keyring.EncryptionCounts;
 import org.ferrohsm.core.keyring.KeyCertificates;
-import org.ferrohsm.core.keyring.KeyEdits;
 import org.ferrohsm.core.keyring.KeyRings;
 import org.ferrohsm.core.keyring.KeySearch;
 import org.ferrohsm.core.keyring.KeyUses;
 import org.ferrohsm.core.keyring.RingCalls;
+import org.ferrohsm.core.keyring.RingChanges;
 import org.ferrohsm.core.keyring.VersionReceipts;
-import org.ferrohsm.core.lifecycle.ClientChanges;
 import org.ferrohsm.core.maintenance.StoredLog;
+import org.ferrohsm.core.named.NamedKeys;
 import org.ferrohsm.core.service.Gate;
 import org.ferrohsm.core.token.ObjectSealer;
 import org.ferrohsm.core.token.Slots;
@@ -63,20 +63,11 @@ public record ClientServices(
         IssuerDirectory directory = new IssuerDirectory(registry, slots, time);
         Issuers issuers = new Issuers(registry, directory, engines);
         DeletionGuard deletion = new DeletionGuard(gate, runtime.auditLog(), random);
-        KeyCertificates certificates = new KeyCertificates(runtime.objects());
+        NamedKeys named = runtime.lifecycle().named();
+        KeyCertificates certificates = new KeyCertificates(named);
         KeyUses uses = new KeyUses(
-                runtime.crypto(),
-                runtime.messages(),
-                runtime.objects(),
-                runtime.keys(),
-                runtime.governance(),
-                new KeyEdits(runtime.objects(), gate, governance),
-                deletion);
-        KeyRings rings = new KeyRings(
-                runtime.keys(),
-                runtime.objects(),
-                new ClientChanges(runtime.lifecycle()),
-                new VersionReceipts(runtime.auditLog(), clock, random));
+                runtime.crypto(), runtime.messages(), named, runtime.governance(), new RingChanges(named, deletion));
+        KeyRings rings = new KeyRings(named, new VersionReceipts(runtime.auditLog(), clock, random));
         return new ClientServices(
                 new Clients(registry, clock, random),
                 new ClientLogins(registry, slots, runtime.sessions(), gate, runtime.auditLog(), clock, random),

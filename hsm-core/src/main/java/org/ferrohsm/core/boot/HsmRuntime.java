@@ -19,10 +19,12 @@ import org.ferrohsm.core.governance.approval.Ballot;
 import org.ferrohsm.core.governance.ledger.GovernanceTime;
 import org.ferrohsm.core.governance.ledger.Ledger;
 import org.ferrohsm.core.lifecycle.Lifecycle;
-import org.ferrohsm.core.lifecycle.Successors;
 import org.ferrohsm.core.maintenance.BackupService;
 import org.ferrohsm.core.maintenance.SealService;
 import org.ferrohsm.core.maintenance.StagedBackups;
+import org.ferrohsm.core.named.NamedKeys;
+import org.ferrohsm.core.named.Successors;
+import org.ferrohsm.core.named.ValueIndex;
 import org.ferrohsm.core.profile.Profile;
 import org.ferrohsm.core.profile.ProfileRules;
 import org.ferrohsm.core.quota.Quota;
@@ -135,19 +137,16 @@ public final class HsmRuntime implements AutoCloseable {
                 (application, token) -> tokens.access(
                         application, token, profile -> policies.apply(profile).with(config.gcmIv()), mechanisms));
         objects = new ObjectService(resolver, mechanisms, keeper, random);
-        imports = new KeyImport(mechanisms, objects);
+        imports = new KeyImport(mechanisms);
         officer = new OfficerService(resolver, keeper);
         Nonces nonces = new Nonces(new UsedIvs(transactions, root.key(RootLabel.NONCE)), random);
         keys = new KeyService(resolver, mechanisms, keeper, gate, nonces);
+        Successors successors = new Successors(keys, resolver, mechanisms);
         lifecycle = new Lifecycle(
-                gate,
-                governed,
+                new NamedKeys(
+                        gate, governed, keyStates, objects, keys, successors, new ValueIndex(random), clock, random),
                 audit,
-                keyStates,
-                new Successors(keys, resolver, mechanisms),
-                new RowCheck(new ObjectSealer(random), stateRoot()),
-                clock,
-                random);
+                new RowCheck(new ObjectSealer(random), stateRoot()));
         crypto = new CryptoService(engines, gate, nonces);
         states = new OperationStateService(random);
         messages = new MessageService(gate, nonces);

@@ -12,6 +12,7 @@ import org.ferrohsm.core.governance.approval.Digests;
 import org.ferrohsm.core.mechanism.parameter.MechanismParameters;
 import org.ferrohsm.core.mechanism.parameter.NoParameters;
 import org.ferrohsm.crypto.object.HsmObject;
+import org.ferrohsm.crypto.object.VersionId;
 import org.ferrohsm.crypto.primitive.Binding;
 import org.jspecify.annotations.Nullable;
 
@@ -65,7 +66,7 @@ public final class CallBytes {
         } else if (value instanceof Boolean flag) {
             bytes.with(flag);
         } else if (value instanceof HsmObject key) {
-            bytes.with(key.id()).with(key.version());
+            bytes.with(key.id()).with(VersionId.revision(key));
         } else if (value instanceof List<?> list) {
             bytes.with((long) list.size());
             list.forEach(each -> put(bytes, each));

@@ -66,11 +66,12 @@ final class Counters {
     /** How often the keys of a deed have been used under these limits. */
     static Counters of(StoreReader tx, Book book, List<UseLimit> limits, Deed deed) {
         return new Counters(limits.stream()
-                .map(limit -> {
-                    HsmObject key = of(deed, limit);
-                    byte[] name = name(limit, book.valueOf(key));
-                    return new Limited(limit, key, name, now(tx, book, limit, key, name));
-                })
+                .flatMap(limit -> Stream.concat(
+                                Stream.of(of(deed, limit)), deed.more().stream().filter(HsmObject::holdsSecret))
+                        .map(key -> {
+                            byte[] name = name(limit, book.valueOf(key));
+                            return new Limited(limit, key, name, now(tx, book, limit, key, name));
+                        }))
                 .toList());
     }
 

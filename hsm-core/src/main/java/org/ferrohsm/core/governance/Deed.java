@@ -12,6 +12,7 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import org.ferrohsm.audit.record.AuditAction;
 import org.ferrohsm.audit.record.AuditEvent;
+import org.ferrohsm.core.attribute.AttributeSet;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.governance.approval.Subject;
 import org.ferrohsm.core.governance.policy.Ask;
@@ -38,6 +39,7 @@ import org.jspecify.annotations.Nullable;
  * @param description what it is, where the other fields do not tell approvers
  * @param given what its answer gives beside what it is called
  * @param recovery whether the key's state allows it only with the approval of the policy's administration
+ * @param more the other keys that it is done to, whose rules apply as well
  */
 public record Deed(
         UUID token,
@@ -50,7 +52,37 @@ public record Deed(
         byte @Nullable [] parameters,
         @Nullable String description,
         Given given,
-        boolean recovery) {
+        boolean recovery,
+        List<HsmObject> more) {
+
+    /** A deed with one key. */
+    public Deed(
+            UUID token,
+            Asker asker,
+            AuditAction action,
+            GovernedOperation operation,
+            @Nullable HsmObject key,
+            @Nullable HsmObject other,
+            @Nullable Long mechanism,
+            byte @Nullable [] parameters,
+            @Nullable String description,
+            Given given,
+            boolean recovery) {
+        this(
+                token,
+                asker,
+                action,
+                operation,
+                key,
+                other,
+                mechanism,
+                parameters,
+                description,
+                given,
+                recovery,
+                List.of());
+    }
+
     /** A deed that gives nothing else. */
     public Deed(
             UUID token,
@@ -67,7 +99,35 @@ public record Deed(
 
     private static final int LONGEST_LABEL = 64;
     private static final int LONGEST_IN_REQUEST = 1024;
+    private static final int LONGEST_TAGS = 384;
     private static final int MOST_NAMES = 4;
+
+    /** The same, done to other keys too. */
+    public Deed alsoTo(List<HsmObject> keys) {
+        return new Deed(
+                token, asker, action, operation, key, other, mechanism, parameters, description, given, recovery, keys);
+    }
+
+    /** The same use, with what is done with its result. */
+    Deed toMake(String effects) {
+        return new Deed(
+                token,
+                asker,
+                action,
+                operation,
+                key,
+                other,
+                mechanism,
+                parameters,
+                inWords() + ", and " + effects,
+                given,
+                recovery);
+    }
+
+    private String inWords() {
+        return Objects.requireNonNullElse(
+                words(false), operation + " once with " + version(Objects.requireNonNull(key)));
+    }
 
     /** The same on no data. */
     public Deed withoutData() {
@@ -92,8 +152,7 @@ public record Deed(
         byte[] bound = CallBytes.digest(Binding.of("ferrohsm recovery " + state)
                 .with(parameters == null ? new byte[0] : parameters)
                 .bytes());
-        String use = Objects.requireNonNullElse(
-                words(false), operation + " once with the key " + quoted(Objects.requireNonNull(key)));
+
         return new Deed(
                 token,
                 asker,
@@ -103,7 +162,7 @@ public record Deed(
                 other,
                 mechanism,
                 bound,
-                use + ", although the key is " + state,
+                inWords() + ", although the key is " + state,
                 given,
                 true);
     }
@@ -117,6 +176,7 @@ public record Deed(
         List<Ask> asks = new ArrayList<>();
         KeyFacts used = key == null ? new KeyFacts(Set.of(), -1, "") : facts(key);
         asks.add(Ask.called(operation, used));
+        more.forEach(each -> asks.add(Ask.called(operation, facts(each))));
         given.operations().forEach(each -> asks.add(new Ask(each, used, given.why())));
         HsmObject leaving = operation == GovernedOperation.EXPORT ? key : other;
         if (leaving != null) {
@@ -133,7 +193,7 @@ public record Deed(
                 token,
                 operation,
                 key == null ? null : key.id(),
-                key == null ? null : key.version(),
+                key == null ? null : VersionId.revision(key),
                 mechanism,
                 data == null ? null : parameters,
                 data,
@@ -147,24 +207,38 @@ public record Deed(
             return description;
         }
         if (other != null) {
-            return operation + " the key " + quoted(other) + " (" + other.id() + ") once with the key " + quoted(key);
+            return operation + " " + version(other) + " (" + other.id() + ") once with " + version(key);
         }
-        Set<GovernedOperation> more = new TreeSet<>(given.operations());
-        more.remove(GovernedOperation.UNWRAP);
-        return given.why() != Ask.Why.GIVEN || more.isEmpty()
-                ? null
-                : operation + " once with the key " + quoted(key) + ", which gives "
-                        + more.stream().map(GovernedOperation::toString).collect(Collectors.joining(", ")) + " too";
+        Set<GovernedOperation> gives = new TreeSet<>(given.operations());
+        gives.remove(GovernedOperation.UNWRAP);
+        String use = operation + (operation == GovernedOperation.DESTROY ? " " : " once with ") + version(key);
+        if (given.why() == Ask.Why.GIVEN && !gives.isEmpty()) {
+            return use + ", which gives "
+                    + gives.stream().map(GovernedOperation::toString).collect(Collectors.joining(", ")) + " too";
+        }
+        return isOneOfSeveral(key) ? use : null;
     }
 
-    /** What becomes of a key's tags, in words. */
-    public static String retagging(HsmObject before, HsmObject after) {
-        Set<String> tags = PolicyTags.of(after.attributes());
-        Set<String> old = PolicyTags.of(before.attributes());
-        return tags.isEmpty()
-                ? "take all policy tags from the key " + quoted(before) + ": " + some(old)
-                : "give the key " + quoted(before) + " the policy tags " + some(tags)
-                        + (old.isEmpty() ? "" : " in place of " + some(old));
+    /** A key in words, with its version if it has had others. */
+    public static String version(HsmObject key) {
+        return isOneOfSeveral(key)
+                ? "version " + VersionId.of(key.attributes()).number() + " of the key "
+                        + quoted(VersionId.family(key.attributes()))
+                : "the key " + quoted(key);
+    }
+
+    private static boolean isOneOfSeveral(HsmObject key) {
+        return key.holdsSecret()
+                && (key.attributes().contains(VersionId.FAMILY)
+                        || VersionId.of(key.attributes()).number() > 1);
+    }
+
+    /** The tags that a key is given, in words. */
+    public static String retagging(AttributeSet before, AttributeSet after) {
+        Set<String> tags = PolicyTags.of(after);
+        Set<String> old = PolicyTags.of(before);
+        return (tags.isEmpty() ? "no policy tags" : "the policy tags " + cut(String.join(", ", tags), LONGEST_TAGS))
+                + (old.isEmpty() ? "" : " in place of " + some(old));
     }
 
     /** As many names as leave room for the rest of a request on a terminal. */
@@ -177,7 +251,11 @@ public record Deed(
 
     /** A label that ends where its quotes do. */
     public static String quoted(HsmObject key) {
-        return '"' + cut(label(key).replace('"', '\''), LONGEST_LABEL) + '"';
+        return quoted(label(key));
+    }
+
+    public static String quoted(String label) {
+        return '"' + cut(label.replace('"', '\''), LONGEST_LABEL) + '"';
     }
 
     /** Cut, since a request that is too long could not be read again and would block everybody's. */

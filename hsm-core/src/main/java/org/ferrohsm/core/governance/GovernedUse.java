@@ -46,6 +46,12 @@ public final class GovernedUse implements Lease {
         return digest == null ? null : SavedUse.of(function, deed, digest, result);
     }
 
+    /** Tells approvers what is done with the result. */
+    public GovernedUse toMake(String effects) {
+        deed = deed.toMake(effects);
+        return this;
+    }
+
     /** Runs {@code check} before the approval is spent, which may be long after the use began. */
     public GovernedUse guardedBy(Runnable check) {
         guard = check;

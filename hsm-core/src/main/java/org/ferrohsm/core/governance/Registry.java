@@ -4,6 +4,7 @@ package org.ferrohsm.core.governance;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -14,9 +15,13 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.ferrohsm.audit.record.AuditAction;
+import org.ferrohsm.audit.record.AuditEvent;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.governance.approval.Digests;
+import org.ferrohsm.core.governance.approval.Dossier;
+import org.ferrohsm.core.governance.approval.RequestState;
+import org.ferrohsm.core.governance.approval.Subject;
 import org.ferrohsm.core.governance.ledger.Book;
 import org.ferrohsm.core.governance.policy.GovernedOperation;
 import org.ferrohsm.core.token.Initialisation;
@@ -68,8 +73,15 @@ public final class Registry {
      * @param description states the whole change, because it is what approvers sign
      * @param needsApproval whether the administration quorum decides, if a policy is in force
      * @param content null to remove the row
+     * @param leaving the requester whose open requests end with the change, or empty
      */
-    public record Change(String description, boolean needsApproval, String row, byte @Nullable [] content) {}
+    public record Change(
+            String description, boolean needsApproval, String row, byte @Nullable [] content, String leaving) {
+
+        public Change(String description, boolean needsApproval, String row, byte @Nullable [] content) {
+            this(description, needsApproval, row, content, "");
+        }
+    }
 
     /** Reads one snapshot; empty if the token has no governance data. */
     public <T> Optional<T> read(UUID token, Function<Rows, Optional<T>> reader) {
@@ -142,7 +154,12 @@ public final class Registry {
                 book.token(), asker, action, GovernedOperation.PEOPLE, null, null, null, null, change.description);
         Governance.Work work = writer -> {
             write(writer, rows, change);
-            return List.of(deed.event(action).requestHash(digest).detail("change", change.description));
+            List<AuditEvent.Builder> events = new ArrayList<>();
+            events.add(deed.event(action).requestHash(digest).detail("change", change.description));
+            if (!change.leaving.isEmpty()) {
+                endRequests(writer, book, change.leaving, events);
+            }
+            return events;
         };
         Optional<InForce> policy = change.needsApproval ? Governance.policy(tx, book) : Optional.empty();
         if (policy.isPresent()) {
@@ -150,6 +167,25 @@ public final class Registry {
         }
         governance.ledger().save(tx, book, work.run(tx));
         return Optional.empty();
+    }
+
+    /** A later client with the same name must not inherit them. A review checks on the requester, so it stays. */
+    private void endRequests(StoreWriter tx, Book book, String requester, List<AuditEvent.Builder> events) {
+        for (Dossier dossier : governance.desk().all(tx, book)) {
+            Subject subject = dossier.request().subject();
+            if ((subject.requester() + " ").startsWith(requester + " ")
+                    && subject.operation() != GovernedOperation.REVIEW) {
+                governance
+                        .desk()
+                        .end(
+                                tx,
+                                book,
+                                dossier,
+                                RequestState.Event.SUPERSESSION,
+                                "its requester has been removed",
+                                events);
+            }
+        }
     }
 
     private static void write(StoreWriter tx, Rows rows, Change change) {

@@ -10,6 +10,7 @@ import org.ferrohsm.audit.record.AuditAction;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.governance.policy.GovernedOperation;
 import org.ferrohsm.crypto.object.HsmObject;
+import org.ferrohsm.crypto.object.VersionId;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,7 +51,7 @@ public record SavedUse(
                         deed.action(),
                         deed.operation(),
                         key.id(),
-                        key.version(),
+                        VersionId.revision(key),
                         deed.mechanism(),
                         deed.parameters(),
                         data,

@@ -20,8 +20,7 @@ public record DeletionGuard(Gate gate, AuditLog audit, SecureRandom random) {
     public boolean isAllowed(ClientCall caller, String label) {
         KeyRing ring = KeyRing.require(caller, label);
         return stored(caller, label)
-                .filter(id -> ring.versions().values().stream()
-                        .anyMatch(key -> Arrays.equals(id, RecordFields.bytes(key.id()))))
+                .filter(id -> ring.versions().stream().anyMatch(key -> Arrays.equals(id, RecordFields.bytes(key.id()))))
                 .isPresent();
     }
 

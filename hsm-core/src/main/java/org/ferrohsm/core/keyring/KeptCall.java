@@ -3,18 +3,36 @@
 package org.ferrohsm.core.keyring;
 
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.ferrohsm.audit.cbor.CborWriter;
 import org.ferrohsm.audit.cbor.RecordFields;
-import org.ferrohsm.audit.cbor.RowFields;
+import org.ferrohsm.core.access.ClientCall;
 import org.ferrohsm.core.admin.ClientOperations.Right;
 import org.ferrohsm.core.admin.ServiceOperations.CallResult;
 import org.ferrohsm.core.admin.ServiceOperations.KeyCall;
 import org.ferrohsm.core.governance.approval.Digests;
 
-/** A call that waits for approval or, with its input removed, the result that it had. */
-record KeptCall(UUID key, KeyCall call, Optional<CallResult> result) {
+/**
+ * A call that waits for approval or, with its input removed, the result that it had.
+ *
+ * @param etags the condition of the call, which must still hold when it is carried out
+ * @param exported the version that a wrap hands out
+ * @param meaning the same for all spellings of one call; empty if that is not known
+ */
+record KeptCall(
+        UUID key,
+        KeyCall call,
+        Optional<CallResult> result,
+        List<String> etags,
+        Optional<UUID> exported,
+        byte[] meaning) {
+
+    KeptCall(UUID key, KeyCall call) {
+        this(key, call, Optional.empty(), List.of(), Optional.empty(), new byte[0]);
+    }
+
     /** Pins the version, so that a rotation does not change what was asked for. */
     static KeptCall of(RingKey key, KeyCall call) {
         return new KeptCall(
@@ -27,8 +45,35 @@ record KeptCall(UUID key, KeyCall call, Optional<CallResult> result) {
                         call.data(),
                         call.extra(),
                         call.prehashed(),
-                        call.der()),
-                Optional.empty());
+                        call.der()));
+    }
+
+    /** The same with all that must be checked again later. */
+    static KeptCall of(ClientCall caller, RingKey key, KeyCall call, List<String> etags) {
+        Optional<UUID> exported = call.operation() == Right.WRAP
+                ? Optional.of(KeyRing.require(caller, KeyTransfers.otherLabel(call))
+                        .version(0)
+                        .id())
+                : Optional.empty();
+        return new KeptCall(key.id(), of(key, call).call, Optional.empty(), etags, exported, meaning(key, call));
+    }
+
+    private static byte[] meaning(RingKey key, KeyCall call) {
+        boolean signs = call.operation() == Right.SIGN || call.operation() == Right.VERIFY;
+        boolean namesVersion =
+                call.operation() == Right.DESTROY && call.algorithm().isEmpty();
+        return new KeptCall(
+                        key.id(),
+                        new KeyCall(
+                                call.operation(),
+                                "",
+                                0,
+                                signs ? Algorithm.of(key.type(), call).name() : call.algorithm(),
+                                call.data(),
+                                signs || namesVersion ? new byte[0] : call.extra(),
+                                call.prehashed(),
+                                false))
+                .digest();
     }
 
     KeptCall finished(CallResult outcome) {
@@ -40,7 +85,10 @@ record KeptCall(UUID key, KeyCall call, Optional<CallResult> result) {
                         call.version(),
                         new byte[0],
                         call.operation() == Right.WRAP ? call.extra() : new byte[0]),
-                Optional.of(outcome));
+                Optional.of(outcome),
+                List.of(),
+                exported,
+                new byte[0]);
     }
 
     byte[] digest() {
@@ -50,8 +98,9 @@ record KeptCall(UUID key, KeyCall call, Optional<CallResult> result) {
         return digest;
     }
 
+    /** The meaning is in the index. */
     byte[] encode() {
-        RecordFields fields = RowFields.begin();
+        RecordFields fields = KeptFormat.begin(!etags.isEmpty() || exported.isPresent());
         fields.put(2, key);
         fields.put(3, call.operation().name());
         fields.put(4, call.key());
@@ -65,6 +114,8 @@ record KeptCall(UUID key, KeyCall call, Optional<CallResult> result) {
             fields.put(11, outcome.algorithm());
             fields.put(12, outcome.data());
         });
+        fields.put(13, etags.isEmpty() ? null : String.join(" ", etags));
+        exported.ifPresent(id -> fields.put(14, id));
         return CborWriter.encode(fields.dictionary());
     }
 
@@ -83,6 +134,15 @@ record KeptCall(UUID key, KeyCall call, Optional<CallResult> result) {
                 call,
                 Optional.ofNullable(fields.optionalText(11))
                         .map(algorithm -> new CallResult(
-                                call.operation(), call.version(), algorithm, fields.anyBytes(12), Optional.empty())));
+                                call.operation(), call.version(), algorithm, fields.anyBytes(12), Optional.empty())),
+                Optional.ofNullable(fields.optionalText(13))
+                        .map(text -> List.of(text.split(" ", -1)))
+                        .orElse(List.of()),
+                Optional.ofNullable(fields.optionalUuid(14)),
+                new byte[0]);
+    }
+
+    KeptCall meaning(byte[] known) {
+        return new KeptCall(key, call, result, etags, exported, known);
     }
 }

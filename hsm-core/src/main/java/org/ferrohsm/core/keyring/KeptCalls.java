@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -38,9 +39,10 @@ final class KeptCalls {
     private static final long KEEP_MILLIS = TimeUnit.HOURS.toMillis(1);
     private static final long UNDECIDED = Long.MAX_VALUE;
     private static final int MAX_KEPT = 256;
+    private static final int DIGEST_BYTES = 32;
 
     /** A line of the index. {@code until} is set once the call is finished or its request is found closed. */
-    record Entry(UUID id, UUID request, byte[] digest, boolean finished, long until) {
+    record Entry(UUID id, UUID request, byte[] digest, boolean finished, long until, byte[] meaning) {
         RecordFields encode() {
             RecordFields fields = new RecordFields();
             fields.put(1, id);
@@ -48,12 +50,20 @@ final class KeptCalls {
             fields.put(3, digest);
             fields.put(4, finished ? 1 : 0);
             fields.put(5, until);
+            if (meaning.length > 0) {
+                fields.put(6, meaning);
+            }
             return fields;
         }
 
         static Entry decode(RecordFields fields) {
             return new Entry(
-                    fields.uuid(1), fields.uuid(2), fields.anyBytes(3), fields.number(4) == 1, fields.number(5));
+                    fields.uuid(1),
+                    fields.uuid(2),
+                    fields.anyBytes(3),
+                    fields.number(4) == 1,
+                    fields.number(5),
+                    Objects.requireNonNullElse(fields.optionalBytes(6, DIGEST_BYTES), new byte[0]));
         }
     }
 
@@ -100,7 +110,7 @@ final class KeptCalls {
                 tx,
                 entries(tx).stream()
                         .map(each -> each.until == UNDECIDED && closed.contains(each.request)
-                                ? new Entry(each.id, each.request, each.digest, false, now + KEEP_MILLIS)
+                                ? new Entry(each.id, each.request, each.digest, false, now + KEEP_MILLIS, each.meaning)
                                 : each)));
     }
 
@@ -112,8 +122,7 @@ final class KeptCalls {
     UUID idOf(String idempotencyKey, KeyCall call) {
         String prefix = index + idempotencyKey + "\0";
         UUID id = new UUID(
-                half(prefix),
-                half(prefix + HexFormat.of().formatHex(new KeptCall(NO_REQUEST, call, Optional.empty()).digest())));
+                half(prefix), half(prefix + HexFormat.of().formatHex(new KeptCall(NO_REQUEST, call).digest())));
         if (current()
                 .anyMatch(each ->
                         each.id.getMostSignificantBits() == id.getMostSignificantBits() && !each.id.equals(id))) {
@@ -147,7 +156,8 @@ final class KeptCalls {
                 request,
                 call.digest(),
                 finished,
-                finished || request.equals(NO_REQUEST) ? now + KEEP_MILLIS : UNDECIDED);
+                finished || request.equals(NO_REQUEST) ? now + KEEP_MILLIS : UNDECIDED,
+                call.meaning());
         byte[] sealed = sealer.seal(index + id, call.encode());
         store.write(tx -> {
             List<Entry> before = entries(tx);
@@ -182,7 +192,7 @@ final class KeptCalls {
                 tx.removeEntry(token, index + entry.id);
             }
         }
-        RecordFields fields = RowFields.begin();
+        RecordFields fields = KeptFormat.begin(kept.stream().anyMatch(each -> each.meaning.length > 0));
         RowFields.putList(fields, 2, kept, Entry::encode);
         tx.putEntry(token, index, sealer.seal(index, CborWriter.encode(fields.dictionary())));
         return kept;
@@ -194,6 +204,6 @@ final class KeptCalls {
     }
 
     private <T> Optional<T> read(StoreReader tx, String name, Function<RecordFields, T> decoder) {
-        return tx.entry(token, name).map(row -> RowFields.decode(sealer.open(name, row), decoder));
+        return tx.entry(token, name).map(row -> KeptFormat.decode(sealer.open(name, row), decoder));
     }
 }

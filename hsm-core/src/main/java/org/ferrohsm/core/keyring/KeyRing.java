@@ -2,38 +2,34 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.keyring;
 
+import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.LongStream;
 import org.ferrohsm.core.access.ClientCall;
-import org.ferrohsm.core.admin.ServiceOperations.Conditions;
 import org.ferrohsm.core.admin.ServiceOperations.KeyInfo;
 import org.ferrohsm.core.admin.ServiceOperations.KeyVersion;
 import org.ferrohsm.core.attribute.AttributeSet;
-import org.ferrohsm.core.attribute.Template;
 import org.ferrohsm.core.ck.Cka;
-import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.fault.Fault;
-import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.core.named.NamedKey;
+import org.ferrohsm.core.named.NamedKeys;
+import org.ferrohsm.core.named.Version;
 import org.ferrohsm.core.service.ObjectService;
 import org.ferrohsm.core.token.StateRoot;
 import org.ferrohsm.core.token.TokenAccess;
 import org.ferrohsm.crypto.object.PolicyTags;
-import org.ferrohsm.crypto.object.VersionId;
-import org.ferrohsm.crypto.primitive.Binding;
-import org.ferrohsm.crypto.primitive.HostJce;
 
-/** The versions of a key by number. There is at least one. */
-record KeyRing(NavigableMap<Long, RingKey> versions, boolean ambiguous) {
+/**
+ * A named key as a client sees it: the visible versions with CKA_PRIVATE, by number. There is at least one.
+ *
+ * @param claimants the versions that have not been replaced
+ */
+record KeyRing(List<RingKey> versions, List<RingKey> claimants, boolean ambiguous, String etag) {
     private static final int MAX_CACHED = 1024;
-    private static final int ETAG_BYTES = 12;
 
     private record Seen(long revision, byte[] state, Optional<KeyRing> ring) {}
 
@@ -43,14 +39,9 @@ record KeyRing(NavigableMap<Long, RingKey> versions, boolean ambiguous) {
 
     /** The client's key with this label. Other keys look the same as missing ones. */
     static KeyRing require(ClientCall caller, String label) {
-        KeyRing ring = find(caller, label)
+        return find(caller, label)
                 .orElseThrow(() -> Fault.KEY_HANDLE_INVALID.because(
                         "the client " + caller.client().name() + " has no key with that label"));
-        if (ring.ambiguous) {
-            throw Fault.OPERATION_ACTIVE.because(
-                    "several unrelated keys have that label: rename or destroy all but one");
-        }
-        return ring;
     }
 
     static Optional<KeyRing> find(ClientCall caller, String label) {
@@ -67,7 +58,9 @@ record KeyRing(NavigableMap<Long, RingKey> versions, boolean ambiguous) {
             seen = new Seen(
                     revision,
                     state,
-                    seen != null && Arrays.equals(seen.state, state) ? seen.ring : read(access, label));
+                    seen != null && Arrays.equals(seen.state, state)
+                            ? seen.ring
+                            : of(access, NamedKey.read(access, label)));
             if (cache.size() >= MAX_CACHED) {
                 cache.clear();
             }
@@ -80,93 +73,82 @@ record KeyRing(NavigableMap<Long, RingKey> versions, boolean ambiguous) {
         return seen.ring;
     }
 
-    /** The private and secret keys that match, oldest first within each class. */
-    static long[] search(TokenAccess access, Template template) {
-        return LongStream.of(Cko.CKO_PRIVATE_KEY, Cko.CKO_SECRET_KEY)
-                .flatMap(kind -> Arrays.stream(access.find(template.toBuilder()
-                        .put(Cka.CKA_CLASS, kind)
-                        .put(Cka.CKA_TOKEN, true)
-                        .put(Cka.CKA_PRIVATE, true)
-                        .build())))
-                .toArray();
-    }
-
-    /** Empty if the key has been destroyed since it was found. */
-    static Optional<RingKey> open(TokenAccess access, long handle) {
-        try {
-            return Optional.of(RingKey.of(handle, access.open(handle, Fault.KEY_HANDLE_INVALID)));
-        } catch (HsmException e) {
-            if (e.fault() != Fault.KEY_HANDLE_INVALID) {
-                throw e;
-            }
-            return Optional.empty();
+    private static Optional<KeyRing> of(TokenAccess access, NamedKey key) {
+        if (key.damage().isPresent()) {
+            throw key.damage().get();
         }
-    }
-
-    private static Optional<KeyRing> read(TokenAccess access, String label) {
-        NavigableMap<Long, RingKey> versions = new TreeMap<>();
-        boolean ambiguous = false;
-        // A rotation moves a version from the label to the family, so in this order none is missed.
-        long[] handles = LongStream.of(Cka.CKA_LABEL, VersionId.FAMILY)
-                .flatMap(name -> Arrays.stream(
-                        search(access, Template.builder().put(name, label).build())))
-                .distinct()
-                .toArray();
-        for (long handle : handles) {
-            RingKey key = open(access, handle).orElse(null);
-            if (key != null && key.label().equals(label)) {
-                // If two processes make the same version at once, the one that was stored first counts.
-                RingKey rival = versions.putIfAbsent(key.number(), key);
-                ambiguous |= rival != null
-                        && (rival.created().isEmpty() || key.created().isEmpty() || rival.type() != key.type());
+        List<RingKey> versions = new ArrayList<>();
+        List<RingKey> claimants = new ArrayList<>();
+        for (Version version : key.visible()) {
+            if (version.key().isPrivate()) {
+                RingKey each = RingKey.of(access, version);
+                versions.add(each);
+                if (!version.isReplaced()) {
+                    claimants.add(each);
+                }
             }
         }
-        return versions.isEmpty() ? Optional.empty() : Optional.of(new KeyRing(versions, ambiguous));
+        boolean ambiguous = key.isAmbiguous() && claimants.size() > 1;
+        return versions.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new KeyRing(versions, claimants, ambiguous, key.etag()));
     }
 
-    /** The other keys with the same label and number. A process leaves one if it dies after losing the race for a version. */
-    static long[] duplicates(TokenAccess access, RingKey key) {
-        return Arrays.stream(search(
-                        access,
-                        Template.builder()
-                                .put(Cka.CKA_LABEL, key.attributes().bytes(Cka.CKA_LABEL))
-                                .build()))
-                .filter(handle -> handle != key.handle()
-                        && open(access, handle)
-                                .filter(other -> other.number() == key.number())
-                                .isPresent())
-                .toArray();
-    }
-
-    boolean contains(UUID id) {
-        return versions.values().stream().anyMatch(key -> key.id().equals(id));
-    }
-
-    RingKey newest() {
-        return versions.lastEntry().getValue();
-    }
-
-    /** A version by number; 0 is the newest. */
-    RingKey version(long number) {
-        RingKey key = number == 0 ? newest() : versions.get(number);
-        if (key == null) {
-            throw Fault.KEY_HANDLE_INVALID.because("the key has no version " + number);
+    /** The whole key for a change, provided that it is still as this shows it. */
+    NamedKey whole(ClientCall caller) {
+        NamedKey key = NamedKey.read(caller.session().access(), newest().label());
+        if (!key.etag().equals(etag)) {
+            throw NamedKeys.conflict();
         }
         return key;
     }
 
+    Optional<RingKey> withId(UUID id) {
+        return versions.stream().filter(key -> key.id().equals(id)).findFirst();
+    }
+
+    /** The version that describes the key: the current one, if there is one. */
+    RingKey newest() {
+        List<RingKey> keys = claimants.isEmpty() ? versions : claimants;
+        return keys.get(keys.size() - 1);
+    }
+
+    /** A version by number; 0 is the current one. */
+    RingKey version(long number) {
+        List<RingKey> keys = candidates(number);
+        if (keys.size() > 1) {
+            throw Fault.OPERATION_ACTIVE.because(
+                    number == 0
+                            ? "several unrelated keys have that label: rename or destroy all but one, or use `ferrohsm key repair`"
+                            : "several keys are version " + number
+                                    + " of that label: use the current version, or to destroy one, add its id");
+        }
+        return keys.get(0);
+    }
+
+    /** The keys that a number can mean. Earlier releases and PKCS#11 programs can give one number to several. */
+    List<RingKey> candidates(long number) {
+        List<RingKey> keys =
+                number != 0 ? numbered(number) : ambiguous || claimants.isEmpty() ? claimants : List.of(newest());
+        if (keys.isEmpty()) {
+            throw number == 0
+                    ? Fault.OPERATION_ACTIVE.because(
+                            "the key's newest version is gone, and no older one takes its place: rotate the key, or name a version")
+                    : Fault.KEY_HANDLE_INVALID.because("the key has no version " + number);
+        }
+        return keys;
+    }
+
+    private List<RingKey> numbered(long number) {
+        return versions.stream().filter(key -> key.number() == number).toList();
+    }
+
     /** Refuses a change by a caller who has seen the key in another state. */
-    KeyRing matching(Conditions conditions) {
-        if (!conditions.etags().isEmpty() && !conditions.etags().contains(etag())) {
+    KeyRing matching(List<String> etags) {
+        if (!etags.isEmpty() && !etags.contains(etag)) {
             throw Fault.SAVED_STATE_INVALID.because("the key has changed since it had that ETag: fetch it again");
         }
         return this;
-    }
-
-    String etag() {
-        Binding all = Binding.of("ferrohsm etag");
-        versions.values().forEach(key -> all.with(key.id()).with(key.revision()));
-        return HexFormat.of().formatHex(HostJce.sha256().digest(all.bytes()), 0, ETAG_BYTES);
     }
 
     KeyInfo info(ClientCall caller, ObjectService objects) {
@@ -178,7 +160,7 @@ record KeyRing(NavigableMap<Long, RingKey> versions, boolean ambiguous) {
                 attributes.flag(Cka.CKA_SIGN),
                 attributes.flag(Cka.CKA_DECRYPT),
                 List.copyOf(PolicyTags.of(attributes)),
-                versions.values().stream()
+                versions.stream()
                         .map(each -> new KeyVersion(
                                 each.number(),
                                 each.id(),
@@ -186,6 +168,6 @@ record KeyRing(NavigableMap<Long, RingKey> versions, boolean ambiguous) {
                                 each.created(),
                                 each.publicKey()))
                         .toList(),
-                etag());
+                etag);
     }
 }

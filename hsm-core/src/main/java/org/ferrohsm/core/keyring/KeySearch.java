@@ -3,6 +3,7 @@
 package org.ferrohsm.core.keyring;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -38,6 +39,7 @@ import org.ferrohsm.store.api.StoreReader;
  */
 public final class KeySearch {
     private static final int MAX_PAGE = 1000;
+    private static final int MAX_VERSIONS_IN_PAGE = 5000;
     private static final int BATCH = 500;
     /** Bounds the work for one page, however few keys match. */
     private static final int MAX_BATCHES = 50;
@@ -76,6 +78,8 @@ public final class KeySearch {
             throw Fault.ARGUMENTS_BAD.because("a page can have 1 to " + MAX_PAGE + " keys");
         }
         List<KeyInfo> found = new ArrayList<>();
+        Map<String, Optional<UUID>> newest = new HashMap<>();
+        int versions = 0;
         long at = from;
         for (int round = 0; round < MAX_BATCHES; round++) {
             RunningCall.checkpoint();
@@ -84,10 +88,12 @@ public final class KeySearch {
                     : read(caller.session().access(), at);
             for (Map.Entry<ObjectPosition, Summary> each : batch.entrySet()) {
                 if (each.getValue().matches(filter) && caller.sees(each.getValue().label)) {
-                    if (found.size() == limit) {
+                    if (found.size() == limit || versions >= MAX_VERSIONS_IN_PAGE) {
                         return new KeyPage(found, Optional.of(at));
                     }
-                    listed(caller, each.getKey().id(), each.getValue().label).ifPresent(found::add);
+                    Optional<KeyInfo> key = listed(caller, newest, each.getKey().id(), each.getValue().label);
+                    key.ifPresent(found::add);
+                    versions += key.map(info -> info.versions().size()).orElse(0);
                 }
                 at = each.getKey().position();
             }
@@ -139,10 +145,15 @@ public final class KeySearch {
         }
     }
 
-    /** A key is listed where its newest version is. */
-    private Optional<KeyInfo> listed(ClientCall caller, UUID id, String label) {
+    /** A key is listed where its newest version is. {@code newest} saves reading it again for each older one. */
+    private Optional<KeyInfo> listed(ClientCall caller, Map<String, Optional<UUID>> newest, UUID id, String label) {
         try {
-            return KeyRing.find(caller, label)
+            return newest.computeIfAbsent(
+                            label,
+                            same -> KeyRing.find(caller, label)
+                                    .map(ring -> ring.newest().id()))
+                    .filter(id::equals)
+                    .flatMap(same -> KeyRing.find(caller, label))
                     .filter(ring -> ring.newest().id().equals(id))
                     .map(ring -> ring.info(caller, objects));
         } catch (HsmException e) {

@@ -13,7 +13,9 @@ import org.ferrohsm.core.call.Output;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.fault.Fault;
-import org.ferrohsm.core.service.KeyService;
+import org.ferrohsm.core.named.Authority;
+import org.ferrohsm.core.named.Change;
+import org.ferrohsm.core.named.NamedKeys;
 import org.ferrohsm.crypto.primitive.HostJce;
 
 /** Wraps and unwraps a client's keys. The token's rules for wrapping apply as they do to any program. */
@@ -30,11 +32,10 @@ final class KeyTransfers {
             "ed25519",
             RingType.ED25519);
 
-    private final KeyService keys;
-    private final NamedLocks locks = new NamedLocks();
+    private final NamedKeys named;
 
-    KeyTransfers(KeyService keys) {
-        this.keys = keys;
+    KeyTransfers(NamedKeys named) {
+        this.named = named;
     }
 
     /** The label of the key that is wrapped or created. */
@@ -43,11 +44,12 @@ final class KeyTransfers {
     }
 
     byte[] wrap(ClientCall caller, long wrappingKey, Algorithm algorithm, KeyCall call) {
-        return keys.wrap(
+        return named.keys()
+                .wrap(
                         caller.session(),
                         algorithm.call(),
                         wrappingKey,
-                        KeyRing.require(caller, otherLabel(call)).newest().handle(),
+                        KeyRing.require(caller, otherLabel(call)).version(0).handle(),
                         Output.UNLIMITED)
                 .require();
     }
@@ -62,15 +64,14 @@ final class KeyTransfers {
         }
         // An approval covers the template, so its id cannot be random.
         Template template = template(type)
-                .put(Cka.CKA_LABEL, label)
                 .put(Cka.CKA_ID, HostJce.sha256().digest(call.data()))
                 .build();
-        locks.with(caller.token() + label, () -> {
-            if (KeyRing.find(caller, label).isPresent()) {
-                throw Fault.OPERATION_ACTIVE.because("a key with that label already exists");
-            }
-            return keys.unwrap(caller.session(), algorithm.call(), unwrappingKey, call.data(), template);
-        });
+        Change unwrap = Change.unwrap(
+                template,
+                whole -> named.keys()
+                        .newUnwrapped(caller.session(), algorithm.call(), unwrappingKey, call.data(), whole));
+        NamedKeys.retrying(
+                () -> named.apply(caller.session(), Authority.CLIENT, KeyRings.unused(caller, label), unwrap));
     }
 
     private static Template.Builder template(RingType type) {

@@ -4,8 +4,6 @@ package org.ferrohsm.core.keyring;
 
 import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.LongStream;
-import java.util.stream.Stream;
 import org.ferrohsm.core.access.ClientCall;
 import org.ferrohsm.core.admin.ClientOperations.Right;
 import org.ferrohsm.core.admin.ServiceOperations.CallResult;
@@ -21,11 +19,11 @@ import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.governance.policy.Decision;
 import org.ferrohsm.core.governance.policy.GovernedOperation;
 import org.ferrohsm.core.mechanism.parameter.MessageParameters;
+import org.ferrohsm.core.named.KeyLookup;
+import org.ferrohsm.core.named.NamedKeys;
 import org.ferrohsm.core.service.CryptoService;
 import org.ferrohsm.core.service.GovernanceService;
-import org.ferrohsm.core.service.KeyService;
 import org.ferrohsm.core.service.MessageService;
-import org.ferrohsm.core.service.ObjectService;
 import org.ferrohsm.core.session.Session;
 import org.ferrohsm.crypto.mechanism.family.EcdsaSignature;
 import org.ferrohsm.crypto.object.KeyState;
@@ -36,37 +34,35 @@ public final class KeyUses {
 
     private final CryptoService crypto;
     private final MessageService messages;
-    private final ObjectService objects;
+    private final NamedKeys named;
     private final KeyTransfers transfers;
     private final GovernanceService governance;
-    private final KeyEdits edits;
-    private final DeletionGuard deletion;
+    private final RingChanges changes;
 
     public KeyUses(
             CryptoService crypto,
             MessageService messages,
-            ObjectService objects,
-            KeyService keys,
+            NamedKeys named,
             GovernanceService governance,
-            KeyEdits edits,
-            DeletionGuard deletion) {
-        this.edits = edits;
-        this.deletion = deletion;
-        this.transfers = new KeyTransfers(keys);
+            RingChanges changes) {
         this.crypto = crypto;
         this.messages = messages;
-        this.objects = objects;
+        this.named = named;
+        this.transfers = new KeyTransfers(named);
         this.governance = governance;
+        this.changes = changes;
     }
 
+    /** For a change, whether it may: only its effects tell. */
     boolean needsApproval(Session session, RingKey key, KeyCall call) {
         return isGoverned(session)
-                && (call.operation() == Right.EDIT || explain(session, key, call) instanceof Decision.NeedsApproval);
+                && (RingChanges.isChange(call.operation())
+                        || explain(session, key, call) instanceof Decision.NeedsApproval);
     }
 
     /** The emergency stop also holds back the results that a key has already made. */
     void requireUsable(Session session, RingKey key) {
-        KeyState state = key.state(session, objects);
+        KeyState state = key.state(session, named.objects());
         if (!state.allowsExport()) {
             throw Fault.KEY_FUNCTION_NOT_PERMITTED.because(
                     "the key is " + state + ", so its results cannot be fetched again");
@@ -79,35 +75,55 @@ public final class KeyUses {
 
     Decision explain(Session session, RingKey key, KeyCall call) {
         Right operation = call.operation();
+        if (operation == Right.ROTATE) {
+            return changes.explainRotation(session, governance, key);
+        }
         Long mechanism = operation == Right.DESTROY
                 ? null
                 : Long.valueOf(Algorithm.of(key.type(), call).call().type());
         boolean choosesNonce = operation != Right.ENCRYPT || key.type() != RingType.AES;
         return governance.explain(
                 session,
-                key.handleFor(operation, session.access()),
+                operation == Right.VERIFY
+                        ? key.handleFor(operation, session.access()).orElse(key.handle())
+                        : handle(session, key, operation),
                 GovernedOperation.valueOf(operation.name()),
                 mechanism,
                 choosesNonce);
     }
 
-    CallResult run(ClientCall caller, RingKey key, KeyCall call) {
+    CallResult run(ClientCall caller, KeyRing ring, RingKey key, KeyCall call) {
         Session session = caller.session();
-        if (call.operation() == Right.EDIT) {
-            edits.apply(caller, call);
-            return new CallResult(Right.EDIT, key.number(), "", NOTHING, Optional.empty());
-        }
-        if (call.operation() == Right.DESTROY) {
-            destroy(session, key);
-            deletion.forgetIfGone(caller, call.key());
-            return new CallResult(Right.DESTROY, key.number(), "", NOTHING, Optional.empty());
+        if (RingChanges.isChange(call.operation())) {
+            return changes.run(caller, ring, key, call);
         }
         if (key.attributes().flag(Cka.CKA_ALWAYS_AUTHENTICATE)) {
             throw Fault.KEY_FUNCTION_NOT_PERMITTED.because(
                     "the key needs a PIN for each use, and PINs are never sent over HTTP");
         }
         Algorithm algorithm = Algorithm.of(key.type(), call);
-        long handle = key.handleFor(call.operation(), session.access());
+        if (call.operation() != Right.VERIFY
+                || key.handleFor(Right.VERIFY, session.access()).isPresent()) {
+            return use(caller, key, handle(session, key, call.operation()), algorithm, call);
+        }
+        long verifier = new KeyLookup(named, session).temporaryVerifier(key.open(session.access()));
+        try {
+            return use(caller, key, verifier, algorithm, call);
+        } finally {
+            session.access()
+                    .dropSessionObject(Objects.requireNonNull(session.access().ref(verifier))
+                            .id());
+        }
+    }
+
+    private static long handle(Session session, RingKey key, Right operation) {
+        return key.handleFor(operation, session.access())
+                .orElseThrow(() -> Fault.KEY_FUNCTION_NOT_PERMITTED.because(
+                        "the token does not have this key's public key: fetch it and " + operation + " locally"));
+    }
+
+    private CallResult use(ClientCall caller, RingKey key, long handle, Algorithm algorithm, KeyCall call) {
+        Session session = caller.session();
         int derWidth = call.der() ? key.type().width : 0;
         byte[] result = switch (call.operation()) {
             case SIGN -> {
@@ -166,21 +182,5 @@ public final class KeyUses {
                 Objects.requireNonNull(sealed.nonce()),
                 sealed.output().require(),
                 Objects.requireNonNull(sealed.tag()));
-    }
-
-    /** The public key and the certificate go too, and so does a duplicate that would take over the number, unless the policy protects them separately. */
-    private void destroy(Session session, RingKey key) {
-        long[] duplicates = KeyRing.duplicates(session.access(), key);
-        objects.destroy(session, key.handle());
-        // A key in the trash may come back, and then needs its certificate.
-        long[] certificates =
-                session.access().load(key.id()) == null && !key.type().isSecret()
-                        ? session.access().find(key.certificates())
-                        : new long[0];
-        Stream.of(LongStream.of(duplicates), LongStream.of(certificates), key.publicHalf(session.access()).stream())
-                .flatMapToLong(handles -> handles)
-                .filter(other ->
-                        governance.explain(session, other, GovernedOperation.DESTROY, null) instanceof Decision.Allow)
-                .forEach(other -> objects.destroy(session, other));
     }
 }

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.ferrohsm.audit.log.AuditLog;
@@ -26,9 +27,11 @@ import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.governance.approval.Dossier;
 import org.ferrohsm.core.governance.approval.RequestState;
 import org.ferrohsm.core.governance.policy.Decision;
+import org.ferrohsm.core.named.NamedKeys;
 import org.ferrohsm.core.service.GovernanceService;
 import org.ferrohsm.core.session.Session;
 import org.ferrohsm.core.token.Identities;
+import org.ferrohsm.crypto.engine.RunningCall;
 
 /** Checks a client's right to a call, and either carries it out or keeps it until it is approved. */
 public final class RingCalls {
@@ -36,7 +39,9 @@ public final class RingCalls {
     private static final int MAX_KEPT_BYTES = 64 * 1024;
     private static final int LONGEST_PURPOSE = 200;
     private static final int MAX_ATTEMPTS = 8;
-    private static final Set<Right> CHANGES = Set.of(Right.DESTROY, Right.EDIT, Right.UNWRAP);
+    private static final Set<Right> CHANGES = Set.of(Right.DESTROY, Right.EDIT, Right.ROTATE, Right.UNWRAP);
+
+    private static final Set<Right> OPENING = Set.of(Right.VERIFY, Right.DECRYPT, Right.REWRAP, Right.UNWRAP);
 
     private final KeyUses uses;
     private final EncryptionCounts counts;
@@ -66,9 +71,15 @@ public final class RingCalls {
             throw Fault.ARGUMENTS_BAD.because("the purpose can have at most " + LONGEST_PURPOSE + " characters");
         }
         caller.statePurpose(purpose);
+        if (call.operation() == Right.ROTATE) {
+            RunningCall.slow();
+        }
         if (conditions.idempotencyKey().isEmpty()) {
             return withCurrentVersion(
-                    caller, call, conditions, key -> run(caller, key, call, mayAsk, Optional.empty()));
+                    caller,
+                    call,
+                    conditions,
+                    (ring, key) -> run(caller, ring, key, call, conditions, mayAsk, Optional.empty()));
         }
         return locks.with(caller.token() + caller.client().name() + " " + conditions.idempotencyKey(), () -> {
             KeptCalls kept = new KeptCalls(caller, random, clock.millis());
@@ -76,22 +87,26 @@ public final class RingCalls {
             return kept.has(id)
                     ? result(caller, id)
                     : withCurrentVersion(
-                            caller, call, conditions, key -> run(caller, key, call, mayAsk, Optional.of(id)));
+                            caller,
+                            call,
+                            conditions,
+                            (ring, key) -> run(caller, ring, key, call, conditions, mayAsk, Optional.of(id)));
         });
     }
 
     /** A rotation can retire the newest version in the middle of a call, which then starts again with its successor. */
     private CallResult withCurrentVersion(
-            ClientCall caller, KeyCall call, Conditions conditions, Function<RingKey, CallResult> work) {
+            ClientCall caller, KeyCall call, Conditions conditions, BiFunction<KeyRing, RingKey, CallResult> work) {
         caller.require(call.operation());
         KeyRing ring = KeyRing.require(caller, call.key());
         for (int attempt = 1; ; attempt++) {
             try {
-                CallResult result = work.apply(version(ring.matching(conditions), call));
+                CallResult result = withVersion(caller, ring.matching(conditions.etags()), call, work);
                 counts.count(caller, call.key(), result);
                 return result;
             } catch (HsmException e) {
-                if (e.fault() != Fault.KEY_FUNCTION_NOT_PERMITTED || attempt == MAX_ATTEMPTS) {
+                if ((e.fault() != Fault.KEY_FUNCTION_NOT_PERMITTED && !isOvertaken(e, call, conditions))
+                        || attempt == MAX_ATTEMPTS) {
                     throw e;
                 }
                 String before = ring.etag();
@@ -104,24 +119,57 @@ public final class RingCalls {
         }
     }
 
+    /** A call with a condition is repeated to fail on that. Vault's rotate adds to whichever version is the newest. */
+    private static boolean isOvertaken(HsmException failure, KeyCall call, Conditions conditions) {
+        return NamedKeys.isConflict(failure)
+                && (!conditions.etags().isEmpty() || call.algorithm().equals(KeyCall.ADD));
+    }
+
+    /** If several keys have the number, data is opened by whichever fits, each under its own rules. */
+    private static CallResult withVersion(
+            ClientCall caller, KeyRing ring, KeyCall call, BiFunction<KeyRing, RingKey, CallResult> work) {
+        if (RingChanges.isChange(call.operation())) {
+            return work.apply(ring, RingChanges.subject(ring, call));
+        }
+        if (!OPENING.contains(call.operation())) {
+            return work.apply(ring, ring.version(call.version()));
+        }
+        List<RingKey> keys = ring.candidates(call.version());
+        return keys.size() == 1
+                ? work.apply(ring, keys.get(0))
+                : Twins.tryEach(caller, keys, key -> work.apply(ring, key));
+    }
+
     /** {@code id} is that of the call's idempotency key. */
-    private CallResult run(ClientCall caller, RingKey key, KeyCall call, boolean mayAsk, Optional<UUID> id) {
+    private CallResult run(
+            ClientCall caller,
+            KeyRing ring,
+            RingKey key,
+            KeyCall call,
+            Conditions conditions,
+            boolean mayAsk,
+            Optional<UUID> id) {
         if (call.operation() == Right.REWRAP) {
-            return rewrap(caller, key, call);
+            return rewrap(caller, ring, key, call);
         }
         if (!mayAsk) {
-            return withoutAsking(caller, key, call);
+            return withoutAsking(caller, ring, key, call);
         }
         // The rules of either key can ask for the approval of a wrap.
-        if (call.operation() == Right.WRAP
+        boolean asks = call.operation() == Right.WRAP
                 ? uses.isGoverned(caller.session())
-                : uses.needsApproval(caller.session(), key, call)) {
-            return withKept(caller, kept -> ask(caller, kept, key, KeptCall.of(key, call), id));
-        }
+                : uses.needsApproval(caller.session(), key, call);
         // Other calls can simply be repeated, and their results are better not stored.
-        return id.isPresent() && CHANGES.contains(call.operation())
-                ? withKept(caller, kept -> attempt(caller, kept, key, KeptCall.of(key, call), Optional.empty(), id))
-                : uses.run(caller, key, call);
+        if (!asks && (id.isEmpty() || !CHANGES.contains(call.operation()))) {
+            return uses.run(caller, ring, key, call);
+        }
+        KeptCall pinned =
+                KeptCall.of(caller, key, call, conditions.etags().isEmpty() ? List.of() : List.of(ring.etag()));
+        return withKept(
+                caller,
+                kept -> asks
+                        ? ask(caller, kept, ring, pinned, id)
+                        : attempt(caller, kept, ring, pinned, Optional.empty(), id));
     }
 
     public CallResult result(ClientCall caller, UUID id) {
@@ -140,14 +188,14 @@ public final class RingCalls {
             if (call.result().isPresent()) {
                 return repeat(caller, entry, call);
             }
-            RingKey key = sameKey(caller, call);
+            KeyRing ring = unchanged(caller, call);
             RequestState state = governance.standing(caller.token(), entry.request());
             if (state.isOver()) {
                 throw closed(entry, state);
             }
             return state == RequestState.PENDING
                     ? waiting(call, id, entry.request())
-                    : attempt(caller, kept, key, call, Optional.of(entry), Optional.empty());
+                    : attempt(caller, kept, ring, call.meaning(entry.meaning()), Optional.of(entry), Optional.empty());
         });
     }
 
@@ -166,49 +214,54 @@ public final class RingCalls {
         KeptCalls.clear(session.access(), client);
     }
 
-    private static RingKey version(KeyRing ring, KeyCall call) {
-        RingKey key = ring.version(call.version());
-        if (call.operation() == Right.DESTROY
-                && ring.versions().size() > 1
-                && key.number() == ring.newest().number()) {
-            throw Fault.OPERATION_ACTIVE.because(
-                    "destroying the newest version would put an older one back in use: rotate the key, or destroy the older versions first");
-        }
-        return key;
-    }
-
-    private static RingKey sameKey(ClientCall caller, KeptCall call) {
+    /** The key of a call that has waited, after the checks that it passed when it was made. */
+    private static KeyRing unchanged(ClientCall caller, KeptCall call) {
         caller.require(call.call().operation());
-        RingKey key = version(KeyRing.require(caller, call.call().key()), call.call());
-        if (!key.id().equals(call.key())) {
-            throw Fault.KEY_HANDLE_INVALID.because("the call's key has been destroyed");
+        KeyRing ring = KeyRing.require(caller, call.call().key()).matching(call.etags());
+        RingKey key = pinned(ring, call.key());
+        if (call.call().operation() == Right.ROTATE && !ring.newest().id().equals(key.id())) {
+            throw NamedKeys.conflict();
         }
-        return key;
+        if (call.exported().isPresent()
+                && !KeyRing.require(caller, KeyTransfers.otherLabel(call.call()))
+                        .version(0)
+                        .id()
+                        .equals(call.exported().get())) {
+            throw Fault.OPERATION_ACTIVE.because(
+                    "the key that was to be wrapped has been replaced: make the call again");
+        }
+        return ring;
     }
 
-    private CallResult withoutAsking(ClientCall caller, RingKey key, KeyCall call) {
+    private static RingKey pinned(KeyRing ring, UUID id) {
+        return ring.withId(id).orElseThrow(() -> Fault.KEY_HANDLE_INVALID.because("the call's key has been destroyed"));
+    }
+
+    private CallResult withoutAsking(ClientCall caller, KeyRing ring, RingKey key, KeyCall call) {
         if (uses.needsApproval(caller.session(), key, call)) {
             throw Fault.FUNCTION_REJECTED.because(
                     "this key needs approval to " + call.operation() + ", so that must be a call of its own");
         }
-        return uses.run(caller, key, call);
+        return uses.run(caller, ring, key, call);
     }
 
-    private CallResult rewrap(ClientCall caller, RingKey key, KeyCall call) {
+    private CallResult rewrap(ClientCall caller, KeyRing ring, RingKey key, KeyCall call) {
         byte[] plain = withoutAsking(
-                        caller, key, KeyCall.of(Right.DECRYPT, call.key(), key.number(), call.data(), call.extra()))
+                        caller,
+                        ring,
+                        key,
+                        KeyCall.of(Right.DECRYPT, call.key(), key.number(), call.data(), call.extra()))
                 .data();
         try {
+            KeyRing now = KeyRing.require(caller, call.key());
             return withoutAsking(
-                    caller,
-                    KeyRing.require(caller, call.key()).newest(),
-                    KeyCall.of(Right.ENCRYPT, call.key(), 0, plain, call.extra()));
+                    caller, now, now.version(0), KeyCall.of(Right.ENCRYPT, call.key(), 0, plain, call.extra()));
         } finally {
             Arrays.fill(plain, (byte) 0);
         }
     }
 
-    private CallResult ask(ClientCall caller, KeptCalls kept, RingKey key, KeptCall call, Optional<UUID> id) {
+    private CallResult ask(ClientCall caller, KeptCalls kept, KeyRing ring, KeptCall call, Optional<UUID> id) {
         if (call.call().data().length + call.call().extra().length > MAX_KEPT_BYTES) {
             throw Fault.DATA_LEN_RANGE.because(
                     "a call that needs approval can have at most 64 KiB of data: sign a digest, or encrypt a data key");
@@ -219,12 +272,15 @@ public final class RingCalls {
         Optional<KeptCalls.Entry> same = entries.stream()
                 .filter(each -> !each.finished() && Arrays.equals(each.digest(), digest))
                 .findFirst();
-        same.ifPresent(entry -> {
-            RequestState state = governance.standing(caller.token(), entry.request());
-            if (state == RequestState.DENIED || state == RequestState.REVOKED) {
-                throw closed(entry, state);
-            }
-        });
+        entries.stream()
+                .filter(each -> !each.finished()
+                        && (Arrays.equals(each.digest(), digest) || Arrays.equals(each.meaning(), call.meaning())))
+                .forEach(entry -> {
+                    RequestState state = governance.standing(caller.token(), entry.request());
+                    if (state == RequestState.DENIED || state == RequestState.REVOKED) {
+                        throw closed(entry, state);
+                    }
+                });
         if ((id.isPresent()
                         || same.filter(entry -> open.containsKey(entry.request()))
                                 .isEmpty())
@@ -234,18 +290,18 @@ public final class RingCalls {
                         >= MAX_WAITING) {
             throw Fault.SESSION_COUNT.because("this client already has " + MAX_WAITING + " calls waiting for approval");
         }
-        return attempt(caller, kept, key, call, same, id);
+        return attempt(caller, kept, ring, call, same, id);
     }
 
     private CallResult attempt(
             ClientCall caller,
             KeptCalls kept,
-            RingKey key,
+            KeyRing ring,
             KeptCall call,
             Optional<KeptCalls.Entry> known,
             Optional<UUID> chosen) {
         try {
-            CallResult result = uses.run(caller, key, call.call());
+            CallResult result = uses.run(caller, ring, pinned(ring, call.key()), call.call());
             known.ifPresent(entry -> kept.put(entry.id(), entry.request(), call.finished(result)));
             chosen.ifPresent(id -> kept.put(
                     id, known.map(KeptCalls.Entry::request).orElse(KeptCalls.NO_REQUEST), call.finished(result)));
@@ -268,10 +324,14 @@ public final class RingCalls {
     private CallResult repeat(ClientCall caller, KeptCalls.Entry entry, KeptCall call) {
         caller.require(call.call().operation());
         if (!CHANGES.contains(call.call().operation())) {
-            uses.requireUsable(caller.session(), sameKey(caller, call));
+            uses.requireUsable(
+                    caller.session(), pinned(KeyRing.require(caller, call.call().key()), call.key()));
         }
         if (call.call().operation() == Right.WRAP) {
-            KeyRing.require(caller, KeyTransfers.otherLabel(call.call()));
+            KeyRing other = KeyRing.require(caller, KeyTransfers.otherLabel(call.call()));
+            uses.requireUsable(
+                    caller.session(),
+                    call.exported().map(id -> pinned(other, id)).orElseGet(other::newest));
         }
         AuditEvent.Builder event = KeptCalls.repetition(caller, call);
         audit.append((entry.request().equals(KeptCalls.NO_REQUEST)

@@ -2,29 +2,28 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.keyring;
 
-import java.util.Arrays;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicReference;
 import org.ferrohsm.core.admin.ClientOperations.Right;
 import org.ferrohsm.core.attribute.AttributeSet;
-import org.ferrohsm.core.attribute.Template;
 import org.ferrohsm.core.ck.Cka;
-import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.core.named.PartLookup;
+import org.ferrohsm.core.named.Version;
 import org.ferrohsm.core.service.ObjectService;
 import org.ferrohsm.core.session.Session;
+import org.ferrohsm.core.token.Identities;
 import org.ferrohsm.core.token.TokenAccess;
 import org.ferrohsm.crypto.object.HsmObject;
 import org.ferrohsm.crypto.object.KeyState;
 import org.ferrohsm.crypto.object.VersionId;
+import org.jspecify.annotations.Nullable;
 
-/**
- * One version of a key: an ordinary private or secret key whose CKA_ID contains its number. A key with any other CKA_ID is
- * version 1.
- */
+/** One version of a client's key. It holds no secret, so it can be kept between calls. */
 record RingKey(
         long handle,
         UUID id,
@@ -32,17 +31,23 @@ record RingKey(
         RingType type,
         AttributeSet attributes,
         long number,
-        Optional<Long> created) {
-    static RingKey of(long handle, HsmObject key) {
-        VersionId version = VersionId.of(key.attributes());
+        Optional<Long> created,
+        AtomicReference<@Nullable OptionalLong> knownHalf) {
+
+    static RingKey of(TokenAccess access, Version version) {
+        HsmObject key = version.key();
         return new RingKey(
-                handle,
+                access.stored(key),
                 key.id(),
                 key.version(),
                 RingType.of(key),
                 key.attributes(),
                 version.number(),
-                version.created());
+                VersionId.of(key.attributes())
+                        .created()
+                        .or(() -> Identities.created(key.id())
+                                .filter(time -> key.attributes().flag(Cka.CKA_LOCAL))),
+                new AtomicReference<>());
     }
 
     String label() {
@@ -53,36 +58,22 @@ record RingKey(
         return attributes.bytes(Cka.CKA_PUBLIC_KEY_INFO);
     }
 
-    /** The handle of the matching public key, if the token has it. */
-    OptionalLong publicHalf(TokenAccess access) {
-        Template wanted = Template.builder()
-                .put(Cka.CKA_CLASS, Cko.CKO_PUBLIC_KEY)
-                .put(Cka.CKA_ID, attributes.bytes(Cka.CKA_ID))
-                .put(Cka.CKA_LABEL, attributes.bytes(Cka.CKA_LABEL))
-                .put(Cka.CKA_PUBLIC_KEY_INFO, publicKey())
-                .build();
-        return Arrays.stream(access.find(wanted)).findFirst();
+    HsmObject open(TokenAccess access) {
+        return access.open(handle, Fault.KEY_HANDLE_INVALID);
     }
 
-    /** The handle of the object that carries out an operation. */
-    long handleFor(Right operation, TokenAccess access) {
+    /** The handle of the object that carries out an operation; empty if that is a public key which the token does not have. */
+    OptionalLong handleFor(Right operation, TokenAccess access) {
         if (type.isSecret() || (operation != Right.VERIFY && operation != Right.ENCRYPT && operation != Right.WRAP)) {
-            return handle;
+            return OptionalLong.of(handle);
         }
-        return publicHalf(access)
-                .orElseThrow(() -> Fault.KEY_FUNCTION_NOT_PERMITTED.because(
-                        "the token has no public key with this key's label and id: fetch the public key and "
-                                + operation + " locally"));
-    }
-
-    /** Finds the certificates that have this key's label and id, and that a user can change. */
-    Template certificates() {
-        return Template.builder()
-                .put(Cka.CKA_CLASS, Cko.CKO_CERTIFICATE)
-                .put(Cka.CKA_ID, attributes.bytes(Cka.CKA_ID))
-                .put(Cka.CKA_LABEL, attributes.bytes(Cka.CKA_LABEL))
-                .put(Cka.CKA_TRUSTED, false)
-                .build();
+        OptionalLong half = knownHalf.get();
+        if (half == null) {
+            half = new PartLookup(access)
+                    .publicKey(open(access)).stream().mapToLong(access::stored).findFirst();
+            knownHalf.set(half);
+        }
+        return half;
     }
 
     KeyState state(Session session, ObjectService objects) {

@@ -5,7 +5,6 @@ package org.ferrohsm.core.keyring;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.util.Arrays;
-import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;
@@ -17,7 +16,7 @@ import org.ferrohsm.core.admin.ServiceOperations.Conditions;
 import org.ferrohsm.core.admin.ServiceOperations.KeyCall;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.fault.Fault;
-import org.ferrohsm.core.lifecycle.Lifecycle;
+import org.ferrohsm.core.named.NamedKeys;
 import org.ferrohsm.crypto.object.VersionId;
 
 /**
@@ -25,13 +24,14 @@ import org.ferrohsm.crypto.object.VersionId;
  * key itself shows whether that has happened.
  */
 public record VersionReceipts(AuditLog audit, Clock clock, SecureRandom random) {
-    /** A version that will be made. {@code id} is the CKA_ID of a first version; a later one is known by the key that it replaces. */
+    /** A version that will be made. {@code id} is the CKA_ID of a key that is created; a rotation is known by the key that it replaces. */
     record Plan(UUID replaces, long number, byte[] id) {
         Optional<RingKey> madeIn(KeyRing ring) {
-            return Optional.ofNullable(ring.versions().higherEntry(number - 1))
-                    .map(Map.Entry::getValue)
-                    .filter(key ->
-                            id.length == 0 || Arrays.equals(id, key.attributes().bytes(Cka.CKA_ID)));
+            return ring.versions().stream()
+                    .filter(key -> id.length == 0
+                            ? key.number() >= number
+                            : Arrays.equals(id, key.attributes().bytes(Cka.CKA_ID)))
+                    .findFirst();
         }
     }
 
@@ -53,8 +53,7 @@ public record VersionReceipts(AuditLog audit, Clock clock, SecureRandom random) 
                     KeptCalls.NO_REQUEST,
                     new KeptCall(
                             plan.replaces,
-                            KeyCall.of(call.operation(), call.key(), plan.number, plan.id, new byte[0]),
-                            Optional.empty()));
+                            KeyCall.of(call.operation(), call.key(), plan.number, plan.id, new byte[0])));
         }
         KeptCall receipt = kept.get(id)
                 .orElseThrow(
@@ -68,7 +67,7 @@ public record VersionReceipts(AuditLog audit, Clock clock, SecureRandom random) 
         if (KeyRing.find(caller, call.key()).flatMap(plan::madeIn).isEmpty()) {
             maker.accept(plan);
         }
-        RingKey made = plan.madeIn(KeyRing.require(caller, call.key())).orElseThrow(Lifecycle::conflict);
+        RingKey made = plan.madeIn(KeyRing.require(caller, call.key())).orElseThrow(NamedKeys::conflict);
         kept.put(
                 id,
                 KeptCalls.NO_REQUEST,
@@ -78,7 +77,7 @@ public record VersionReceipts(AuditLog audit, Clock clock, SecureRandom random) 
 
     private void repeat(ClientCall caller, KeptCall receipt) {
         if (KeyRing.find(caller, receipt.call().key())
-                .filter(ring -> ring.contains(receipt.key()))
+                .filter(ring -> ring.withId(receipt.key()).isPresent())
                 .isEmpty()) {
             throw Fault.KEY_HANDLE_INVALID.because("the key that this call made has been destroyed or renamed");
         }

@@ -4,6 +4,7 @@ package org.ferrohsm.core.lifecycle;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -13,17 +14,21 @@ import org.ferrohsm.core.admin.KeyOperations.Job;
 import org.ferrohsm.core.admin.KeyOperations.JobKind;
 import org.ferrohsm.core.admin.KeyOperations.JobState;
 import org.ferrohsm.core.admin.KeyOperations.Transition;
+import org.ferrohsm.core.admin.NamedChange;
 import org.ferrohsm.core.attribute.AttributeSet;
 import org.ferrohsm.core.attribute.CkDate;
-import org.ferrohsm.core.attribute.Template;
 import org.ferrohsm.core.ck.Cka;
-import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.governance.Deed;
 import org.ferrohsm.core.governance.InForce;
 import org.ferrohsm.core.governance.policy.Glob;
 import org.ferrohsm.core.governance.policy.LifecycleRule;
+import org.ferrohsm.core.named.Change;
+import org.ferrohsm.core.named.KeyChange;
+import org.ferrohsm.core.named.NamedKey;
+import org.ferrohsm.core.named.PartLookup;
+import org.ferrohsm.core.named.Version;
 import org.ferrohsm.core.profile.StateRules;
 import org.ferrohsm.core.session.Session;
 import org.ferrohsm.core.token.Identities;
@@ -53,6 +58,11 @@ final class JobBatch implements AutoCloseable {
     private final List<KeyChange> changes = new ArrayList<>();
     private final List<String> skipped = new ArrayList<>();
 
+    /** The keys that are due for a transition, by name. A name's versions share one change, so that it is read once. */
+    private final Map<Object, List<HsmObject>> due = new LinkedHashMap<>();
+
+    private int changed;
+
     JobBatch(Lifecycle lifecycle, Session session, Job job, Optional<InForce> policy) {
         this.lifecycle = lifecycle;
         this.session = session;
@@ -75,6 +85,7 @@ final class JobBatch implements AutoCloseable {
                 && examine(page.get(examined).id())) {
             examined++;
         }
+        due.values().forEach(this::addTransition);
         // Repairs must be committed before the token can be checked as a whole.
         boolean done = examined == page.size() && (!kind.isCheck() || changes.isEmpty());
         if (done && kind.isCheck() && job.skipped() + skipped.size() == 0) {
@@ -89,7 +100,7 @@ final class JobBatch implements AutoCloseable {
                 examined == 0 ? row.cursor() : page.get(examined - 1).position(),
                 examined < page.size() ? page.get(examined).id() : null,
                 examined,
-                changes.size(),
+                changed,
                 skipped.size());
     }
 
@@ -106,10 +117,9 @@ final class JobBatch implements AutoCloseable {
     /** Returns false if the object must wait for the next step, because this one already changes a part of it. */
     private boolean examine(UUID id) {
         String name = "object " + id;
-        KeyChange change = new KeyChange(lifecycle, session, "job " + job.id());
         try {
             if (kind.isCheck()) {
-                lifecycle.rows().check(session.access(), id).ifPresent(row -> addRepair(change, row));
+                lifecycle.rows().check(session.access(), id).ifPresent(this::addRepair);
                 return true;
             }
             HsmObject key = session.access().load(id);
@@ -117,18 +127,58 @@ final class JobBatch implements AutoCloseable {
                 return true;
             }
             name = Deed.quoted(key);
-            if (!add(change, key)) {
-                return true;
+            if (policy.isEmpty() && PolicyTags.has(key.attributes())) {
+                throw Fault.FUNCTION_REJECTED.because("the key has policy tags, and no policy is in force");
             }
-            return changes.stream().noneMatch(change::overlaps) && changes.add(change);
+            if (kind == JobKind.ROTATE) {
+                return addRotation(key);
+            }
+            lifecycle.named().requireDue(session, key, transition());
+            due.computeIfAbsent(NamedKey.nameOf(key).isEmpty() ? id : NamedKey.nameOf(key), same -> new ArrayList<>())
+                    .add(key);
         } catch (HsmException e) {
             skip(name, e);
-            return true;
-        } finally {
-            if (!changes.contains(change)) {
-                change.close();
-            }
         }
+        return true;
+    }
+
+    private Transition transition() {
+        return Transition.valueOf(kind.name());
+    }
+
+    private void addTransition(List<HsmObject> keys) {
+        try {
+            NamedKey key = NamedKey.of(session.access(), keys.get(0));
+            changes.add(lifecycle
+                    .named()
+                    .prepare(
+                            session,
+                            key,
+                            Change.move(keys.stream().map(HsmObject::id).toList(), transition()),
+                            reason()));
+            changed += keys.size();
+        } catch (HsmException e) {
+            keys.forEach(key -> skip(Deed.quoted(key), e));
+        }
+    }
+
+    private boolean addRotation(HsmObject due) {
+        NamedKey key = NamedKey.of(session.access(), due);
+        List<Version> claimants = key.claimants();
+        if (claimants.isEmpty() || !claimants.get(claimants.size() - 1).id().equals(due.id())) {
+            return true;
+        }
+        KeyChange change = lifecycle.named().prepare(session, key, Change.of(NamedChange.rotate(key.name())), reason());
+        if (changes.stream().anyMatch(change::overlaps)) {
+            change.close();
+            return false;
+        }
+        changed++;
+        return changes.add(change);
+    }
+
+    private String reason() {
+        return "job " + job.id();
     }
 
     private void skip(String name, HsmException e) {
@@ -140,10 +190,12 @@ final class JobBatch implements AutoCloseable {
         skipped.add(name + ": " + e.getMessage());
     }
 
-    private void addRepair(KeyChange change, RowCheck.Checked row) {
+    private void addRepair(RowCheck.Checked row) {
         if (kind == JobKind.REINDEX && row.repaired().isPresent()) {
-            change.reindex(row.object(), row.repaired().get());
-            changes.add(change);
+            changes.add(lifecycle
+                    .named()
+                    .reindex(session, row.object(), row.repaired().get(), reason()));
+            changed++;
             return;
         }
         try (HsmObject object = row.object()) {
@@ -152,7 +204,7 @@ final class JobBatch implements AutoCloseable {
                         "the index of " + Deed.quoted(object) + " is wrong; `ferrohsm job start reindex` repairs it");
             }
             // This decrypts the entry that holds the key's state.
-            lifecycle.states().of(session.access().token(), object);
+            lifecycle.named().states().of(session.access().token(), object);
         }
     }
 
@@ -167,12 +219,16 @@ final class JobBatch implements AutoCloseable {
         if (age.isEmpty()) {
             return false;
         }
-        KeyStatus status = lifecycle.states().of(session.access().token(), key);
+        KeyStatus status = lifecycle.named().states().of(session.access().token(), key);
         boolean fits = switch (kind) {
             case ROTATE ->
                 status.state() == KeyState.ACTIVE
+                        && !key.attributes().contains(VersionId.FAMILY)
                         && StateRules.withDates(
-                                        KeyState.ACTIVE, session.access().rules(), key.attributes(), lifecycle.clock())
+                                        KeyState.ACTIVE,
+                                        session.access().rules(),
+                                        key.attributes(),
+                                        lifecycle.named().clock())
                                 != KeyState.PLANNED;
             case ARCHIVE -> status.state() == KeyState.RETIRED;
             case TRASH -> status.state() == KeyState.ARCHIVED;
@@ -188,14 +244,8 @@ final class JobBatch implements AutoCloseable {
 
     /** Whether a public key is in the trash without a private key to take it along. */
     private boolean isAlone(HsmObject publicKey) {
-        return session.access()
-                .loadAll(Template.builder()
-                        .put(Cka.CKA_CLASS, Cko.CKO_PRIVATE_KEY)
-                        .put(KeyStatus.HIDDEN, KeyState.TRASHED.toString())
-                        .put(Cka.CKA_ID, publicKey.attributes().bytes(Cka.CKA_ID))
-                        .put(Cka.CKA_LABEL, publicKey.attributes().bytes(Cka.CKA_LABEL))
-                        .build())
-                .isEmpty();
+        return new PartLookup(session.access())
+                .owners(publicKey).stream().noneMatch(key -> key.ownStatus().state() == KeyState.TRASHED);
     }
 
     private Optional<Duration> term(LifecycleRule rule) {
@@ -209,52 +259,18 @@ final class JobBatch implements AutoCloseable {
                 });
     }
 
-    /** A key of unknown age counts as old. */
-    private static long created(HsmObject object) {
+    /**
+     * A key of unknown age counts as old. Under a policy, a job needs no approval, so the token's own record goes before the
+     * attributes that a user can set.
+     */
+    private long created(HsmObject object) {
         AttributeSet key = object.attributes();
-        return VersionId.of(key)
-                .created()
+        Optional<Long> recorded = Identities.created(object.id()).filter(time -> key.flag(Cka.CKA_LOCAL));
+        return recorded.filter(time -> policy.isPresent())
+                .or(() -> VersionId.of(key).created())
                 .or(() -> CkDate.of(key.bytes(Cka.CKA_START_DATE)).map(day -> TimeUnit.DAYS.toMillis(day.toEpochDay())))
-                .or(() -> Identities.created(object.id()).filter(time -> key.flag(Cka.CKA_LOCAL)))
+                .or(() -> recorded)
                 .orElse(0L);
-    }
-
-    /** Returns false if there is nothing to do for this object. */
-    private boolean add(KeyChange change, HsmObject key) {
-        if (policy.isEmpty() && PolicyTags.has(key.attributes())) {
-            throw Fault.FUNCTION_REJECTED.because("the key has policy tags, and no policy is in force");
-        }
-        if (kind == JobKind.ROTATE) {
-            return addRotation(change, key);
-        }
-        Transition transition = Transition.valueOf(kind.name());
-        Transitions transitions = new Transitions(lifecycle, session);
-        if (Transitions.destroys(transition) && !transitions.isFreeToDestroy(key)) {
-            throw Fault.FUNCTION_REJECTED.because(
-                    "the policy restricts destroying the key: use `ferrohsm key " + Lifecycle.name(transition) + "`");
-        }
-        transitions.plan(change, key, transition);
-        return true;
-    }
-
-    private boolean addRotation(KeyChange change, HsmObject key) {
-        Rotation rotation = new Rotation(lifecycle, session, VersionId.family(key.attributes()));
-        if (!rotation.newest().id().equals(key.id())) {
-            return false;
-        }
-        // Whoever brings a value in chooses its tags, and could use them to retire another key with the same value.
-        if (policy.isPresent()
-                && !rotation.versions().stream()
-                        .allMatch(each -> each.attributes().flag(Cka.CKA_LOCAL))) {
-            throw Fault.FUNCTION_REJECTED.because(
-                    "the key was not generated in this token, so its first rotation needs approval: use `ferrohsm key rotate`");
-        }
-        if (rotation.versions().stream().anyMatch(each -> each.attributes().flag(Cka.CKA_DERIVE))) {
-            throw Fault.ACTION_PROHIBITED.because(
-                    "a retired key cannot derive: use `ferrohsm key rotate` if no data depends on that");
-        }
-        rotation.plan(change);
-        return true;
     }
 
     List<KeyChange> changes() {

@@ -14,6 +14,8 @@ import org.ferrohsm.core.admin.KeyOperations.JobState;
 import org.ferrohsm.core.admin.KeyOperations.JobStep;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.governance.InForce;
+import org.ferrohsm.core.named.KeyChange;
+import org.ferrohsm.core.named.NamedKeys;
 import org.ferrohsm.core.session.Session;
 import org.ferrohsm.core.token.PrivateRows;
 import org.ferrohsm.core.token.TokenAccess;
@@ -37,7 +39,7 @@ public final class Jobs {
         this.lifecycle = lifecycle;
         this.session = session;
         this.access = session.access();
-        this.sealer = new PrivateRows(access.keys(), lifecycle.random());
+        this.sealer = new PrivateRows(access.keys(), lifecycle.named().random());
         this.entry = "lifecycle/jobs/" + sealer.keys().initialisation().number();
     }
 
@@ -63,7 +65,14 @@ public final class Jobs {
                                 "the token has " + MAX_JOBS + " unfinished jobs: resume or cancel some")));
             }
             Job job = new Job(
-                    id, order, JobState.OPEN, lifecycle.clock().millis(), 0, tx.countObjects(access.token()), 0, 0);
+                    id,
+                    order,
+                    JobState.OPEN,
+                    lifecycle.named().clock().millis(),
+                    0,
+                    tx.countObjects(access.token()),
+                    0,
+                    0);
             rows.add(new JobRow(job, 0, null));
             save(tx, rows);
             record(tx, job);
@@ -79,9 +88,9 @@ public final class Jobs {
             return;
         }
         if (order.labels().isEmpty()
-                || order.labels().length() > Lifecycle.LONGEST_TEXT
+                || order.labels().length() > NamedKeys.LONGEST_REASON
                 || order.olderThan().orElse(0L) < 0) {
-            throw Fault.ARGUMENTS_BAD.because("a job needs a label pattern of 1 to " + Lifecycle.LONGEST_TEXT
+            throw Fault.ARGUMENTS_BAD.because("a job needs a label pattern of 1 to " + NamedKeys.LONGEST_REASON
                     + " characters, and its age cannot be negative");
         }
         if (policy.isPresent() && order.olderThan().isPresent()) {
@@ -123,7 +132,7 @@ public final class Jobs {
                 JobRow present = row(tx, id);
                 if (!present.equals(before)
                         || !version(policy)
-                                .equals(version(lifecycle.governance().inForce(tx, access.token())))
+                                .equals(version(lifecycle.named().governance().inForce(tx, access.token())))
                         || !batch.changes().stream().allMatch(change -> change.isCurrent(tx))) {
                     return new JobStep(present.job(), List.of());
                 }
@@ -155,6 +164,7 @@ public final class Jobs {
 
     private void record(StoreWriter tx, Job job) {
         AuditEvent.Builder event = lifecycle
+                .named()
                 .gate()
                 .event(session, AuditAction.KEY_JOB)
                 .detail("job", job.id())

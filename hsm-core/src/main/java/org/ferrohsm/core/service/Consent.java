@@ -4,8 +4,10 @@ package org.ferrohsm.core.service;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import org.ferrohsm.audit.record.AuditAction;
+import org.ferrohsm.core.attribute.Template;
 import org.ferrohsm.core.call.MechanismCall;
 import org.ferrohsm.core.ck.Ckg;
 import org.ferrohsm.core.fault.Fault;
@@ -280,5 +282,43 @@ final class Consent {
                     0,
                     Fault.FUNCTION_REJECTED.because("the change would exempt the key from a policy rule"));
         }
+        // A copy, or a session object, has no row that an approval could be spent with.
+        if ((action == AuditAction.OBJECT_COPY || !before.onToken())
+                && before.firstUse().isStored()
+                && ofUses(session, action, before, after).isPresent()) {
+            throw gate.refuse(
+                    session,
+                    action,
+                    before,
+                    0,
+                    Fault.FUNCTION_REJECTED.because(
+                            "the policy governs the key's uses and dates, so a copy must have the same: change the stored key"));
+        }
+    }
+
+    /** The change of a key's uses or dates, if the policy's administration must approve it. */
+    Optional<Deed> ofUses(Session session, AuditAction action, HsmObject before, HsmObject after) {
+        InForce inForce = inForce(session);
+        if (inForce == null || !before.isKey() || !inForce.policy().administersUsesOf(Deed.facts(before))) {
+            return Optional.empty();
+        }
+        return UseChanges.describe(before, after)
+                .map(what -> new Deed(
+                        session.access().token(),
+                        Gate.asker(session),
+                        action,
+                        GovernedOperation.ATTRIBUTES,
+                        before,
+                        null,
+                        null,
+                        null,
+                        what));
+    }
+
+    /** Does {@code work} with the approval to give a key these attributes. */
+    void perform(Deed deed, HsmObject after, Governance.Work work) {
+        Template.Builder attributes = Template.builder();
+        after.attributes().asMap().forEach(attributes::put);
+        governance.perform(deed, CallBytes.digest(CallBytes.template(attributes.build())), work);
     }
 }

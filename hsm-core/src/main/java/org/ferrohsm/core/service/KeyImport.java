@@ -4,11 +4,9 @@ package org.ferrohsm.core.service;
 
 import org.ferrohsm.core.attribute.AttributeValue;
 import org.ferrohsm.core.attribute.Template;
-import org.ferrohsm.core.call.KeyPairHandles;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.secret.SecretBytes;
-import org.ferrohsm.core.session.Session;
 import org.ferrohsm.crypto.mechanism.KeyCodec;
 import org.ferrohsm.crypto.mechanism.MechanismTable;
 import org.ferrohsm.crypto.mechanism.NewKey;
@@ -17,31 +15,27 @@ import org.ferrohsm.crypto.mechanism.family.PrivateKeyFile;
 /** Private keys that come as files, in PKCS#8. */
 public final class KeyImport {
     private final MechanismTable mechanisms;
-    private final ObjectService objects;
 
-    public KeyImport(MechanismTable mechanisms, ObjectService objects) {
+    public KeyImport(MechanismTable mechanisms) {
         this.mechanisms = mechanisms;
-        this.objects = objects;
     }
 
     /**
-     * Stores a private key and its public half.
+     * The templates of a private key and its public half.
      *
      * @param pkcs8 PrivateKeyInfo in the clear, the caller's to wipe
      * @param open what else the public half has
      * @param secret what else the private half has
      * @throws org.ferrohsm.core.fault.HsmException WRAPPED_KEY_INVALID if this is no private key that a token can hold
      */
-    public KeyPairHandles store(Session session, SecretBytes pkcs8, Template open, Template secret) {
-        Halves halves = halves(mechanisms, pkcs8, open, secret);
-        long privateKey = objects.create(session, halves.privateKey);
-        return new KeyPairHandles(objects.create(session, halves.publicKey), privateKey);
+    public Halves halves(SecretBytes pkcs8, Template open, Template secret) {
+        return halves(mechanisms, pkcs8, open, secret);
     }
 
     /** The templates that create a key pair, and its SubjectPublicKeyInfo. */
     public record Halves(Template publicKey, Template privateKey, byte[] publicKeyInfo) {}
 
-    /** What {@link #store} would create. */
+    /** The same without a token. */
     public static Halves halves(MechanismTable mechanisms, SecretBytes pkcs8, Template open, Template secret) {
         long keyType = PrivateKeyFile.keyType(pkcs8);
         KeyCodec codec = mechanisms.codec(keyType);

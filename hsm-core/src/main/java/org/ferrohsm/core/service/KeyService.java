@@ -262,6 +262,19 @@ public final class KeyService {
 
     /** Unwraps a key. */
     public long unwrap(Session session, MechanismCall call, long unwrappingHandle, byte[] wrapped, Template template) {
+        return keep(session, newUnwrapped(session, call, unwrappingHandle, wrapped, template));
+    }
+
+    /** A key for the caller to store and close, and the use of the unwrapping key, which is not yet on record. */
+    public record Unwrapped(HsmObject key, long mechanism, Lease lease) {}
+
+    private long keep(Session session, Unwrapped made) {
+        return keeper.keepAll(session, AuditAction.KEY_UNWRAP, made.mechanism, made.lease, made.key)[0];
+    }
+
+    /** Unwraps a key without storing it. */
+    public Unwrapped newUnwrapped(
+            Session session, MechanismCall call, long unwrappingHandle, byte[] wrapped, Template template) {
         Mechanism mechanism = gate.mechanism(session, call.type());
         KeyWrapper wrapper = able(mechanism, mechanism.wrapper());
         mechanism.checkParameters(call.parameters());
@@ -273,10 +286,10 @@ public final class KeyService {
             Session session, MechanismCall call, long unwrappingHandle, byte[] wrapped, Template template, byte[] aad) {
         Mechanism mechanism = gate.mechanism(session, call.type());
         KeyWrapper wrapper = new AuthenticatedWrapper(mechanism, aad, nonces.toWrap(session));
-        return unwrap(session, mechanism, wrapper, call, unwrappingHandle, wrapped, template);
+        return keep(session, unwrap(session, mechanism, wrapper, call, unwrappingHandle, wrapped, template));
     }
 
-    private long unwrap(
+    private Unwrapped unwrap(
             Session session,
             Mechanism mechanism,
             KeyWrapper wrapper,
@@ -317,7 +330,7 @@ public final class KeyService {
         });
         HsmObject key = key(draft, parts, -1, false, false);
         session.access().rules().size(key.attributes());
-        return keeper.keepAll(session, AuditAction.KEY_UNWRAP, call.type(), lease, key)[0];
+        return new Unwrapped(key, call.type(), lease);
     }
 
     private ObjectDraft draft(Session session, long objectClass, long keyType, Origin origin, Template template) {

@@ -5,6 +5,7 @@ package org.ferrohsm.core.service;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import org.ferrohsm.audit.log.Lease;
 import org.ferrohsm.audit.record.AuditAction;
@@ -15,10 +16,8 @@ import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
-import org.ferrohsm.core.governance.CallBytes;
 import org.ferrohsm.core.governance.Deed;
 import org.ferrohsm.core.governance.GovernedUse;
-import org.ferrohsm.core.governance.policy.GovernedOperation;
 import org.ferrohsm.core.session.Session;
 import org.ferrohsm.core.token.Identities;
 import org.ferrohsm.core.token.KeyStates;
@@ -30,7 +29,6 @@ import org.ferrohsm.crypto.mechanism.MechanismTable;
 import org.ferrohsm.crypto.mechanism.NewKey;
 import org.ferrohsm.crypto.object.HsmObject;
 import org.ferrohsm.crypto.object.KeyState;
-import org.ferrohsm.crypto.object.PolicyTags;
 import org.jspecify.annotations.Nullable;
 
 /** Where new, changed and removed objects go: into the store with a record each, or into the session's memory. */
@@ -172,7 +170,17 @@ public final class ObjectKeeper {
             return;
         }
         try (next) {
-            access.writer().update(access.keys(), event(session, AuditAction.OBJECT_CHANGE, -1, next), next);
+            AuditEvent.Builder event = event(session, AuditAction.OBJECT_CHANGE, -1, next);
+            Optional<Deed> deed = gate.consent().ofUses(session, AuditAction.OBJECT_CHANGE, before, next);
+            if (deed.isPresent()) {
+                gate.consent()
+                        .perform(
+                                deed.get(),
+                                next,
+                                tx -> List.of(access.writer().update(tx, access.keys(), event, next)));
+            } else {
+                access.writer().update(access.keys(), event, next);
+            }
         } finally {
             access.changed(ref(before), false);
         }
@@ -223,28 +231,6 @@ public final class ObjectKeeper {
             disposal.destroy(session, object, opened);
         }
         access.changed(object, true);
-    }
-
-    /** Gives a stored key other policy tags, which its policy's own quorum approves. */
-    void retag(Session session, HsmObject before, HsmObject next) {
-        requireSize(session, next);
-        TokenAccess access = session.access();
-        AuditEvent.Builder event = event(session, AuditAction.OBJECT_CHANGE, -1, next)
-                .detail("policy-tags", String.join(",", PolicyTags.of(next.attributes())));
-        try (next) {
-            gate.consent()
-                    .administer(
-                            session,
-                            AuditAction.OBJECT_CHANGE,
-                            GovernedOperation.RETAG,
-                            before,
-                            Deed.retagging(before, next),
-                            CallBytes.digest(next.attributes().bytes(PolicyTags.ATTRIBUTE)),
-                            tx -> List.of(access.writer().update(tx, access.keys(), event, next)),
-                            () -> access.writer().update(access.keys(), event, next));
-        } finally {
-            access.changed(ref(before), false);
-        }
     }
 
     /** Puts the next versions of all stored copies of a key in place, which have a template more; {@code text} is for the log. */

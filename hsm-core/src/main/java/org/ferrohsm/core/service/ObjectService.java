@@ -76,7 +76,8 @@ public final class ObjectService {
         }
     }
 
-    private HsmObject build(Session session, Template template) {
+    /** An object for the caller to store and close. */
+    public HsmObject build(Session session, Template template) {
         ObjectSchema schema = resolver.schemaOf(template);
         ProfileRules rules = session.access().rules();
         ObjectDraft draft = resolver.resolve(
@@ -91,18 +92,34 @@ public final class ObjectService {
 
     /** Copies an object, with the template's changes. */
     public long copy(Session session, long handle, Template template) {
+        return keeper.keepAll(session, AuditAction.OBJECT_COPY, -1, copied(session, handle, template))[0];
+    }
+
+    /** A copy for the caller to store and close. */
+    public HsmObject copied(Session session, long handle, Template template) {
         HsmObject original = session.access().open(handle, Fault.OBJECT_HANDLE_INVALID);
         AttributeSet attributes =
                 resolver.copy(original.attributes(), template, session.access().role() == Role.SO);
         session.access().rules().changed(original.attributes(), attributes);
-        var id = Identities.next(random);
+        var id = Identities.ofCopy(random, original.id());
         HsmObject copy = original.copied(
                 id,
                 purposeKept(original, attributes, attributes.flag(Cka.CKA_TOKEN)).toBuilder()
                         .put(Cka.CKA_UNIQUE_ID, AttributeValue.of(id.toString()))
                         .build());
         keeper.requireSameRules(session, AuditAction.OBJECT_COPY, original, copy);
-        return keeper.keepAll(session, AuditAction.OBJECT_COPY, -1, copy)[0];
+        return copy;
+    }
+
+    /** Refuses to change or remove an object in a session that must not. */
+    public void requireWritable(Session session, HsmObject object) {
+        keeper.requireWritable(session, object.onToken(), object.isPrivate());
+    }
+
+    /** The same for an object that is to be written, which must also fit into the application's quota. */
+    public void requireStorable(Session session, HsmObject object) {
+        requireWritable(session, object);
+        session.application().quota().requireSize(object.footprint());
     }
 
     /** The attributes of a secret key's copy or next version, with the purpose that the key has. */
@@ -142,17 +159,6 @@ public final class ObjectService {
             }
             throw e;
         }
-    }
-
-    /** Gives a stored key other policy tags, separated by commas. */
-    public void retag(Session session, long handle, String tags) {
-        HsmObject before = session.access().open(handle, Fault.OBJECT_HANDLE_INVALID);
-        keeper.requireWritable(session, before.onToken(), before.isPrivate());
-        if (!before.onToken()) {
-            throw Fault.ACTION_PROHIBITED.because("the policy tags of a session object cannot be changed");
-        }
-        AttributeSet attributes = resolver.retag(before.attributes(), tags);
-        keeper.retag(session, before, before.changed(purposeKept(before, attributes, false)));
     }
 
     /** The attributes that a key would have with these policy tags, which may be none. */

@@ -25,6 +25,7 @@ import org.ferrohsm.core.session.AwaitedCall.Completed;
 import org.ferrohsm.core.session.Session;
 import org.ferrohsm.crypto.mechanism.MechanismTable;
 import org.ferrohsm.crypto.object.HsmObject;
+import org.ferrohsm.crypto.object.VersionId;
 import org.ferrohsm.crypto.primitive.Binding;
 import org.ferrohsm.crypto.primitive.Envelope;
 import org.ferrohsm.crypto.primitive.Hkdf;
@@ -150,7 +151,7 @@ public final class SavedCalls {
         return handles.length == 0
                 ? Optional.empty()
                 : Optional.of(session.access().open(handles[0], Fault.SAVED_STATE_INVALID))
-                        .filter(key -> key.version() == use.keyVersion());
+                        .filter(key -> VersionId.revision(key) == use.keyVersion());
     }
 
     private static byte[] open(Session session, Kept kept) {

@@ -27,13 +27,22 @@ public final class Identities {
 
     /** A UUID of version 8 that ends with the time in milliseconds. It begins with random bits, because people abbreviate ids. */
     public static UUID dated(SecureRandom random, Clock clock) {
+        return dated(random, clock.millis());
+    }
+
+    /** The identity of a copy, which is as old as its original. */
+    public static UUID ofCopy(SecureRandom random, UUID original) {
+        return created(original).map(time -> dated(random, time)).orElseGet(() -> next(random));
+    }
+
+    private static UUID dated(SecureRandom random, long millis) {
         UUID bits = next(random);
         return new UUID(
                 (bits.getMostSignificantBits() & ~0xF000L) | (WITH_TIME << 12),
-                (bits.getLeastSignificantBits() & ~TIME_BITS) | (clock.millis() & TIME_BITS));
+                (bits.getLeastSignificantBits() & ~TIME_BITS) | (millis & TIME_BITS));
     }
 
-    /** When an object was created. Empty for objects of earlier releases, and for copies, whose value is older than they are. */
+    /** When an object or its original was created. Earlier releases did not always record that. */
     public static Optional<Long> created(UUID id) {
         return id.version() == WITH_TIME ? Optional.of(id.getLeastSignificantBits() & TIME_BITS) : Optional.empty();
     }

@@ -251,13 +251,13 @@ class GovernanceTest {
         var objects = governed.fixture.hsm.objects();
         Template tags = Template.builder().put(PolicyTags.ATTRIBUTE, "slow").build();
         assertFault(Fault.ATTRIBUTE_READ_ONLY, () -> objects.change(session, key, tags));
-        UUID request = refused(() -> objects.retag(session, key, "slow"));
+        UUID request = refused(() -> governed.fixture.hsm.lifecycle().retag(session, key, "slow"));
         assertEquals(
-                "give the key \"signing\" the policy tags slow in place of release",
+                "give the key \"signing\" the policy tags slow in place of release, which exempts it from a policy rule",
                 governed.request(request).request().description());
         assertFault(Fault.FUNCTION_REJECTED, () -> governed.approve(request, governed.alice), "1 of officers");
         governed.approve(request, governed.olga);
-        objects.retag(session, key, "slow");
+        governed.fixture.hsm.lifecycle().retag(session, key, "slow");
         governed.sign(session, key, "free now");
     }
 

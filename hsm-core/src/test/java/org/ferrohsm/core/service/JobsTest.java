@@ -56,18 +56,19 @@ class JobsTest {
     }
 
     @Test
-    void a_generated_key_is_rotated_when_it_is_old_enough_and_a_copy_does_not_count_as_new() {
+    void a_generated_key_is_rotated_when_it_is_old_enough_and_a_copy_is_as_old_as_its_original() {
         JobOrder order = new JobOrder(
                 JobKind.ROTATE, "*", Optional.of(Duration.ofDays(90).toMillis()));
+        long original = user.aes(Template.builder());
+        time.passes(Duration.ofDays(2));
         user.aes(stored("young"));
         user.fixture()
                 .hsm
                 .objects()
-                .copy(
-                        user.session(),
-                        user.aes(Template.builder()),
-                        stored("copy").build());
-        time.passes(Duration.ofDays(89));
+                .copy(user.session(), original, stored("copy").build());
+        time.passes(Duration.ofDays(87));
+        assertEquals(0, user.run(order).changed());
+        time.passes(Duration.ofDays(2));
         assertEquals(1, user.run(order).changed());
         assertEquals(1, user.search(stored("copy@1")).length);
         time.passes(Duration.ofDays(2));

@@ -259,10 +259,9 @@ class OtherNamesTest {
         long key = aes("salaries", "");
         begin(key);
         Session other = elsewhere(Cku.CKU_USER, HsmFixture.PIN);
-        var objects = governed.fixture.hsm.objects();
         long same = governed.fixture.only(other, Cko.CKO_SECRET_KEY, "salaries");
-        governed.approve(refused(() -> objects.retag(other, same, "payroll")), governed.olga);
-        objects.retag(other, same, "payroll");
+        governed.approve(refused(() -> governed.fixture.hsm.lifecycle().retag(other, same, "payroll")), governed.olga);
+        governed.fixture.hsm.lifecycle().retag(other, same, "payroll");
         assertStopped();
     }
 

@@ -83,9 +83,8 @@ class PutBackTest {
     /** A key of before its tag: what the store had then, once the tag is there. */
     private void tag() {
         long key = governed.fixture.only(session, Cko.CKO_PRIVATE_KEY, "release");
-        var objects = governed.fixture.hsm.objects();
-        governed.approve(refused(() -> objects.retag(session, key, "release")), governed.olga);
-        objects.retag(session, key, "release");
+        governed.approve(refused(() -> governed.fixture.hsm.lifecycle().retag(session, key, "release")), governed.olga);
+        governed.fixture.hsm.lifecycle().retag(session, key, "release");
     }
 
     /** Signs in a program that has not seen the key yet. */

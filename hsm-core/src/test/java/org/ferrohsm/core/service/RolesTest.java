@@ -87,7 +87,7 @@ class RolesTest {
                 session -> governed.sign(session, only(session, "signing"), "data"));
         attempts.put(
                 "change a governed key's tags",
-                session -> governed.fixture.hsm.objects().retag(session, only(session, "signing"), "slow"));
+                session -> governed.fixture.hsm.lifecycle().retag(session, only(session, "signing"), "slow"));
         attempts.put(
                 "destroy a private key",
                 session -> governed.fixture.hsm.objects().destroy(session, only(session, "free")));

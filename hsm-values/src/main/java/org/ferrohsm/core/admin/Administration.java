@@ -17,4 +17,5 @@ public record Administration(
         SealOperations seals,
         ClientOperations clients,
         IssuerOperations issuers,
-        ServiceOperations service) {}
+        ServiceOperations service,
+        NamedKeyOperations named) {}

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.admin;
 
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
@@ -53,10 +54,10 @@ public interface ServiceOperations {
     /**
      * One use of a key.
      *
-     * @param operation SIGN, VERIFY, ENCRYPT, DECRYPT, REWRAP, WRAP, UNWRAP, EDIT or DESTROY
+     * @param operation SIGN, VERIFY, ENCRYPT, DECRYPT, REWRAP, WRAP, UNWRAP, EDIT, ROTATE or DESTROY
      * @param version 0 for the newest
      * @param algorithm empty for the key's default, or several names with spaces, of which the key's type picks one; for UNWRAP, the type of the new key
-     * @param extra the signature to verify, the associated data of a cipher, or the label of the key to wrap or to create
+     * @param extra the signature to verify, the associated data of a cipher, the label of the key to wrap or to create, or the id of the key to destroy
      * @param prehashed whether {@code data} is a digest
      * @param der whether an ECDSA signature is DER; otherwise it is r and s
      */
@@ -69,6 +70,25 @@ public interface ServiceOperations {
             byte[] extra,
             boolean prehashed,
             boolean der) {
+        /** As the algorithm of ROTATE: leaves the older versions in use. */
+        public static final String ADD = "add";
+
+        /** As the algorithm of DESTROY: all versions. */
+        public static final String ALL = "all";
+
+        /** As the algorithm of DESTROY or ROTATE: destroys or retires the versions below the number in the data. */
+        public static final String BELOW = "below";
+
+        /** A call that destroys or rotates a key in one of these ways or, if {@code way} is empty, in the usual one. */
+        public static KeyCall change(Right operation, String key, String way) {
+            return new KeyCall(operation, key, 0, way, new byte[0], new byte[0], false, false);
+        }
+
+        public static KeyCall below(Right operation, String key, long number) {
+            byte[] data = ByteBuffer.allocate(Long.BYTES).putLong(number).array();
+            return new KeyCall(operation, key, 0, BELOW, data, new byte[0], false, false);
+        }
+
         /** A call that is not about a signature. */
         public static KeyCall of(Right operation, String key, long version, byte[] data, byte[] associated) {
             return new KeyCall(operation, key, version, "", data, associated, false, false);
@@ -91,7 +111,7 @@ public interface ServiceOperations {
     /** A call that waits for the approval of a request. */
     record Waiting(UUID call, UUID request) {}
 
-    /** The result of a call, unless it is {@code waiting}. For VERIFY, {@code data} is the byte 1 or 0. */
+    /** The result of a call, unless it is {@code waiting}. For VERIFY, {@code data} is the byte 1 or 0, and for a change, the text of its effects. */
     record CallResult(Right operation, long version, String algorithm, byte[] data, Optional<Waiting> waiting) {}
 
     /** A vote on record; {@code encoded} is what its signature covers, and the signature. */

@@ -21,7 +21,7 @@ import org.ferrohsm.rest.http.Reply;
 import org.ferrohsm.rest.http.Router;
 import org.ferrohsm.rest.tls.Pem;
 
-/** Lists, shows, creates and rotates keys. */
+/** Lists, shows and creates keys. */
 public record KeyRoutes(ServiceOperations service) {
     static final String PEM = "application/x-pem-file";
     private static final String JWK = "application/jwk+json";
@@ -38,10 +38,6 @@ public record KeyRoutes(ServiceOperations service) {
                         call,
                         call.query("format")
                                 .orElseGet(() -> call.accepted(PEM, JWK, JSON).equals(PEM) ? "pem" : "jwk")));
-        router.add(
-                "POST",
-                "/api/v1/keys/{label}/rotate",
-                call -> reply(service.rotateKey(call.credential(), call.label(), ConditionHeaders.of(call))));
     }
 
     private Reply list(Exchange call) {
@@ -74,7 +70,7 @@ public record KeyRoutes(ServiceOperations service) {
                 : publicKey(call, type.equals(PEM) ? "pem" : "jwk").header("Content-Type", type);
     }
 
-    private static Reply reply(KeyInfo key) {
+    static Reply reply(KeyInfo key) {
         return Reply.json(view(key)).header("ETag", '"' + key.etag() + '"');
     }
 

@@ -30,6 +30,7 @@ import org.ferrohsm.rest.http.Waits;
 public record OperationRoutes(ServiceOperations service, String url, Waits waits, UploadedCalls uploads) {
     private static final Pattern WAIT = Pattern.compile("\\bwait=([0-9]{1,9})");
     private static final int LONGEST_WAIT = 60;
+    private static final int LONGEST_EFFECTS = 2048;
     private static final String JSON = "application/json";
     private static final byte[] NOTHING = new byte[0];
 
@@ -51,6 +52,7 @@ public record OperationRoutes(ServiceOperations service, String url, Waits waits
         router.add("POST", "/api/v1/keys/{label}/wrap", this::wrap);
         router.add("POST", "/api/v1/keys/{label}/unwrap", this::unwrap);
         router.add("POST", "/api/v1/policy/explain", this::explain);
+        router.add("POST", "/api/v1/keys/{label}/rotate", this::rotate);
         router.add("DELETE", "/api/v1/keys/{label}", this::destroy);
         router.add("PATCH", "/api/v1/keys/{label}", this::edit);
         router.add(
@@ -154,7 +156,7 @@ public record OperationRoutes(ServiceOperations service, String url, Waits waits
     private Reply explain(Exchange call) {
         Fields body = call.fields("key", "operation", "algorithm");
         String operation =
-                body.choice("operation", "sign", "verify", "encrypt", "decrypt", "wrap", "unwrap", "destroy");
+                body.choice("operation", "sign", "verify", "encrypt", "decrypt", "wrap", "unwrap", "rotate", "destroy");
         Explanation answer = service.explain(
                 call.credential(),
                 body.text("key"),
@@ -167,6 +169,34 @@ public record OperationRoutes(ServiceOperations service, String url, Waits waits
         return Reply.json(view);
     }
 
+    private Reply rotate(Exchange call) {
+        Conditions conditions = ConditionHeaders.of(call);
+        if (service.explain(call.credential(), call.label(), Right.ROTATE, "")
+                .quorum()
+                .isEmpty()) {
+            return KeyRoutes.reply(service.rotateKey(call.credential(), call.label(), conditions));
+        }
+        CallResult result = await(
+                call,
+                service.performIf(
+                        call.credential(), KeyCall.change(Right.ROTATE, call.label(), ""), call.purpose(), conditions));
+        return result.waiting().isPresent()
+                ? reply(false, result)
+                : withEffects(KeyRoutes.reply(service.key(call.credential(), call.label())), result);
+    }
+
+    /** A change has no body to say what it has done. Labels can have any characters, so all but printable ASCII is escaped. */
+    public static Reply withEffects(Reply reply, CallResult change) {
+        StringBuilder text = new StringBuilder();
+        for (byte each : change.data()) {
+            text.append(
+                    each >= ' ' && each <= '~' && each != '%' ? Character.toString(each) : "%%%02X".formatted(each));
+        }
+        return text.isEmpty()
+                ? reply
+                : reply.header("FerroHSM-Effects", text.substring(0, Math.min(text.length(), LONGEST_EFFECTS)));
+    }
+
     private Reply destroy(Exchange call) {
         long version = call.number("version", 1, Integer.MAX_VALUE)
                 .orElseThrow(() -> Problem.invalid("say which version to destroy, such as ?version=1"));
@@ -176,7 +206,14 @@ public record OperationRoutes(ServiceOperations service, String url, Waits waits
                     "precondition-required",
                     "send the key's ETag as If-Match, or * to destroy whichever key has that label now");
         }
-        return perform(call, KeyCall.of(Right.DESTROY, call.label(), version, NOTHING, NOTHING));
+        return perform(
+                call,
+                KeyCall.of(
+                        Right.DESTROY,
+                        call.label(),
+                        version,
+                        NOTHING,
+                        call.text("id").getBytes(StandardCharsets.UTF_8)));
     }
 
     private Reply edit(Exchange call) {
@@ -258,7 +295,7 @@ public record OperationRoutes(ServiceOperations service, String url, Waits waits
             case ENCRYPT -> Reply.json(view.set("ciphertext", Versioned.json(result)));
             case DECRYPT -> Reply.json(view.put("plaintext", result.data()));
             case WRAP -> Reply.json(view.put("wrapped", result.data()));
-            default -> Reply.empty(204);
+            default -> withEffects(Reply.empty(204), result);
         };
     }
 }

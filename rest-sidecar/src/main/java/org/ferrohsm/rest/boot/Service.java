@@ -138,7 +138,7 @@ final class Service implements AutoCloseable {
         new StatusRoutes(service).addTo(router);
         new AuditRoutes(service).addTo(router);
         new RequestEvents(service, waits).addTo(router);
-        new TransitKeys(service).addTo(router);
+        new TransitKeys(service, url).addTo(router);
         new TransitDeletion(service, url).addTo(router);
         new LoginRoutes(service, jwts, clients, clock).addTo(router);
         new SystemRoutes(service, health, clock).addTo(router);

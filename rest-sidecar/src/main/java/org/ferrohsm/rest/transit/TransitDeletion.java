@@ -2,11 +2,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.rest.transit;
 
-import java.util.Collections;
 import java.util.List;
 import org.ferrohsm.core.admin.ClientOperations.Right;
 import org.ferrohsm.core.admin.ServiceOperations;
 import org.ferrohsm.core.admin.ServiceOperations.KeyCall;
+import org.ferrohsm.core.admin.ServiceOperations.KeyInfo;
 import org.ferrohsm.core.admin.ServiceOperations.KeyVersion;
 import org.ferrohsm.rest.api.OperationRoutes;
 import org.ferrohsm.rest.http.Exchange;
@@ -28,13 +28,26 @@ public record TransitDeletion(ServiceOperations service, String url) {
             throw Problem.invalid(
                     "deletion is not allowed for this key: set \"deletion_allowed\" at keys/NAME/config first");
         }
-        return destroyBelow(call, Long.MAX_VALUE);
+        return change(call, KeyCall.change(Right.DESTROY, call.variable("name"), KeyCall.ALL));
     }
 
     private Reply configure(Exchange call, Fields body) {
         String name = call.variable("name");
-        long oldest = versions(call).get(0);
-        if (body.number("min_decryption_version").orElse(0L) > oldest) {
+        KeyInfo key = service.key(call.credential(), name);
+        long oldest = key.versions().get(0).number();
+        long minimum = TransitKeys.minEncryptionVersion(key);
+        long decryption = body.number("min_decryption_version").orElse(0L);
+        if (decryption > 0 && decryption < oldest) {
+            throw Problem.invalid("\"min_decryption_version\" cannot be lowered: the versions below " + oldest
+                    + " are destroyed, archived or in the trash");
+        }
+        if (body.number("min_encryption_version")
+                .filter(wanted -> wanted < minimum)
+                .isPresent()) {
+            throw Problem.invalid("\"min_encryption_version\" cannot be lowered: the versions below " + minimum
+                    + " are retired, and that cannot be undone");
+        }
+        if (decryption > oldest) {
             throw Problem.invalid(
                     "FerroHSM does not support raising \"min_decryption_version\": use `ferrohsm key archive`, or destroy old versions with keys/NAME/trim");
         }
@@ -42,47 +55,32 @@ public record TransitDeletion(ServiceOperations service, String url) {
         boolean deletion = body.flag("deletion_allowed");
         boolean changesDeletion = body.get("deletion_allowed").isPresent()
                 && deletion != service.deletionAllowed(call.credential(), name);
+        Reply reply = Reply.empty(204);
         // Retiring cannot be undone, so nothing may be refused after it.
         if (first > oldest
                 && (!changesDeletion
                         || service.identify(call.credential()).client().rights().contains(Right.DESTROY))) {
-            service.retireBelow(call.credential(), name, first);
+            reply = change(call, KeyCall.below(Right.ROTATE, name, first));
         }
         if (changesDeletion) {
             service.allowDeletion(call.credential(), name, deletion);
         }
-        return Reply.empty(204);
+        return reply;
     }
 
     private Reply trim(Exchange call, Fields body) {
-        long newest = Collections.max(versions(call));
-        return destroyBelow(
-                call,
-                body.number("min_available_version")
-                        .filter(first -> first <= newest)
-                        .orElseThrow(
-                                () -> Problem.invalid("\"min_available_version\" must be a version up to " + newest)));
+        List<KeyVersion> versions =
+                service.key(call.credential(), call.variable("name")).versions();
+        long newest = versions.get(versions.size() - 1).number();
+        long first = body.number("min_available_version")
+                .filter(wanted -> wanted <= newest)
+                .orElseThrow(() -> Problem.invalid("\"min_available_version\" must be a version up to " + newest));
+        return change(call, KeyCall.below(Right.DESTROY, call.variable("name"), first));
     }
 
-    private Reply destroyBelow(Exchange call, long limit) {
-        for (long version : versions(call)) {
-            if (version < limit) {
-                OperationRoutes.requireDone(
-                        service.perform(
-                                call.credential(),
-                                KeyCall.of(Right.DESTROY, call.variable("name"), version, new byte[0], new byte[0]),
-                                true,
-                                call.purpose()),
-                        url);
-                call.charge(1);
-            }
-        }
-        return Reply.empty(204);
-    }
-
-    private List<Long> versions(Exchange call) {
-        return service.key(call.credential(), call.variable("name")).versions().stream()
-                .map(KeyVersion::number)
-                .toList();
+    private Reply change(Exchange call, KeyCall change) {
+        return OperationRoutes.withEffects(
+                Reply.empty(204),
+                OperationRoutes.requireDone(service.perform(call.credential(), change, true, call.purpose()), url));
     }
 }

@@ -12,14 +12,18 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.ferrohsm.core.admin.ClientOperations.Right;
 import org.ferrohsm.core.admin.ServiceOperations;
+import org.ferrohsm.core.admin.ServiceOperations.CallResult;
 import org.ferrohsm.core.admin.ServiceOperations.Conditions;
+import org.ferrohsm.core.admin.ServiceOperations.KeyCall;
 import org.ferrohsm.core.admin.ServiceOperations.KeyFilter;
 import org.ferrohsm.core.admin.ServiceOperations.KeyInfo;
 import org.ferrohsm.core.admin.ServiceOperations.KeyPage;
 import org.ferrohsm.core.admin.ServiceOperations.KeyVersion;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.rest.api.OperationRoutes;
 import org.ferrohsm.rest.http.Exchange;
 import org.ferrohsm.rest.http.Fields;
 import org.ferrohsm.rest.http.Json;
@@ -29,7 +33,7 @@ import org.ferrohsm.rest.http.Router;
 import org.ferrohsm.rest.tls.Pem;
 
 /** Transit's key management. The credential selects the token, so the mount can have any name. */
-public record TransitKeys(ServiceOperations service) {
+public record TransitKeys(ServiceOperations service, String url) {
     private static final int PAGE = 1000;
     private static final int ED25519_BYTES = 32;
     private static final Map<String, String> TYPES = Map.of(
@@ -61,10 +65,7 @@ public record TransitKeys(ServiceOperations service) {
         }
         Vault.route(router, "GET", "/v1/{mount}/keys/{name}", call -> view(call, read(call)));
         Vault.write(router, "/v1/{mount}/keys/{name}", this::create);
-        Vault.write(
-                router,
-                "/v1/{mount}/keys/{name}/rotate",
-                (call, body) -> view(call, service.addVersion(call.credential(), call.variable("name"))));
+        Vault.write(router, "/v1/{mount}/keys/{name}/rotate", (call, body) -> rotate(call));
 
         Stream.of("restore", "restore/{name}")
                 .forEach(path -> Vault.write(
@@ -85,6 +86,26 @@ public record TransitKeys(ServiceOperations service) {
 
     private KeyInfo read(Exchange call) {
         return service.key(call.credential(), call.variable("name"));
+    }
+
+    private Reply rotate(Exchange call) {
+        CallResult result = OperationRoutes.requireDone(
+                service.perform(
+                        call.credential(),
+                        KeyCall.change(Right.ROTATE, call.variable("name"), KeyCall.ADD),
+                        true,
+                        call.purpose()),
+                url);
+        return OperationRoutes.withEffects(view(call, read(call)), result);
+    }
+
+    /** One more than the highest retired version, or 0. */
+    static long minEncryptionVersion(KeyInfo key) {
+        return key.versions().stream()
+                .filter(each -> each.state().equals("retired"))
+                .mapToLong(each -> each.number() + 1)
+                .max()
+                .orElse(0);
     }
 
     private Reply list(Exchange call) {
@@ -132,13 +153,7 @@ public record TransitKeys(ServiceOperations service) {
                 .put("name", key.label())
                 .put("type", type)
                 .put("deletion_allowed", service.deletionAllowed(call.credential(), key.label()))
-                .put(
-                        "min_encryption_version",
-                        versions.stream()
-                                .filter(each -> each.state().equals("retired"))
-                                .mapToLong(each -> each.number() + 1)
-                                .max()
-                                .orElse(0))
+                .put("min_encryption_version", minEncryptionVersion(key))
                 .put("latest_version", versions.get(versions.size() - 1).number())
                 .put("min_decryption_version", versions.get(0).number())
                 .put("supports_signing", key.signs() && !type.equals("hmac"))

@@ -104,7 +104,9 @@ public record TransitOperations(ServiceOperations service, String url, SecureRan
                         Vault.fields(Json.object().<ObjectNode>setAll(shared).setAll((ObjectNode) item)),
                         false)));
             } catch (HsmException | Problem e) {
-                if (Vault.status(Problem.of(e)) != 400) {
+                // Earlier elements may have spent uses that a policy counts, so their results must not be lost.
+                int status = Vault.status(Problem.of(e));
+                if (status != 400 && (results.size() == 1 || status >= 500)) {
                     throw e;
                 }
                 result.put("error", Problem.of(e).detail());

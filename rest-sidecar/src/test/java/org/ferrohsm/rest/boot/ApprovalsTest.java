@@ -272,9 +272,7 @@ class ApprovalsTest extends SiteTest {
                 ci.get(approve(ci.post("keys/one-back/decrypt", "{'ciphertext':'%s'}", ciphertext)))
                         .text("plaintext"));
         all.post("keys/one-back/rotate", "").refused(403, "imported");
-        all.post("/v1/transit/keys/one-back/rotate", "").expect(200);
-        all.post("/v1/transit/keys/one-back/config", "{'min_encryption_version':2}")
-                .refused(403, "imported");
+        all.post("/v1/transit/keys/one-back/rotate", "").refused(403, "imported");
     }
 
     @Test
@@ -315,7 +313,7 @@ class ApprovalsTest extends SiteTest {
 
         Web.Answer waiting = all.json("PATCH", "keys/later", "{'label':'free','tags':[]}");
         assertEquals(
-                "give all versions of the key \"later\" the label \"free\" and no policy tags, which exempts it from a policy rule",
+                "give all versions of the key \"later\" no policy tags in place of two; give all versions of the key \"later\" the label \"free\", which exempts it from a policy rule",
                 all.get("requests/" + waiting.text("request")).text("description"));
         all.get(approve(waiting)).expect(204);
         ci.post("keys/free/sign", "{'data':''}").expect(200);

@@ -174,11 +174,21 @@ class KeyApiTest extends SiteTest {
     }
 
     @Test
-    void a_duplicate_does_not_take_the_place_of_a_destroyed_version() {
+    void two_keys_with_one_number_both_decrypt_and_are_destroyed_one_by_one() {
         all.create("raced", "aes:256");
+        String first = all.post("keys/raced/encrypt", "{'plaintext':'aGk='}").text("ciphertext");
         site.aesKey(site.user("loser"), "raced");
-        all.destroy("keys/raced?version=1").expect(204);
-        all.get("keys/raced").expect(404);
+        all.post("keys/raced/encrypt", "{'plaintext':'aGk='}").refused(409, "unrelated");
+        assertEquals(
+                "aGk=",
+                all.post("keys/raced/decrypt", "{'ciphertext':'%s'}", first).text("plaintext"));
+        all.destroy("keys/raced?version=1").refused(409, "id");
+        all.destroy("keys/raced?version=1&id=" + all.get("keys/raced").text("versions/1/id"))
+                .expect(204);
+        assertEquals(
+                "aGk=",
+                all.post("keys/raced/decrypt", "{'ciphertext':'%s'}", first).text("plaintext"));
+        all.post("keys/raced/encrypt", "{'plaintext':'aGk='}").expect(200);
     }
 
     @ParameterizedTest

@@ -112,7 +112,8 @@ final class Site implements AutoCloseable {
                 web.seals(),
                 web.clients(),
                 encoded(web, "issuers", IssuerOperations.class),
-                encoded(web, "service", ServiceOperations.class));
+                encoded(web, "service", ServiceOperations.class),
+                web.named());
         service = new Service(Settings.of(config), wired, new Log(log::add, passed::get), clock, passed::get, heap);
         service.start();
     }

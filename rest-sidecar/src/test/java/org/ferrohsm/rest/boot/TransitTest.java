@@ -83,7 +83,11 @@ class TransitTest extends SiteTest {
         all.post(key + "/rotate", "").expect(200);
         all.post(key + "/config", "{'min_decryption_version':2}").refused(400, "trim");
         all.post(key + "/trim", "{'min_available_version':4}").expect(400);
+        all.post(key + "/trim", "{'min_available_version':2}").refused(400, "version 1 is still in use");
+        all.post(key + "/config", "{'min_encryption_version':2}").expect(204);
+        all.post(key + "/config", "{'min_encryption_version':1}").refused(400, "cannot be undone");
         all.post(key + "/trim", "{'min_available_version':2}").expect(204);
+        all.post(key + "/config", "{'min_decryption_version':1}").refused(400, "cannot be lowered");
         assertEquals("2", all.get(key).text("data/min_decryption_version"));
         all.send("DELETE", key, "").refused(400, "deletion_allowed");
         user.post(key + "/config", "{'deletion_allowed':true}").expect(403);

@@ -24,7 +24,8 @@ public record LocalAdministration(HsmRuntime runtime, Application application) {
                 new LocalSeals(this),
                 new LocalClients(this),
                 new LocalIssuers(this),
-                new LocalService(this));
+                new LocalService(this),
+                new LocalNamedKeys(this));
     }
 
     Session session(long handle) {

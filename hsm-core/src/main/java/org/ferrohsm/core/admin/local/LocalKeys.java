@@ -15,7 +15,9 @@ import org.ferrohsm.core.secret.SecretBytes;
 record LocalKeys(LocalAdministration hsm) implements KeyOperations {
     @Override
     public KeyPairHandles importPair(long session, SecretBytes pkcs8, Template publicKey, Template privateKey) {
-        return hsm.runtime().imports().store(hsm.session(session), pkcs8, publicKey, privateKey);
+        return hsm.runtime()
+                .lifecycle()
+                .store(hsm.session(session), hsm.runtime().imports().halves(pkcs8, publicKey, privateKey));
     }
 
     @Override
@@ -25,7 +27,7 @@ record LocalKeys(LocalAdministration hsm) implements KeyOperations {
 
     @Override
     public void tag(long session, long key, String tags) {
-        hsm.runtime().objects().retag(hsm.session(session), key, tags);
+        hsm.runtime().lifecycle().retag(hsm.session(session), key, tags);
     }
 
     @Override

@@ -44,7 +44,11 @@ public enum GovernedOperation {
     /** A seal of the store is added, rotated or removed. Always decided by the policy's own quorum. */
     SEAL,
     /** The key gets another state, or a new version. Always decided by the policy's own quorum. */
-    STATE;
+    STATE,
+    /** A client of the HTTP service replaces or retires a version. Decided as {@link #PIN} is. */
+    ROTATE,
+    /** The uses or dates of a key whose rules need approvals are changed. Decided as {@link #PIN} is. */
+    ATTRIBUTES;
 
     private static final Map<Long, GovernedOperation> USES = Map.of(
             Cka.CKA_SIGN, SIGN,
@@ -76,14 +80,14 @@ public enum GovernedOperation {
     }
 
     /** Whether the policy's own quorum decides where its administration names it. */
-    public boolean isOfToken() {
-        return this == PIN || this == INITIALISE || this == BACKUP;
+    public boolean isOptionalAdministration() {
+        return this == PIN || this == INITIALISE || this == BACKUP || this == ROTATE || this == ATTRIBUTES;
     }
 
     /** The operation that the administration of a policy calls {@code name}. */
-    static Optional<GovernedOperation> ofToken(String name) {
+    static Optional<GovernedOperation> optionalAdministration(String name) {
         return Arrays.stream(values())
-                .filter(GovernedOperation::isOfToken)
+                .filter(GovernedOperation::isOptionalAdministration)
                 .filter(operation -> operation.toString().equals(name))
                 .findFirst();
     }
@@ -91,7 +95,7 @@ public enum GovernedOperation {
     /** The operation that a policy calls {@code name}; administration has no rules. */
     static Optional<GovernedOperation> named(String name) {
         return Arrays.stream(values())
-                .filter(operation -> !operation.isAdministration() && !operation.isOfToken())
+                .filter(operation -> !operation.isAdministration() && !operation.isOptionalAdministration())
                 .filter(operation -> operation.toString().equals(name))
                 .findFirst();
     }

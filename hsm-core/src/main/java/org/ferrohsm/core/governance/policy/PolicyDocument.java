@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.ferrohsm.core.attribute.AttributeSet;
 import org.ferrohsm.crypto.object.PolicyTags;
@@ -21,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param version its number, higher than that of the one before
  * @param allowsByDefault whether what no rule covers may happen
  * @param administration by whom it is approved that policy, approvers or tags change
- * @param administered what of the token itself takes that approval too
+ * @param administered what else takes that approval
  * @param rules in the order of the document
  * @param lifecycle how long keys stay in each state
  */
@@ -43,10 +44,10 @@ public record PolicyDocument(
      */
     public Decision decide(List<Ask> asks, @Nullable Long mechanism, String account, Instant now) {
         for (Ask ask : asks) {
-            if (ask.operation().isOfToken() && !administered.contains(ask.operation())) {
+            if (ask.operation().isOptionalAdministration() && !administered.contains(ask.operation())) {
                 return new Decision.Allow("the policy's administration does not name it", List.of());
             }
-            if (ask.operation().isAdministration() || ask.operation().isOfToken()) {
+            if (ask.operation().isAdministration() || ask.operation().isOptionalAdministration()) {
                 return new Decision.NeedsApproval("the policy's own quorum decides", List.of(), administration);
             }
             Set<String> unknown = unknownTags(ask.key());
@@ -75,6 +76,43 @@ public record PolicyDocument(
     public LifecycleRule lifecycleOf(AttributeSet key) {
         Set<String> tags = PolicyTags.of(key);
         return lifecycle.stream().filter(rule -> rule.covers(tags)).reduce(LifecycleRule.NONE, LifecycleRule::and);
+    }
+
+    /** Every tag that a rule mentions. */
+    public Set<String> tags() {
+        Set<String> tags = new TreeSet<>();
+        rules.forEach(rule -> tags.addAll(rule.keys().tags()));
+        lifecycle.forEach(rule -> tags.addAll(rule.tags()));
+        return tags;
+    }
+
+    /** Whether a rule, and not just the default, says something about an operation with a key. */
+    public boolean covers(GovernedOperation operation, KeyFacts key) {
+        return rules.stream().anyMatch(rule -> rule.covers(operation, key));
+    }
+
+    /** Whether changing a key's uses or dates needs the administration's approval. */
+    public boolean administersUsesOf(KeyFacts key) {
+        return administered.contains(GovernedOperation.ATTRIBUTES)
+                && rules.stream()
+                        .anyMatch(rule -> rule.approval() != null && rule.keys().fits(key));
+    }
+
+    /** Ways in which one person can stop a key whose use needs several, each with its remedy. */
+    public List<String> warnings() {
+        List<String> warnings = new ArrayList<>();
+        if (rules.stream().allMatch(rule -> rule.approval() == null)) {
+            return warnings;
+        }
+        if (!administered.contains(GovernedOperation.ROTATE)) {
+            warnings.add(
+                    "a client with the right `rotate` can retire a key without approval: add \"rotate\" to the \"operations\" of \"administration\"");
+        }
+        if (!administered.contains(GovernedOperation.ATTRIBUTES)) {
+            warnings.add(
+                    "the user PIN alone can change the uses and dates of a key that needs approvals: add \"attributes\" to the \"operations\" of \"administration\"");
+        }
+        return warnings;
     }
 
     /** Tags that no rule names: a policy that has lost a tag must not let go of its keys. */

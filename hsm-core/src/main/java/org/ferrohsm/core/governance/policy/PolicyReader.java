@@ -58,7 +58,7 @@ public final class PolicyReader {
         ApprovalTerms administration = terms(own);
         Set<GovernedOperation> administered = EnumSet.noneOf(GovernedOperation.class);
         for (String operation : own.texts("operations")) {
-            administered.add(GovernedOperation.ofToken(operation)
+            administered.add(GovernedOperation.optionalAdministration(operation)
                     .orElseThrow(() -> own.wrong("administration cannot govern the operation \"" + operation + "\"")));
         }
         own.requireNoMore();

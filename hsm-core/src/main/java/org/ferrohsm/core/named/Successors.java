@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: The FerroHSM authors
 // SPDX-License-Identifier: Apache-2.0
-package org.ferrohsm.core.lifecycle;
+package org.ferrohsm.core.named;
 
 import java.math.BigInteger;
 import java.util.List;
@@ -27,17 +27,17 @@ import org.ferrohsm.crypto.object.ObjectSchema;
 public final class Successors {
     /** What belongs to one version, although a template may set it. */
     private static final Set<Long> OWN = Set.of(
-            Cka.CKA_ID, Cka.CKA_START_DATE, Cka.CKA_END_DATE, Cka.CKA_CHECK_VALUE, Cka.CKA_TRUSTED, Cka.CKA_VALUE_BITS);
+            Cka.CKA_ID,
+            Cka.CKA_LABEL,
+            Cka.CKA_START_DATE,
+            Cka.CKA_END_DATE,
+            Cka.CKA_CHECK_VALUE,
+            Cka.CKA_TRUSTED,
+            Cka.CKA_VALUE_BITS);
 
     /** Taken from the private key, because anybody can create a public key. */
     private static final List<Long> DOMAIN = List.of(
-            Cka.CKA_EC_PARAMS,
-            Cka.CKA_PARAMETER_SET,
-            Cka.CKA_PRIME,
-            Cka.CKA_SUBPRIME,
-            Cka.CKA_BASE,
-            Cka.CKA_TOKEN,
-            Cka.CKA_LABEL);
+            Cka.CKA_EC_PARAMS, Cka.CKA_PARAMETER_SET, Cka.CKA_PRIME, Cka.CKA_SUBPRIME, Cka.CKA_BASE, Cka.CKA_TOKEN);
 
     private final KeyService keys;
     private final ObjectResolver resolver;
@@ -52,7 +52,8 @@ public final class Successors {
     /** The new objects, for the caller to close. The private or secret key is the last. */
     List<HsmObject> generate(Session session, HsmObject key, AttributeSet publicKey, byte[] id) {
         MechanismCall call = MechanismCall.of(generator(key));
-        Template secret = template(resolver.schema(key.attributes()), key.attributes(), id);
+        String name = NamedKey.nameOf(key);
+        Template secret = template(resolver.schema(key.attributes()), key.attributes(), name, id);
         if (key.objectClass() == Cko.CKO_SECRET_KEY) {
             return List.of(keys.newKey(session, call, secret, outputs -> {}));
         }
@@ -66,7 +67,10 @@ public final class Successors {
             open.put(Cka.CKA_MODULUS_BITS, new BigInteger(1, key.attributes().bytes(Cka.CKA_MODULUS)).bitLength());
         }
         return keys.newPair(
-                session, call, template(resolver.schema(Cko.CKO_PUBLIC_KEY, key.keyType()), open.build(), id), secret);
+                session,
+                call,
+                template(resolver.schema(Cko.CKO_PUBLIC_KEY, key.keyType()), open.build(), name, id),
+                secret);
     }
 
     /** A key type's plain generator has the lowest number. */
@@ -82,8 +86,8 @@ public final class Successors {
                         "the token cannot generate keys of type " + Ckk.name(key.keyType())));
     }
 
-    private static Template template(ObjectSchema schema, AttributeSet old, byte[] id) {
-        Template.Builder template = Template.builder().put(Cka.CKA_ID, id);
+    private static Template template(ObjectSchema schema, AttributeSet old, String name, byte[] id) {
+        Template.Builder template = Template.builder().put(Cka.CKA_LABEL, name).put(Cka.CKA_ID, id);
         for (AttributeRule rule : schema.rules()) {
             AttributeValue value = old.get(rule.type());
             if (value != null

@@ -1,0 +1,101 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.core.admin.local;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import org.ferrohsm.core.admin.NamedChange;
+import org.ferrohsm.core.admin.NamedKeyOperations;
+import org.ferrohsm.core.attribute.Template;
+import org.ferrohsm.core.ck.Cka;
+import org.ferrohsm.core.ck.Cko;
+import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.core.named.Chains;
+import org.ferrohsm.core.named.KeyLookup;
+import org.ferrohsm.core.named.NamedKeys;
+import org.ferrohsm.core.named.PartLookup;
+import org.ferrohsm.core.session.Session;
+import org.ferrohsm.crypto.object.HsmObject;
+
+/** Named keys in this process. */
+record LocalNamedKeys(LocalAdministration hsm) implements NamedKeyOperations {
+
+    @Override
+    public NamedKey read(long session, String label) {
+        return views(session).named(label);
+    }
+
+    @Override
+    public NamedKey readOf(long session, UUID object) {
+        return views(session).containing(object);
+    }
+
+    @Override
+    public Page list(long session, long from) {
+        NamedKeyViews views = views(session);
+        KeyLookup.Listed listed = views.lookup().list(from);
+        return new Page(
+                listed.keys().stream()
+                        .map(views::of)
+                        .filter(key -> !key.versions().isEmpty() || !key.loose().isEmpty())
+                        .toList(),
+                listed.next());
+    }
+
+    @Override
+    public List<byte[]> chain(long session, UUID certificate) {
+        HsmObject object = NamedKeys.stored(hsm.session(session), certificate);
+        if (object.isKey() || object.attributes().bytes(Cka.CKA_VALUE).length == 0) {
+            throw Fault.DATA_INVALID.because(
+                    object.isKey()
+                            ? "that is a key, not a certificate"
+                            : "the token stores only the certificate's URL");
+        }
+        return new Chains(hsm.session(session).access()).of(object);
+    }
+
+    @Override
+    public long verifier(long session, UUID version) {
+        NamedKeyViews views = views(session);
+        HsmObject key = NamedKeys.stored(hsm.session(session), version);
+        return (key.objectClass() == Cko.CKO_PRIVATE_KEY ? views.parts().publicKey(key) : Optional.of(key))
+                .map(hsm.session(session).access()::stored)
+                .orElseGet(() -> views.lookup().temporaryVerifier(key));
+    }
+
+    @Override
+    public List<List<Found>> locate(long session, List<Template> objects) {
+        NamedKeyViews views = views(session);
+        return views.lookup().locate(objects).stream().map(views::found).toList();
+    }
+
+    @Override
+    public List<Found> withPublicKey(long session, byte[] publicKeyInfo) {
+        NamedKeyViews views = views(session);
+        return views.found(views.lookup().withPublicKey(publicKeyInfo));
+    }
+
+    @Override
+    public Plan plan(long session, NamedChange change) {
+        return hsm.runtime().lifecycle().named().plan(hsm.session(session), change);
+    }
+
+    @Override
+    public Outcome apply(long session, NamedChange change, String digest) {
+        NamedKeys.Applied applied = hsm.runtime().lifecycle().named().apply(hsm.session(session), change, digest);
+        NamedKey key = views(session).after(applied);
+        return new Outcome(
+                applied.plan(),
+                key,
+                key.versions().stream()
+                        .filter(version -> applied.subject().equals(Optional.of(version.id())))
+                        .findFirst());
+    }
+
+    private NamedKeyViews views(long handle) {
+        Session session = hsm.session(handle);
+        return new NamedKeyViews(
+                session, new KeyLookup(hsm.runtime().lifecycle().named(), session), new PartLookup(session.access()));
+    }
+}

@@ -1,0 +1,25 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.core.keyring;
+
+import java.util.function.Function;
+import org.ferrohsm.audit.cbor.RecordFields;
+import org.ferrohsm.audit.cbor.RowFields;
+
+/** The versions of the rows of kept calls (docs/spec/service.md). A row has the second only if it needs one of its fields. */
+final class KeptFormat {
+    private static final long FIRST = 1;
+    private static final long SECOND = 2;
+
+    private KeptFormat() {}
+
+    static RecordFields begin(boolean needsSecond) {
+        RecordFields fields = new RecordFields();
+        fields.put(1, needsSecond ? SECOND : FIRST);
+        return fields;
+    }
+
+    static <T> T decode(byte[] row, Function<RecordFields, T> decoder) {
+        return RowFields.decode(row, SECOND, decoder);
+    }
+}

@@ -1,0 +1,59 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.core.keyring;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import org.ferrohsm.core.access.ClientCall;
+import org.ferrohsm.core.admin.ClientOperations.Right;
+import org.ferrohsm.core.admin.ServiceOperations.CallResult;
+import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.core.fault.HsmException;
+
+/** Keys that have the same name and number. A ciphertext or a signature names only those, so any of them may have made it. */
+final class Twins {
+    /** What a key says to data that is not its own. */
+    private static final Set<Fault> MISFITS = Set.of(
+            Fault.ENCRYPTED_DATA_INVALID,
+            Fault.ENCRYPTED_DATA_LEN_RANGE,
+            Fault.WRAPPED_KEY_INVALID,
+            Fault.WRAPPED_KEY_LEN_RANGE,
+            Fault.KEY_TYPE_INCONSISTENT,
+            Fault.MECHANISM_INVALID,
+            Fault.DATA_LEN_RANGE);
+
+    private static final Set<Fault> REFUSALS = Set.of(Fault.KEY_FUNCTION_NOT_PERMITTED, Fault.FUNCTION_REJECTED);
+
+    private Twins() {}
+
+    /** The result of the first key that fits. If none does, a refusal goes before a misfit: the refused key may be the right one. */
+    static CallResult tryEach(ClientCall caller, List<RingKey> keys, Function<RingKey, CallResult> use) {
+        Optional<CallResult> waiting = Optional.empty();
+        Optional<CallResult> invalid = Optional.empty();
+        List<HsmException> failures = new ArrayList<>();
+        for (RingKey key : keys) {
+            try {
+                CallResult result = use.apply(key);
+                if (result.waiting().isPresent()) {
+                    waiting = waiting.or(() -> Optional.of(result));
+                } else if (result.operation() == Right.VERIFY && result.data()[0] == 0) {
+                    invalid = Optional.of(result);
+                } else {
+                    return result;
+                }
+            } catch (HsmException e) {
+                if (!MISFITS.contains(e.fault()) && !REFUSALS.contains(e.fault())) {
+                    throw e;
+                }
+                failures.add(REFUSALS.contains(e.fault()) ? 0 : failures.size(), e);
+                caller.abortOperations();
+            }
+        }
+        boolean refused =
+                !failures.isEmpty() && REFUSALS.contains(failures.get(0).fault());
+        return (waiting.isPresent() || refused ? waiting : invalid).orElseThrow(() -> failures.get(0));
+    }
+}

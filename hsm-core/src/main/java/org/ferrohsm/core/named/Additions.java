@@ -1,0 +1,304 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.core.named;
+
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.ferrohsm.audit.record.AuditAction;
+import org.ferrohsm.audit.record.AuditEvent;
+import org.ferrohsm.core.admin.NamedChange;
+import org.ferrohsm.core.admin.NamedChange.Material;
+import org.ferrohsm.core.admin.NamedKeyOperations.Action;
+import org.ferrohsm.core.attribute.AttributeSet;
+import org.ferrohsm.core.attribute.AttributeValue;
+import org.ferrohsm.core.attribute.Template;
+import org.ferrohsm.core.call.MechanismCall;
+import org.ferrohsm.core.ck.Cka;
+import org.ferrohsm.core.ck.Cko;
+import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.core.governance.CallBytes;
+import org.ferrohsm.core.governance.Deed;
+import org.ferrohsm.core.service.KeyService;
+import org.ferrohsm.core.token.PrivateRows;
+import org.ferrohsm.crypto.object.HsmObject;
+import org.ferrohsm.crypto.object.KeyState;
+import org.ferrohsm.crypto.object.KeyStatus;
+import org.ferrohsm.crypto.object.PolicyTags;
+import org.ferrohsm.crypto.object.VersionId;
+
+/** Adds a version that is generated, imported, copied or unwrapped. */
+final class Additions {
+    /** Every answer about a key lists all its versions. */
+    private static final int MOST_FOR_CLIENTS = 10_000;
+
+    private static final int FIRST_ID_BYTES = 8;
+    private static final List<Long> USES = List.of(Cka.CKA_SIGN, Cka.CKA_DECRYPT, Cka.CKA_UNWRAP, Cka.CKA_DERIVE);
+
+    private final Draft draft;
+    private final NamedKey key;
+    private final long number;
+
+    Additions(Draft draft) {
+        this.draft = draft;
+        this.key = draft.key;
+        this.number = Numbers.next(key);
+    }
+
+    /** False for a key that is certainly retired or compromised, which spares a lookup for each old version. */
+    static boolean mayBeInUse(HsmObject key) {
+        KeyState state = KeyStatus.ofValue(key.attributes()).state();
+        return state != KeyState.RETIRED && state != KeyState.COMPROMISED;
+    }
+
+    /** Destroys what stands under a name for Java's key store: its current version, or a certificate. */
+    static void clear(Draft draft, NamedKey key) {
+        if (key.isAmbiguous()) {
+            throw Fault.TEMPLATE_INCOMPLETE.because(
+                    "several unrelated keys have that label: rename or destroy all but one");
+        }
+        key.current().ifPresent(version -> Moves.destroy(draft, key, version.key()));
+        draft.parts.loose(key).stream()
+                .filter(part -> !part.isKey() && !Version.isHidden(part))
+                .forEach(certificate -> Moves.destroy(draft, key, certificate));
+    }
+
+    void generate(Material material, boolean replacing) {
+        begin(replacing);
+        bind(material);
+        if (material.secret().get(PolicyTags.ATTRIBUTE) != null) {
+            KnownTags.require(
+                    draft,
+                    AttributeSet.builder()
+                            .put(
+                                    PolicyTags.ATTRIBUTE,
+                                    Objects.requireNonNull(material.secret().get(PolicyTags.ATTRIBUTE)))
+                            .build());
+        }
+        if (draft.isPreview) {
+            announce();
+            return;
+        }
+        byte[] id = id(material.secret());
+        MechanismCall call = MechanismCall.of(material.source());
+        Template secret = named(material.secret(), id);
+        List<HsmObject> made = material.open()
+                .map(open -> draft.named.keys().newPair(draft.session, call, named(open, id), secret))
+                .orElseGet(() -> List.of(draft.named.keys().newKey(draft.session, call, secret, outputs -> {})));
+        AuditEvent.Builder event =
+                draft.change.insert(AuditAction.KEY_GENERATE, add(made)).mechanism(call.type());
+        if (made.size() > 1) {
+            event.detail("public-key", made.get(0).id().toString());
+        }
+    }
+
+    void create(Material material, NamedChange change) {
+        byte[] id = id(material.secret());
+        HsmObject secret = draft.change.own(draft.named.objects().build(draft.session, named(material.secret(), id)));
+        if (!secret.holdsSecret()) {
+            throw Fault.TEMPLATE_INCONSISTENT.because("a version must be a private or secret key");
+        }
+        Optional<Version> present = key.versions().stream()
+                .filter(version -> ValueIndex.haveSameValue(version.key(), secret))
+                .reduce((older, newer) -> newer);
+        if (present.isPresent()) {
+            requireAlike(present.get(), secret);
+            Step step = found(present.get());
+            // A repeated import must not bring back a certificate that has been renewed.
+            if (!present.get().isHidden()
+                    && (change.replacing()
+                            || draft.parts.certificate(step.object()).isEmpty())) {
+                Certificates.importWith(draft, step, change.chain());
+            }
+            return;
+        }
+        bind(material);
+        Certificates.importWith(
+                draft, store(AuditAction.OBJECT_CREATE, secret, material, change.replacing()), change.chain());
+    }
+
+    void keep(Material material, NamedChange change) {
+        HsmObject source = draft.session.access().open(material.source(), Fault.KEY_HANDLE_INVALID);
+        if (!source.holdsSecret() || source.onToken()) {
+            throw Fault.KEY_HANDLE_INVALID.because("only a private or secret session key can be kept");
+        }
+        Optional<Version> present = key.current()
+                .filter(version -> ValueIndex.haveSameValue(version.key(), source)
+                        && differences(version, source).isEmpty());
+        draft.terms.with(source.id());
+        Step step = present.isPresent()
+                ? found(present.get())
+                : store(AuditAction.OBJECT_COPY, copy(material, source), material, change.replacing());
+        if (!change.chain().isEmpty()) {
+            Certificates.certify(draft, step.object(), change.chain());
+        }
+    }
+
+    private HsmObject copy(Material material, HsmObject source) {
+        byte[] own = source.attributes().bytes(Cka.CKA_ID);
+        return draft.change.own(draft.named
+                .objects()
+                .copied(
+                        draft.session,
+                        material.source(),
+                        named(material.secret(), own.length > 0 ? own : id(material.secret()))));
+    }
+
+    void unwrap(Function<Template, KeyService.Unwrapped> unwrapper, Template template) {
+        begin(false);
+        KeyService.Unwrapped made = unwrapper.apply(named(template, id(template)));
+        draft.use = Optional.of(made.lease());
+        draft.change.insert(AuditAction.KEY_UNWRAP, add(List.of(made.key()))).mechanism(made.mechanism());
+    }
+
+    /** Adds a version like {@code model}. */
+    void succeed(HsmObject model) {
+        begin(false);
+        if (draft.isPreview) {
+            announce();
+            return;
+        }
+        AttributeSet publicKey =
+                draft.parts.publicKey(model).map(HsmObject::attributes).orElse(AttributeSet.EMPTY);
+        byte[] id = VersionId.next(number, draft.named.clock(), draft.named.random());
+        for (HsmObject made : add(draft.named.successors().generate(draft.session, model, publicKey, id))) {
+            draft.change
+                    .insert(AuditAction.KEY_GENERATE, List.of(made))
+                    .mechanism(made.attributes().number(Cka.CKA_KEY_GEN_MECHANISM, 0))
+                    .detail("version", number)
+                    .detail("replaces", model.id().toString());
+        }
+    }
+
+    private Step store(AuditAction action, HsmObject secret, Material material, boolean replacing) {
+        begin(replacing);
+        KnownTags.require(draft, secret.attributes());
+        List<HsmObject> made = new ArrayList<>(List.of(secret));
+        material.open().ifPresent(open -> made.add(0, publicKey(open, secret)));
+        for (HsmObject object : add(made)) {
+            draft.change.insert(object.holdsSecret() ? action : AuditAction.OBJECT_CREATE, List.of(object));
+        }
+        return draft.steps(Action.ADD).get(0);
+    }
+
+    private HsmObject publicKey(Template template, HsmObject secret) {
+        HsmObject made = draft.change.own(draft.named
+                .objects()
+                .build(draft.session, named(template, secret.attributes().bytes(Cka.CKA_ID))));
+        PublicKeyBits bits = PublicKeyBits.of(secret);
+        if (made.objectClass() != Cko.CKO_PUBLIC_KEY || (bits.isKnown() && !bits.equals(PublicKeyBits.of(made)))) {
+            throw Fault.TEMPLATE_INCONSISTENT.because("the public key does not belong to the private key");
+        }
+        return made;
+    }
+
+    private void begin(boolean replacing) {
+        if (key.damage().isPresent()) {
+            throw key.damage().get();
+        }
+        if (draft.authority == Authority.CLIENT && key.versions().size() >= MOST_FOR_CLIENTS) {
+            throw Fault.OPERATION_ACTIVE.because(
+                    "the key already has " + MOST_FOR_CLIENTS + " versions: destroy old ones first");
+        }
+        Numbers.requireNoVersionLabel(draft, key.name());
+        if (replacing) {
+            clear(draft, key);
+        } else {
+            draft.replaced = key.claimants().stream().map(Version::key).reduce((older, newer) -> newer);
+        }
+    }
+
+    private void announce() {
+        draft.steps.add(new Step(Action.ADD, key, null, number, ""));
+    }
+
+    /** Takes the objects over, of which the private or secret key is the last, and returns them as they are to be stored. */
+    private List<HsmObject> add(List<HsmObject> made) {
+        made.forEach(draft.change::own);
+        List<HsmObject> stored = made.stream()
+                .map(object -> object.holdsSecret() ? numbered(object) : object)
+                .toList();
+        HsmObject secret = stored.get(stored.size() - 1);
+        draft.add(Action.ADD, key, secret, "").parts.addAll(stored.subList(0, stored.size() - 1));
+        draft.subject = Optional.of(secret.id());
+        return stored;
+    }
+
+    private HsmObject numbered(HsmObject secret) {
+        return Version.of(secret).number() == number
+                ? secret
+                : secret.seenAs(secret.attributes().toBuilder()
+                        .put(VersionId.NUMBER, number)
+                        .build());
+    }
+
+    private Step found(Version version) {
+        draft.subject = Optional.of(version.id());
+        return draft.add(
+                Action.PRESENT,
+                key,
+                version.key(),
+                draft.change.state(version.key()).toString());
+    }
+
+    private static void requireAlike(Version version, HsmObject wanted) {
+        differences(version, wanted).ifPresent(difference -> {
+            throw Fault.TEMPLATE_INCONSISTENT.because("the token already has this key as " + Deed.quoted(version.key())
+                    + ", but with other " + difference);
+        });
+    }
+
+    private static Optional<String> differences(Version version, HsmObject wanted) {
+        AttributeSet present = version.key().attributes();
+        if (!PolicyTags.of(present).equals(PolicyTags.of(wanted.attributes()))) {
+            return Optional.of("tags: `ferrohsm key tag` changes them");
+        }
+        return USES.stream()
+                        .allMatch(
+                                use -> present.flag(use) == wanted.attributes().flag(use))
+                ? Optional.empty()
+                : Optional.of("uses: see `ferrohsm key show`");
+    }
+
+    /** The digest is keyed, since a template may hold the key's value. */
+    private void bind(Material material) {
+        PrivateRows keyed = new PrivateRows(draft.session.access().keys(), draft.named.random());
+        draft.terms.with(material.source());
+        Stream.concat(Stream.of(material.secret()), material.open().stream()).forEach(template -> {
+            byte[] bytes = CallBytes.template(template);
+            draft.terms.with(keyed.fingerprint(bytes).getBytes(StandardCharsets.US_ASCII));
+            Arrays.fill(bytes, (byte) 0);
+        });
+    }
+
+    private byte[] id(Template secret) {
+        AttributeValue given = secret.get(Cka.CKA_ID);
+        if (given != null) {
+            return given.asBytes();
+        }
+        if (number > 1) {
+            return VersionId.next(number, draft.named.clock(), draft.named.random());
+        }
+        byte[] id = new byte[FIRST_ID_BYTES];
+        draft.named.random().nextBytes(id);
+        return id;
+    }
+
+    private Template named(Template template, byte[] id) {
+        Template.Builder named = Template.builder()
+                .put(Cka.CKA_TOKEN, true)
+                .put(Cka.CKA_LABEL, key.name())
+                .put(Cka.CKA_ID, id);
+        for (long type : template.types()) {
+            if (type != Cka.CKA_TOKEN && type != Cka.CKA_LABEL && type != Cka.CKA_ID) {
+                named.put(type, Objects.requireNonNull(template.get(type)));
+            }
+        }
+        return named.build();
+    }
+}

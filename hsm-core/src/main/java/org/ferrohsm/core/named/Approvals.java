@@ -1,0 +1,143 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.core.named;
+
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.ferrohsm.audit.record.AuditAction;
+import org.ferrohsm.core.admin.NamedKeyOperations.Action;
+import org.ferrohsm.core.ck.Cka;
+import org.ferrohsm.core.governance.CallBytes;
+import org.ferrohsm.core.governance.Deed;
+import org.ferrohsm.core.governance.policy.Decision;
+import org.ferrohsm.core.governance.policy.GovernedOperation;
+import org.ferrohsm.crypto.object.HsmObject;
+import org.ferrohsm.crypto.object.PolicyTags;
+import org.ferrohsm.crypto.object.VersionId;
+import org.ferrohsm.crypto.primitive.Binding;
+
+/** Invariant 6: the effects of a change decide which approval it needs, whichever interface asks for it. */
+final class Approvals {
+    private Approvals() {}
+
+    /** What the policy must allow; empty if it has no say. */
+    static Optional<Deed> needed(Draft draft, String text) {
+        if (!draft.disposed.isEmpty()) {
+            AuditAction action = draft.has(Action.TRASH) ? AuditAction.KEY_STATE : AuditAction.OBJECT_DESTROY;
+            return governed(draft, action, GovernedOperation.DESTROY, draft.disposed, text);
+        }
+        List<HsmObject> edited = objects(
+                draft.authority == Authority.CLIENT
+                        ? draft.steps(Action.RETAG, Action.RENAME)
+                        : draft.steps(Action.RETAG));
+        if (!edited.isEmpty()) {
+            return governed(draft, AuditAction.OBJECT_CHANGE, GovernedOperation.RETAG, edited, text);
+        }
+        // Suspension is the emergency stop, and can be undone: it never waits for approvers.
+        List<HsmObject> moved = objects(draft.steps(
+                Action.RESUME, Action.RETIRE, Action.COMPROMISE, Action.ARCHIVE, Action.RECALL, Action.RESTORE));
+        draft.replaced.ifPresent(key -> moved.add(0, key));
+        return switch (draft.authority) {
+            case USER -> governed(draft, AuditAction.KEY_STATE, GovernedOperation.STATE, moved, text);
+            case CLIENT ->
+                governed(draft, AuditAction.KEY_STATE, GovernedOperation.ROTATE, moved, text)
+                        .filter(deed -> draft.policy.isPresent());
+            case JOB, TOKEN -> Optional.empty();
+        };
+    }
+
+    /** The newest first, and copies last. */
+    private static List<HsmObject> objects(List<Step> steps) {
+        return steps.stream()
+                .sorted(Comparator.comparingLong(step -> step.key == null ? 1 : -step.number))
+                .map(Step::object)
+                .collect(Collectors.toCollection(ArrayList::new));
+    }
+
+    private static Optional<Deed> governed(
+            Draft draft, AuditAction action, GovernedOperation operation, List<HsmObject> keys, String text) {
+        boolean tagged = keys.stream().anyMatch(key -> PolicyTags.has(key.attributes()));
+        return keys.isEmpty() || (draft.policy.isEmpty() && !tagged)
+                ? Optional.empty()
+                : Optional.of(draft.deed(action, operation, keys.get(0), text).alsoTo(keys.subList(1, keys.size())));
+    }
+
+    /** What an approval is bound to: the effects, and the objects as they were when it was asked for. */
+    static byte[] digest(Draft draft) {
+        Binding all = Binding.of("ferrohsm key effects").with(draft.terms.bytes());
+        for (Step step : draft.steps) {
+            all.with(utf8(step.action.name()))
+                    .with(utf8(step.name()))
+                    .with(step.number)
+                    .with(utf8(step.detail));
+            if (step.action != Action.ADD && step.action != Action.CERTIFY) {
+                HsmObject object = step.object();
+                all.with(object.id())
+                        .with(VersionId.revision(object))
+                        .with(draft.change.status(object).since())
+                        .with(draft.change.after(object).bytes(PolicyTags.ATTRIBUTE));
+            }
+        }
+        return CallBytes.digest(all.bytes());
+    }
+
+    private static byte[] utf8(String text) {
+        return text.getBytes(StandardCharsets.UTF_8);
+    }
+
+    /** Whether the policy lets an object be destroyed without approval and without counting. */
+    static boolean isFreeToDestroy(Draft draft, HsmObject object) {
+        return draft.policy.isEmpty()
+                ? !PolicyTags.has(object.attributes())
+                : toDestroy(draft, object) instanceof Decision.Allow allow
+                        && allow.limits().isEmpty();
+    }
+
+    /**
+     * Whether a part is destroyed with its key. One that is protected by itself stays, unless the key needs an approval anyway,
+     * which then covers both.
+     */
+    static boolean letsFollow(Draft draft, HsmObject key, HsmObject part) {
+        if (isProtected(draft, part)) {
+            return false;
+        }
+        if (!hasOwnRule(draft, part) || isFreeToDestroy(draft, part)) {
+            return true;
+        }
+        return !isFreeToDestroy(draft, key) && draft.disposed.add(part);
+    }
+
+    /** Whether no approval would let a part be destroyed. */
+    static boolean isProtected(Draft draft, HsmObject part) {
+        if (!part.attributes().flag(Cka.CKA_DESTROYABLE) || Parts.isTrustedCertificate(part)) {
+            return true;
+        }
+        return draft.policy
+                .map(inForce -> (PolicyTags.has(part.attributes())
+                                && inForce.policy()
+                                        .lifecycleOf(part.attributes())
+                                        .hold()
+                                        .isPresent())
+                        || (hasOwnRule(draft, part) && toDestroy(draft, part) instanceof Decision.Deny))
+                .orElse(PolicyTags.has(part.attributes()));
+    }
+
+    /** The policy's default does not count: a rule for a key's tag is meant for the whole key, although its parts have no tags. */
+    static boolean hasOwnRule(Draft draft, HsmObject part) {
+        return draft.policy
+                .filter(inForce -> inForce.policy().covers(GovernedOperation.DESTROY, Deed.facts(part)))
+                .isPresent();
+    }
+
+    private static Decision toDestroy(Draft draft, HsmObject object) {
+        return draft.named
+                .governance()
+                .decide(
+                        draft.policy.orElseThrow(),
+                        draft.deed(AuditAction.OBJECT_DESTROY, GovernedOperation.DESTROY, object, null));
+    }
+}

@@ -1,0 +1,15 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.core.named;
+
+/** On whose word a change is made. All but the user act on a standing approval, which covers less. */
+public enum Authority {
+    /** Somebody with the user PIN, who is shown all effects. */
+    USER,
+    /** A client of the HTTP service, within its rights. */
+    CLIENT,
+    /** A job, within the policy's lifecycle rules. */
+    JOB,
+    /** The token itself, when a key has encrypted as much as is safe. */
+    TOKEN
+}

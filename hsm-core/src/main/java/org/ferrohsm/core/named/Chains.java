@@ -1,0 +1,178 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.core.named;
+
+import java.io.ByteArrayInputStream;
+import java.nio.ByteBuffer;
+import java.security.GeneralSecurityException;
+import java.security.cert.CertificateEncodingException;
+import java.security.cert.CertificateFactory;
+import java.security.cert.X509Certificate;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.ferrohsm.core.attribute.Template;
+import org.ferrohsm.core.ck.Cka;
+import org.ferrohsm.core.ck.Cko;
+import org.ferrohsm.core.token.Identities;
+import org.ferrohsm.core.token.TokenAccess;
+import org.ferrohsm.crypto.object.HsmObject;
+import org.ferrohsm.crypto.primitive.HostJce;
+
+/** A certificate's issuers. They are objects that all keys share, so a key's certificate records which ones were stored with it. */
+public final class Chains {
+    /** CKA_FERROHSM_ISSUERS: the SHA-256 digests of a certificate's issuers, nearest first. */
+    static final long ISSUERS = Cka.CKA_VENDOR_DEFINED | 0x46484d0bL;
+
+    static final int LONGEST = 16;
+
+    private static final int DIGEST_BYTES = 32;
+
+    private final Rows rows;
+
+    public Chains(TokenAccess access) {
+        this(new Rows(access));
+    }
+
+    Chains(Rows rows) {
+        this.rows = rows;
+    }
+
+    /** The certificate and its issuers, in DER. */
+    public List<byte[]> of(HsmObject certificate) {
+        List<byte[]> chain = new ArrayList<>();
+        Optional<HsmObject> next = Optional.of(certificate);
+        while (next.isPresent() && chain.size() < LONGEST && !contains(chain, value(next.get()))) {
+            chain.add(value(next.get()));
+            next = parse(next.get()).flatMap(last -> issuer(certificate, last, chain.size() - 1));
+        }
+        return chain;
+    }
+
+    private Optional<HsmObject> issuer(HsmObject leaf, X509Certificate last, int step) {
+        List<HsmObject> candidates = withSubject(last.getIssuerX500Principal().getEncoded());
+        List<byte[]> recorded = recorded(leaf);
+        Optional<HsmObject> exact = candidates.stream()
+                .filter(each -> step < recorded.size() && Arrays.equals(recorded.get(step), digest(value(each))))
+                .findFirst();
+        if (exact.isPresent() || hasSigned(last, last)) {
+            return exact;
+        }
+        List<HsmObject> signers = candidates.stream()
+                .filter(each ->
+                        parse(each).filter(issuer -> hasSigned(issuer, last)).isPresent())
+                .toList();
+        // An operator has stored those with a label. Any client can add to the others.
+        Optional<HsmObject> labelled = signers.stream()
+                .filter(each -> !Version.labelOf(each).isEmpty())
+                .reduce((older, newer) -> newer);
+        return labelled.isPresent() || leaf.attributes().contains(ISSUERS) ? labelled : storedWith(leaf, signers);
+    }
+
+    /** For a certificate without a record: the last issuer that was there before it, or else the first that came after. */
+    private static Optional<HsmObject> storedWith(HsmObject leaf, List<HsmObject> signers) {
+        long time = Identities.created(leaf.id()).orElse(0L);
+        return signers.stream()
+                .reduce((older, newer) ->
+                        Identities.created(newer.id()).orElse(Long.MAX_VALUE) <= time ? newer : older);
+    }
+
+    List<HsmObject> withSubject(byte[] subject) {
+        return rows.find(Template.builder()
+                .put(Cka.CKA_CLASS, Cko.CKO_CERTIFICATE)
+                .put(Cka.CKA_SUBJECT, subject)
+                .build());
+    }
+
+    /** The stored objects that have this certificate. */
+    List<HsmObject> holding(X509Certificate certificate) {
+        byte[] encoded = encode(certificate);
+        return withSubject(certificate.getSubjectX500Principal().getEncoded()).stream()
+                .filter(each -> Arrays.equals(value(each), encoded))
+                .toList();
+    }
+
+    /**
+     * Whether another key's chain would lose an issuer without this object.
+     *
+     * @param renewed whether a newer certificate takes its place, which chains without a record then find
+     */
+    boolean isNeeded(HsmObject certificate, boolean renewed) {
+        X509Certificate issuer = parse(certificate).orElse(null);
+        if (issuer == null
+                || (issuer.getBasicConstraints() < 0 && issuer.getVersion() > 1)
+                || holding(issuer).size() > 1) {
+            return false;
+        }
+        byte[] digest = digest(value(certificate));
+        // Not through the rows of this change: it must not depend on every certificate of the token.
+        return new Rows(rows.access())
+                .find(Template.builder().put(Cka.CKA_CLASS, Cko.CKO_CERTIFICATE).build()).stream()
+                        .filter(other -> !PublicKeyBits.of(other).equals(PublicKeyBits.of(certificate)))
+                        .anyMatch(other -> contains(recorded(other), digest)
+                                || (!renewed
+                                        && parse(other)
+                                                .filter(each -> hasSigned(issuer, each))
+                                                .isPresent()));
+    }
+
+    static byte[] record(List<X509Certificate> issuers) {
+        ByteBuffer digests = ByteBuffer.allocate(DIGEST_BYTES * issuers.size());
+        issuers.forEach(issuer -> digests.put(digest(encode(issuer))));
+        return digests.array();
+    }
+
+    private static List<byte[]> recorded(HsmObject certificate) {
+        byte[] all = certificate.attributes().bytes(ISSUERS);
+        return IntStream.range(0, all.length / DIGEST_BYTES)
+                .mapToObj(i -> Arrays.copyOfRange(all, i * DIGEST_BYTES, (i + 1) * DIGEST_BYTES))
+                .toList();
+    }
+
+    private static boolean contains(List<byte[]> list, byte[] wanted) {
+        return list.stream().anyMatch(each -> Arrays.equals(each, wanted));
+    }
+
+    private static byte[] digest(byte[] certificate) {
+        return HostJce.sha256().digest(certificate);
+    }
+
+    static byte[] value(HsmObject certificate) {
+        return certificate.attributes().bytes(Cka.CKA_VALUE);
+    }
+
+    public static boolean hasSigned(X509Certificate issuer, X509Certificate certificate) {
+        if (!issuer.getSubjectX500Principal().equals(certificate.getIssuerX500Principal())) {
+            return false;
+        }
+        try {
+            certificate.verify(issuer.getPublicKey());
+            return true;
+        } catch (GeneralSecurityException e) {
+            return false;
+        }
+    }
+
+    static Optional<X509Certificate> parse(HsmObject certificate) {
+        return parse(value(certificate));
+    }
+
+    public static Optional<X509Certificate> parse(byte[] der) {
+        try {
+            return Optional.of((X509Certificate)
+                    CertificateFactory.getInstance("X.509", "SUN").generateCertificate(new ByteArrayInputStream(der)));
+        } catch (GeneralSecurityException e) {
+            return Optional.empty();
+        }
+    }
+
+    static byte[] encode(X509Certificate certificate) {
+        try {
+            return certificate.getEncoded();
+        } catch (CertificateEncodingException e) {
+            throw new IllegalStateException("a parsed certificate keeps its encoding", e);
+        }
+    }
+}

@@ -1,0 +1,123 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.core.named;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.ferrohsm.core.admin.KeyOperations.Transition;
+import org.ferrohsm.core.admin.NamedChange;
+import org.ferrohsm.core.attribute.Template;
+import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.core.service.KeyService;
+import org.ferrohsm.crypto.object.HsmObject;
+
+/** What a caller wants done to a named key. {@link NamedKeys} works out what follows from it. */
+public final class Change {
+    private final Consumer<Draft> planner;
+
+    private Change(Consumer<Draft> planner) {
+        this.planner = planner;
+    }
+
+    void plan(Draft draft) {
+        planner.accept(draft);
+    }
+
+    public static Change of(NamedChange change) {
+        return new Change(draft -> plan(draft, change));
+    }
+
+    /** Generates a version like the newest, and leaves the older ones in use. */
+    public static Change addVersion() {
+        return new Change(draft -> Rotations.rotate(draft, false));
+    }
+
+    /** Retires the active versions below a number. */
+    public static Change retireBelow(long number) {
+        return new Change(draft -> Rotations.retireBelow(draft, number));
+    }
+
+    public static Change move(List<UUID> keys, Transition transition) {
+        return new Change(draft -> objects(draft, keys).forEach(key -> Moves.move(draft, key, transition)));
+    }
+
+    public static Change destroy(List<UUID> versions) {
+        return new Change(draft -> objects(draft, versions).forEach(key -> Moves.destroy(draft, draft.key, key)));
+    }
+
+    /** Adds the key that {@code unwrapper} makes of the template, once that has been given its name. */
+    public static Change unwrap(Template template, Function<Template, KeyService.Unwrapped> unwrapper) {
+        return new Change(draft -> new Additions(draft).unwrap(unwrapper, template));
+    }
+
+    private static List<HsmObject> objects(Draft draft, List<UUID> ids) {
+        Set<UUID> wanted = Set.copyOf(ids);
+        List<HsmObject> found = draft.key.objects().stream()
+                .filter(object -> wanted.contains(object.id()))
+                .toList();
+        if (found.size() != wanted.size()) {
+            throw NamedKeys.conflict();
+        }
+        return found;
+    }
+
+    private static void plan(Draft draft, NamedChange change) {
+        Targets targets = new Targets(draft, change.target());
+        switch (change.kind()) {
+            case GENERATE -> new Additions(draft).generate(required(change.material()), change.replacing());
+            case CREATE -> new Additions(draft).create(required(change.material()), change);
+            case KEEP -> new Additions(draft).keep(required(change.material()), change);
+            case ROTATE -> {
+                if (!targets.isWholeKey() && !draft.key.versions().isEmpty()) {
+                    throw Fault.ACTION_PROHIBITED.because(
+                            "this version has already been replaced: rotate the key by its name");
+                }
+                Rotations.rotate(draft, true);
+            }
+            case MOVE -> {
+                Transition transition = required(change.transition());
+                targets.toMove(transition).forEach(key -> Moves.move(draft, about(draft, key), transition));
+            }
+            case DESTROY -> Moves.destroy(draft, draft.key, targets.visible());
+            case EDIT -> Edits.edit(draft, change);
+            case CERTIFY -> Certificates.certify(draft, about(draft, certified(draft, targets)), change.chain());
+            case STORE_CERTIFICATE ->
+                Certificates.store(draft, required(change.chain().stream().findFirst()), change.replacing());
+            case REPAIR -> {
+                if (draft.key.objects().isEmpty()) {
+                    throw Fault.KEY_HANDLE_INVALID.because(
+                            "the token has no such key; `ferrohsm key list` shows its keys");
+                }
+                Labels.repair(draft);
+            }
+        }
+    }
+
+    private static HsmObject certified(Draft draft, Targets targets) {
+        HsmObject key = draft.key
+                .current()
+                .filter(current -> targets.isWholeKey())
+                .map(Version::key)
+                .orElseGet(targets::visible);
+        if (!key.isKey() || Version.isHidden(key)) {
+            throw Fault.KEY_HANDLE_INVALID.because(
+                    "only a key that is neither archived nor in the trash can get a certificate");
+        }
+        return key.holdsSecret()
+                ? key
+                : draft.parts.owners(key).stream().findFirst().orElse(key);
+    }
+
+    private static HsmObject about(Draft draft, HsmObject key) {
+        draft.subject = Optional.of(key.id());
+        return key;
+    }
+
+    private static <T> T required(Optional<T> value) {
+        return value.orElseThrow(() -> Fault.ARGUMENTS_BAD.because("the change lacks a field that its kind needs"));
+    }
+}

@@ -1,0 +1,53 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.core.named;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.ferrohsm.core.governance.Deed;
+import org.ferrohsm.crypto.object.HsmObject;
+
+/** What earlier releases and PKCS#11 programs can leave under a name, in words for the operator. */
+public final class Clashes {
+    private Clashes() {}
+
+    public static List<String> of(NamedKey key, PartLookup parts) {
+        List<String> clashes = new ArrayList<>();
+        String name = Deed.quoted(key.name());
+        String repair = "`ferrohsm key repair " + key.name() + "`";
+        List<Version> plain = key.versions().stream()
+                .filter(version -> version.label().equals(key.name()))
+                .toList();
+        String remedy =
+                plain.stream().filter(version -> !version.isModifiable()).count() > 1
+                        ? "they cannot be relabelled, because their CKA_MODIFIABLE is false"
+                        : repair + " gives each a label of its own";
+        if (key.damage().isPresent()) {
+            clashes.add("a key with the label " + name + " is damaged: restore a backup");
+        }
+        if (key.isAmbiguous()) {
+            clashes.add("several keys have the label " + name
+                    + " and the same version number, so none protects new data: " + remedy);
+        } else if (plain.size() > 1) {
+            clashes.add(plain.size() + " versions have the label " + name + ", so a program may take the wrong one: "
+                    + remedy);
+        } else if (key.versions().stream().map(Version::label).distinct().count()
+                < key.versions().size()) {
+            clashes.add("two older versions of " + name + " have the same label: " + remedy);
+        }
+        for (HsmObject stray : parts.strays(key)) {
+            clashes.add("a " + EffectText.kind(stray) + " with the label " + name + " is for another key: "
+                    + (Parts.isChangeable(stray) ? repair + " relabels it" : "it is protected, so rename the key"));
+        }
+        for (Version version : key.visible()) {
+            long certificates = parts.own(version.key()).stream()
+                    .filter(part -> !part.isKey() && !Version.isHidden(part))
+                    .count();
+            if (certificates > 1) {
+                clashes.add(Deed.quoted(version.key()) + " has " + certificates
+                        + " certificates: `ferrohsm cert import` with the current one removes the others");
+            }
+        }
+        return clashes;
+    }
+}

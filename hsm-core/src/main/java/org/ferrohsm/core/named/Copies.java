@@ -1,0 +1,54 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.core.named;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import org.ferrohsm.audit.record.AuditAction;
+import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.core.governance.Deed;
+import org.ferrohsm.crypto.object.HsmObject;
+
+/** Invariant 4: a change harms only what it names and shows. A key's state is that of its value, which other names may have too. */
+final class Copies {
+    private static final int MOST_NAMED = 4;
+
+    private Copies() {}
+
+    /** Adds the copies to the effects. A standing approval does not cover them, since nobody would see that. */
+    static void showOrRefuse(Draft draft) {
+        List<Step> steps = draft.steps.stream()
+                .filter(step -> step.valueState().isPresent() && step.object().holdsSecret())
+                .toList();
+        List<List<HsmObject>> values = draft.named
+                .index()
+                .withValuesOf(
+                        draft.session.access(), steps.stream().map(Step::object).toList());
+        Set<UUID> done = steps.stream().map(step -> step.object().id()).collect(Collectors.toCollection(HashSet::new));
+        for (int i = 0; i < steps.size(); i++) {
+            Step step = steps.get(i);
+            List<HsmObject> copies = values.get(i).stream()
+                    .filter(copy -> !Version.isHidden(copy) && done.add(copy.id()))
+                    .toList();
+            if (!copies.isEmpty() && draft.authority != Authority.USER) {
+                throw draft.refuse(AuditAction.KEY_STATE, step.object(), refusal(copies));
+            }
+            for (HsmObject copy : copies) {
+                draft.change.move(copy, step.valueState().orElseThrow(), draft.time);
+                draft.steps.add(Step.of(step.action, null, copy, ""));
+            }
+        }
+    }
+
+    private static HsmException refusal(List<HsmObject> copies) {
+        return Fault.ACTION_PROHIBITED.because("retiring the key would also retire its "
+                + (copies.size() == 1 ? "copy " : "copies ")
+                + copies.stream().limit(MOST_NAMED).map(Deed::quoted).collect(Collectors.joining(", "))
+                + (copies.size() > MOST_NAMED ? " and " + (copies.size() - MOST_NAMED) + " more" : "")
+                + ": destroy those, or use `ferrohsm key rotate`");
+    }
+}

@@ -1,0 +1,129 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.core.named;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import org.ferrohsm.audit.log.Lease;
+import org.ferrohsm.audit.record.AuditAction;
+import org.ferrohsm.core.admin.NamedKeyOperations.Action;
+import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.core.governance.Deed;
+import org.ferrohsm.core.governance.InForce;
+import org.ferrohsm.core.governance.policy.GovernedOperation;
+import org.ferrohsm.core.service.Gate;
+import org.ferrohsm.core.session.Session;
+import org.ferrohsm.crypto.object.HsmObject;
+import org.ferrohsm.crypto.object.KeyStatus;
+import org.ferrohsm.crypto.object.VersionId;
+import org.ferrohsm.crypto.primitive.Binding;
+import org.jspecify.annotations.Nullable;
+
+/** A change while it is planned: its effects, and the rows that will carry them out. */
+final class Draft implements AutoCloseable {
+    final NamedKeys named;
+    final Session session;
+    final Authority authority;
+    final NamedKey key;
+    final KeyChange change;
+    final Rows rows;
+    final PartLookup parts;
+    final Optional<InForce> policy;
+
+    /** A preview generates nothing and records nothing. */
+    final boolean isPreview;
+
+    /** When the states that this change gives begin. It is later than all that the key has, even if the clock has been set back. */
+    final long time;
+
+    final List<Step> steps = new ArrayList<>();
+
+    /** The objects whose rules for {@code destroy} must be met. */
+    final List<HsmObject> disposed = new ArrayList<>();
+
+    /** What approvers agree to besides the steps, such as the kind of key that is added. */
+    final Binding terms = Binding.of("ferrohsm key change");
+
+    /** The version whose place a new one takes. */
+    Optional<HsmObject> replaced = Optional.empty();
+
+    /** The use of another key that this change comes of. */
+    Optional<Lease> use = Optional.empty();
+
+    /** The version that the change is mainly about. */
+    Optional<UUID> subject = Optional.empty();
+
+    Draft(NamedKeys named, Session session, Authority authority, NamedKey key, String reason, boolean isPreview) {
+        this.named = named;
+        this.session = session;
+        this.authority = authority;
+        this.key = key;
+        this.isPreview = isPreview;
+        this.change = new KeyChange(named, session, reason);
+        this.rows = new Rows(session.access());
+        this.parts = new PartLookup(rows);
+        this.policy =
+                Optional.ofNullable(named.governance().inForce(session.access().token()));
+        this.time = key.versions().stream()
+                .mapToLong(
+                        version -> KeyStatus.ofValue(version.key().attributes()).since() + 1)
+                .reduce(named.clock().millis(), Math::max);
+        change.dependOn(key.answers());
+    }
+
+    /** Reads another key that the change depends on. */
+    NamedKey read(String name) {
+        NamedKey other = NamedKey.read(session.access(), name);
+        change.dependOn(other.answers());
+        return other;
+    }
+
+    Step add(Action action, NamedKey of, HsmObject object, String detail) {
+        Step step = Step.of(action, of, object, detail);
+        steps.add(step);
+        return step;
+    }
+
+    List<Step> steps(Action... actions) {
+        Set<Action> wanted = Set.of(actions);
+        return steps.stream().filter(step -> wanted.contains(step.action)).toList();
+    }
+
+    boolean has(Action... actions) {
+        return !steps(actions).isEmpty();
+    }
+
+    /** Whether a version is destroyed, or leaves the key. */
+    boolean removes(Version version) {
+        return change.deletes(version.key())
+                || !VersionId.family(change.after(version.key())).equals(key.name());
+    }
+
+    Deed deed(AuditAction action, GovernedOperation operation, HsmObject object, @Nullable String description) {
+        return new Deed(
+                session.access().token(),
+                Gate.asker(session),
+                action,
+                operation,
+                object,
+                null,
+                null,
+                null,
+                description);
+    }
+
+    /** Records a refusal, and returns it to be thrown. A job reports what it skips itself. */
+    HsmException refuse(AuditAction action, HsmObject object, HsmException refusal) {
+        return isPreview || authority == Authority.JOB
+                ? refusal
+                : named.gate().refuse(session, action, object, 0, refusal);
+    }
+
+    @Override
+    public void close() {
+        change.close();
+    }
+}

@@ -1,0 +1,118 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.core.named;
+
+import java.util.List;
+import java.util.Optional;
+import org.ferrohsm.audit.record.AuditAction;
+import org.ferrohsm.core.admin.NamedChange;
+import org.ferrohsm.core.admin.NamedKeyOperations.Action;
+import org.ferrohsm.core.attribute.AttributeSet;
+import org.ferrohsm.core.attribute.AttributeValue;
+import org.ferrohsm.core.ck.Cka;
+import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.core.governance.Deed;
+import org.ferrohsm.crypto.object.HsmObject;
+import org.ferrohsm.crypto.object.PolicyTags;
+import org.ferrohsm.crypto.object.VersionId;
+
+/** Changes labels and tags. Both decide which rules and clients a key has. */
+final class Edits {
+    private Edits() {}
+
+    static void edit(Draft draft, NamedChange edit) {
+        Targets targets = new Targets(draft, edit.target());
+        List<HsmObject> all = draft.key.versions().stream().map(Version::key).toList();
+        List<HsmObject> named = targets.isWholeKey() ? all : List.of(targets.visible());
+        HsmObject newest = named.get(named.size() - 1);
+        draft.subject = Optional.of(newest.id());
+        if (targets.isWholeKey() && draft.key.isAmbiguous()) {
+            newest = targets.visible();
+        }
+        boolean isCurrent = draft.key.current().map(Version::id).equals(Optional.of(newest.id()));
+        boolean whole = targets.isWholeKey() || isCurrent;
+        // Java names an older version by its label, which is no new name.
+        Optional<String> name =
+                edit.label().filter(label -> !label.equals(whole ? draft.key.name() : Version.labelOf(named.get(0))));
+        edit.tags().ifPresent(tags -> retag(draft, named, tags));
+        name.ifPresent(label -> rename(draft, whole ? all : named, label, whole, edit.replacing()));
+        if (!edit.chain().isEmpty()) {
+            Certificates.certify(draft, newest, edit.chain());
+        }
+    }
+
+    private static void retag(Draft draft, List<HsmObject> keys, String tags) {
+        if (draft.policy.isEmpty() && draft.authority == Authority.CLIENT && !tags.isEmpty()) {
+            throw Fault.FUNCTION_REJECTED.because(
+                    "a key with tags cannot be used until a policy is in force: apply one first");
+        }
+        for (HsmObject key : keys) {
+            requireModifiable(key);
+            AttributeSet after = draft.named.objects().withTags(key, tags);
+            if (!PolicyTags.of(after).equals(PolicyTags.of(key.attributes()))) {
+                KnownTags.require(draft, after);
+                draft.change.update(key, after);
+                draft.add(Action.RETAG, draft.key, key, Deed.retagging(key.attributes(), after));
+            }
+        }
+    }
+
+    private static void rename(Draft draft, List<HsmObject> objects, String name, boolean whole, boolean replacing) {
+        if (name.isEmpty()) {
+            throw Fault.ARGUMENTS_BAD.because("the new label cannot be empty");
+        }
+        NamedKey target = draft.read(name);
+        if (replacing) {
+            Additions.clear(draft, target);
+        }
+        Numbers.requireFree(draft, target);
+        if (draft.parts.loose(target).stream().anyMatch(HsmObject::isKey)) {
+            throw Fault.OPERATION_ACTIVE.because("a public key with that label already exists");
+        }
+        for (HsmObject object : objects) {
+            requireModifiable(object);
+            AttributeSet before = draft.change.after(object);
+            AttributeSet after = whole
+                    ? withName(before, draft.key.name(), name)
+                    : VersionId.changed(before, labelled(before, name));
+            requireSameRules(draft, object, after);
+            draft.change.update(object, after);
+            draft.add(Action.RENAME, draft.key, object, name);
+        }
+    }
+
+    private static AttributeSet withName(AttributeSet version, String from, String to) {
+        AttributeSet after = labelled(version, to + Version.labelOf(version).substring(from.length()));
+        return version.contains(VersionId.FAMILY)
+                ? after.toBuilder().put(VersionId.FAMILY, AttributeValue.of(to)).build()
+                : after;
+    }
+
+    private static AttributeSet labelled(AttributeSet object, String label) {
+        return object.toBuilder().put(Cka.CKA_LABEL, AttributeValue.of(label)).build();
+    }
+
+    private static void requireModifiable(HsmObject key) {
+        if (!key.attributes().flag(Cka.CKA_MODIFIABLE)) {
+            throw Fault.ACTION_PROHIBITED.because("the key cannot be changed: its CKA_MODIFIABLE is false");
+        }
+    }
+
+    /** A user's rename needs no approval, like C_SetAttributeValue, and so it cannot take a key away from a rule either. */
+    static void requireSameRules(Draft draft, HsmObject object, AttributeSet after) {
+        if (draft.authority == Authority.USER && !draft.has(Action.RETAG) && exempts(draft, object, after)) {
+            throw draft.refuse(
+                    AuditAction.OBJECT_CHANGE,
+                    object,
+                    Fault.FUNCTION_REJECTED.because("the change would exempt the key from a policy rule"));
+        }
+    }
+
+    static boolean exempts(Draft draft, HsmObject object, AttributeSet after) {
+        return draft.policy
+                .filter(inForce -> !inForce.policy()
+                        .rulesFor(Deed.facts(object.seenAs(after)))
+                        .containsAll(inForce.policy().rulesFor(Deed.facts(object))))
+                .isPresent();
+    }
+}

@@ -1,0 +1,165 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.core.named;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.ferrohsm.core.admin.NamedKeyOperations.Action;
+import org.ferrohsm.core.governance.Deed;
+import org.ferrohsm.crypto.object.HsmObject;
+
+/** The effects of a change in words. The question, the request, the audit record and the answer all have this text. */
+final class EffectText {
+    /** A request must fit on an approver's screen. */
+    private static final int MOST_CLAUSES = 8;
+
+    private static final int MOST_RANGES = 8;
+    private static final Pattern PLAIN = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,63}");
+
+    private final Draft draft;
+    private final long added;
+
+    private EffectText(Draft draft) {
+        this.draft = draft;
+        this.added = draft.steps(Action.ADD).stream()
+                .mapToLong(step -> step.number)
+                .max()
+                .orElse(0);
+    }
+
+    static String of(Draft draft) {
+        EffectText text = new EffectText(draft);
+        Map<List<Object>, List<Step>> groups = draft.steps.stream()
+                .collect(Collectors.groupingBy(EffectText::group, LinkedHashMap::new, Collectors.toList()));
+        String clauses =
+                groups.values().stream().limit(MOST_CLAUSES).map(text::clause).collect(Collectors.joining("; "));
+        boolean exempts = draft.steps(Action.RENAME, Action.RETAG).stream()
+                .anyMatch(step -> Edits.exempts(draft, step.object(), draft.change.after(step.object())));
+        return clauses
+                + (groups.size() > MOST_CLAUSES ? "; and " + (groups.size() - MOST_CLAUSES) + " more changes" : "")
+                + (exempts ? ", which exempts it from a policy rule" : "");
+    }
+
+    /** Steps that differ only in their version share a clause. */
+    private static List<Object> group(Step step) {
+        if (step.key == null) {
+            return List.of(step.action, "copies");
+        }
+        if (step.number == 0) {
+            return List.of(step.action, step.object().id());
+        }
+        boolean isUsual = step.action == Action.RELABEL && step.detail.equals(step.name() + "@" + step.number);
+        return List.of(step.action, step.name(), isUsual ? "" : step.detail);
+    }
+
+    private String clause(List<Step> steps) {
+        Step first = steps.get(0);
+        String what = first.key == null
+                ? copies(steps)
+                : first.number == 0 ? part(first.object()) : versions(first.key, steps);
+        String clause = switch (first.action) {
+            case PRESENT -> "leave " + what + " as it is: the token already has it, and it is " + first.detail;
+            case RELABEL -> "relabel " + what + " as " + quoted(steps.size() == 1 ? first.detail : first.name() + "@N");
+            case COMPROMISE -> "mark " + what + " as compromised";
+            case TRASH -> "move " + what + " to the trash";
+            case RENAME -> "give " + what + " the label " + quoted(first.detail);
+            case RETAG -> "give " + what + " " + first.detail;
+            case CERTIFY -> first.object().isKey() ? "give " + what + " a new certificate" : "store " + what;
+            case UNCERTIFY -> "remove the certificate of " + what;
+            default -> first.action.name().toLowerCase(Locale.ROOT) + " " + what;
+        };
+        // Parts matter to the reader where they can be lost.
+        String with =
+                Set.of(Action.DESTROY, Action.TRASH).contains(first.action) ? kinds(steps, step -> step.parts) : "";
+        String without = kinds(steps, step -> step.staying);
+        String their = steps.size() == 1 ? "its " : "their ";
+        return clause
+                + (with.isEmpty() ? "" : ", with " + their + with)
+                + (without.isEmpty() ? "" : ", but leave " + their + "protected " + without);
+    }
+
+    private String versions(NamedKey key, List<Step> steps) {
+        Step first = steps.get(0);
+        long highest = Math.max(key.highest(), key.name().equals(draft.key.name()) ? added : 0);
+        boolean isEdit = first.action == Action.RENAME || first.action == Action.RETAG;
+        if (highest == 1 && key.versions().size() <= 1) {
+            return "the key " + quoted(key.name());
+        }
+        if (isEdit && steps.size() == key.versions().size()) {
+            return "all versions of the key " + quoted(key.name());
+        }
+        String name = PLAIN.matcher(key.name()).matches() ? key.name() : quoted(key.name());
+        if (first.action == Action.ADD) {
+            return "version " + first.number + " of " + name;
+        }
+        boolean hasTwin = steps.size() == 1 && key.numbered(first.number).size() > 1;
+        return (steps.size() == 1 ? "version " : "versions ")
+                + ranges(steps.stream().mapToLong(step -> step.number).sorted().toArray())
+                + " of " + highest + " of " + name
+                + (hasTwin ? " (the one with the id " + first.object().id() + ")" : "");
+    }
+
+    private static String ranges(long[] numbers) {
+        List<String> ranges = new ArrayList<>();
+        int from = 0;
+        while (from < numbers.length && ranges.size() < MOST_RANGES) {
+            int to = from;
+            while (to + 1 < numbers.length && numbers[to + 1] == numbers[to] + 1) {
+                to++;
+            }
+            to = to - from > 1 ? to : from;
+            ranges.add(to == from ? Long.toString(numbers[from]) : numbers[from] + " to " + numbers[to]);
+            from = to + 1;
+        }
+        if (from < numbers.length) {
+            ranges.add((numbers.length - from) + " more");
+        }
+        return list(ranges);
+    }
+
+    private static String copies(List<Step> steps) {
+        List<String> labels = steps.stream()
+                .limit(MOST_RANGES)
+                .map(step -> Deed.quoted(step.object()))
+                .collect(Collectors.toCollection(ArrayList::new));
+        if (steps.size() > MOST_RANGES) {
+            labels.add((steps.size() - MOST_RANGES) + " more");
+        }
+        return (steps.size() == 1 ? "the copy " : "the copies ") + list(labels);
+    }
+
+    private static String part(HsmObject part) {
+        return "the " + kind(part) + " " + Deed.quoted(part);
+    }
+
+    private static String kinds(List<Step> steps, Function<Step, List<HsmObject>> parts) {
+        Map<String, Long> counts = steps.stream()
+                .flatMap(step -> parts.apply(step).stream())
+                .sorted(Comparator.comparing(part -> !part.isKey()))
+                .collect(Collectors.groupingBy(EffectText::kind, LinkedHashMap::new, Collectors.counting()));
+        return counts.entrySet().stream()
+                .map(each -> each.getKey() + (each.getValue() == 1 ? "" : "s"))
+                .collect(Collectors.joining(" and "));
+    }
+
+    static String kind(HsmObject object) {
+        return object.holdsSecret() ? "key" : object.isKey() ? "public key" : "certificate";
+    }
+
+    private static String list(List<String> items) {
+        int last = items.size() - 1;
+        return last == 0 ? items.get(0) : String.join(", ", items.subList(0, last)) + " and " + items.get(last);
+    }
+
+    private static String quoted(String label) {
+        return Deed.quoted(label);
+    }
+}

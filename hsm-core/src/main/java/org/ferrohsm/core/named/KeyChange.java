@@ -1,0 +1,246 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.core.named;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Function;
+import org.ferrohsm.audit.record.AuditAction;
+import org.ferrohsm.audit.record.AuditEvent;
+import org.ferrohsm.core.attribute.AttributeSet;
+import org.ferrohsm.core.attribute.AttributeValue;
+import org.ferrohsm.core.attribute.Template;
+import org.ferrohsm.core.governance.Governance;
+import org.ferrohsm.core.profile.StateRules;
+import org.ferrohsm.core.session.Session;
+import org.ferrohsm.core.token.ObjectRef;
+import org.ferrohsm.core.token.TokenAccess;
+import org.ferrohsm.core.token.TokenKeys;
+import org.ferrohsm.crypto.object.HsmObject;
+import org.ferrohsm.crypto.object.KeyState;
+import org.ferrohsm.crypto.object.KeyStatus;
+import org.ferrohsm.crypto.object.PolicyTags;
+import org.ferrohsm.crypto.object.VersionId;
+import org.ferrohsm.store.api.ObjectPosition;
+import org.ferrohsm.store.api.ObjectRow;
+import org.ferrohsm.store.api.StoreReader;
+import org.ferrohsm.store.api.StoreWriter;
+
+/** The rows of one change. They are prepared without a lock, and written together only if nothing that was read has changed. */
+public final class KeyChange implements AutoCloseable {
+    private record Read(HsmObject object, KeyStatus status) {}
+
+    private record Insert(AuditEvent.Builder event, List<HsmObject> objects) {}
+
+    private final NamedKeys named;
+    private final Session session;
+    private final TokenAccess access;
+    private final String reason;
+    private final Map<Template, List<ObjectPosition>> answers = new HashMap<>();
+    private final Map<UUID, Read> read = new LinkedHashMap<>();
+    private final Map<UUID, AttributeSet> updated = new LinkedHashMap<>();
+    private final Set<UUID> deleted = new LinkedHashSet<>();
+    private final List<Insert> inserted = new ArrayList<>();
+    private final List<Function<StoreWriter, AuditEvent.Builder>> writes = new ArrayList<>();
+    private final List<HsmObject> owned = new ArrayList<>();
+    private boolean committed;
+
+    KeyChange(NamedKeys named, Session session, String reason) {
+        this.named = named;
+        this.session = session;
+        this.access = session.access();
+        this.reason = reason;
+    }
+
+    /** Makes the change depend on lookups. Of two answers to one question, the first counts. */
+    void dependOn(Map<Template, List<ObjectPosition>> lookups) {
+        lookups.forEach(answers::putIfAbsent);
+    }
+
+    /** The status of a key's value, on which the change then depends. */
+    KeyStatus status(HsmObject key) {
+        return read.computeIfAbsent(
+                        key.id(),
+                        id -> new Read(
+                                key, access.store().read(tx -> named.states().ofValue(tx, access.token(), key))))
+                .status;
+    }
+
+    /** The state that the key had before the change. */
+    KeyState state(HsmObject key) {
+        return state(key, key.attributes());
+    }
+
+    private KeyState state(HsmObject key, AttributeSet attributes) {
+        KeyStatus status = Objects.requireNonNullElse(
+                KeyStatus.ofHidden(attributes), status(key).orNewer(KeyStatus.ofValue(attributes)));
+        return StateRules.withDates(status.state(), access.rules(), attributes, named.clock());
+    }
+
+    /** The attributes that an object will have. */
+    AttributeSet after(HsmObject object) {
+        return updated.getOrDefault(object.id(), object.attributes());
+    }
+
+    void update(HsmObject object, AttributeSet attributes) {
+        status(object);
+        updated.put(object.id(), attributes);
+    }
+
+    void put(HsmObject object, long attribute, AttributeValue value) {
+        update(object, after(object).toBuilder().put(attribute, value).build());
+    }
+
+    /** Gives a key another state, from {@code time} on unless its present state is newer. */
+    void move(HsmObject key, KeyState state, long time) {
+        update(key, status(key).next(state, time).appliedTo(after(key)));
+    }
+
+    void delete(HsmObject object) {
+        status(object);
+        deleted.add(object.id());
+    }
+
+    boolean deletes(HsmObject object) {
+        return deleted.contains(object.id());
+    }
+
+    /** Closes a new object with the change, whether or not it is stored. */
+    HsmObject own(HsmObject object) {
+        owned.add(object);
+        return object;
+    }
+
+    /** Stores new objects with one record about the last of them, which the caller can add to. */
+    AuditEvent.Builder insert(AuditAction action, List<HsmObject> objects) {
+        AuditEvent.Builder event = event(action, objects.get(objects.size() - 1));
+        inserted.add(new Insert(event, objects));
+        return event;
+    }
+
+    /** Takes the object over. The state root stays, because it has counted the row as it was written. */
+    void reindex(HsmObject object, ObjectRow repaired) {
+        status(own(object));
+        AuditEvent.Builder event = event(AuditAction.OBJECT_CHANGE, object).detail("repaired", "index");
+        writes.add(tx -> {
+            tx.rewriteObject(repaired);
+            return event;
+        });
+    }
+
+    /** Ends the planning. {@code text} goes into every record. */
+    void finish(String text) {
+        for (Insert insert : inserted) {
+            insert.objects.forEach(object -> named.objects().requireStorable(session, object));
+            insert.event.detail("change", text);
+            writes.add(tx ->
+                    access.writer().insert(tx, access.keys(), insert.event, insert.objects.toArray(HsmObject[]::new)));
+        }
+        updated.forEach((id, attributes) -> {
+            if (!deleted.contains(id)) {
+                addUpdate(before(id), attributes, text);
+            }
+        });
+        deleted.forEach(id -> addDelete(before(id), text));
+    }
+
+    private HsmObject before(UUID id) {
+        return Objects.requireNonNull(read.get(id)).object;
+    }
+
+    private void addUpdate(HsmObject before, AttributeSet attributes, String text) {
+        HsmObject after =
+                own(before.changed(before.isKey() ? VersionId.counted(before.attributes(), attributes) : attributes));
+        named.objects().requireStorable(session, after);
+        boolean moves = before.isKey() && !before.ownStatus().equals(after.ownStatus());
+        AuditEvent.Builder event = event(moves ? AuditAction.KEY_STATE : AuditAction.OBJECT_CHANGE, after)
+                .detail("change", text);
+        if (moves) {
+            event.detail("from", state(before).toString())
+                    .detail("to", state(before, attributes).toString());
+        }
+        if (!PolicyTags.of(before.attributes()).equals(PolicyTags.of(attributes))) {
+            event.detail("policy-tags", String.join(",", PolicyTags.of(attributes)));
+        }
+        writes.add(tx -> {
+            if (moves) {
+                named.states().publish(tx, access.token(), after);
+            }
+            return access.writer().update(tx, access.keys(), event, after);
+        });
+    }
+
+    private void addDelete(HsmObject object, String text) {
+        named.objects().requireWritable(session, object);
+        AuditEvent.Builder event = event(AuditAction.OBJECT_DESTROY, object).detail("change", text);
+        if (object.isKey()) {
+            event.detail("from", state(object).toString());
+        }
+        writes.add(tx -> access.writer().delete(tx, access.keys(), event, ref(object)));
+    }
+
+    private AuditEvent.Builder event(AuditAction action, HsmObject object) {
+        AuditEvent.Builder event = named.gate().event(session, action).object(object.id(), object.version());
+        if (!Version.labelOf(object).isEmpty()) {
+            event.detail("label", Version.labelOf(object));
+        }
+        return reason.isEmpty() ? event : event.detail("reason", reason);
+    }
+
+    /** Whether both changes depend on one object, so that they cannot share a transaction. */
+    public boolean overlaps(KeyChange other) {
+        return !Collections.disjoint(read.keySet(), other.read.keySet());
+    }
+
+    /** Invariant 5: whether everything that the change depends on is still as it was read. */
+    public boolean isCurrent(StoreReader tx) {
+        TokenKeys keys = access.keys();
+        return answers.entrySet().stream()
+                        .allMatch(answer ->
+                                Rows.positions(tx, keys, answer.getKey(), 0).equals(answer.getValue()))
+                && read.values().stream()
+                        .allMatch(each -> tx.objectVersion(access.token(), each.object.id())
+                                                .orElse(0)
+                                        == each.object.version()
+                                && named.states()
+                                        .ofValue(tx, access.token(), each.object)
+                                        .equals(each.status));
+    }
+
+    /** Writes the rows, and returns their audit records. */
+    public List<AuditEvent.Builder> write(StoreWriter tx) {
+        return writes.stream().map(write -> write.apply(tx)).toList();
+    }
+
+    /** The transaction of a change that is made by itself. */
+    Governance.Work work() {
+        return tx -> {
+            if (!isCurrent(tx)) {
+                throw NamedKeys.conflict();
+            }
+            return write(tx);
+        };
+    }
+
+    void committed() {
+        committed = true;
+    }
+
+    private static ObjectRef ref(HsmObject object) {
+        return new ObjectRef(object.id(), true, object.isPrivate());
+    }
+
+    @Override
+    public void close() {
+        owned.forEach(HsmObject::close);
+        read.values().forEach(each -> access.changed(ref(each.object), committed && deletes(each.object)));
+    }
+}

@@ -1,0 +1,145 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.core.named;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import org.ferrohsm.core.admin.NamedKeyOperations;
+import org.ferrohsm.core.attribute.Template;
+import org.ferrohsm.core.ck.Cka;
+import org.ferrohsm.core.ck.Cko;
+import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.core.profile.StateRules;
+import org.ferrohsm.core.session.Session;
+import org.ferrohsm.core.token.TokenAccess;
+import org.ferrohsm.crypto.mechanism.family.PrivateKeyFile;
+import org.ferrohsm.crypto.object.HsmObject;
+import org.ferrohsm.crypto.object.KeyState;
+import org.ferrohsm.store.api.ObjectPosition;
+
+/** Finds keys without their names, and says what state they are in. */
+public record KeyLookup(NamedKeys named, Session session) {
+    private static final int PAGE = 256;
+
+    /** Some keys, and where to continue. */
+    public record Listed(List<NamedKey> keys, Optional<Long> next) {}
+
+    /** A key is listed where its oldest object is. */
+    public Listed list(long from) {
+        TokenAccess access = session.access();
+        List<ObjectPosition> page =
+                access.store().read(tx -> tx.findObjects(access.token(), Map.of(), Math.max(0, from), PAGE));
+        Set<String> seen = new HashSet<>();
+        List<NamedKey> keys = new ArrayList<>();
+        for (ObjectPosition row : page) {
+            HsmObject object = row.isPrivate() && !access.seesPrivate()
+                    ? null
+                    : ValueIndex.open(access, row.id()).orElse(null);
+            if (object == null || !(object.holdsSecret() || NamedKey.isPart(object))) {
+                continue;
+            }
+            String name = NamedKey.nameOf(object);
+            if (name.isEmpty() ? object.isKey() : seen.add(name)) {
+                NamedKey key = NamedKey.of(access, object);
+                if (key.objects().get(0).id().equals(object.id())) {
+                    keys.add(key);
+                }
+            }
+        }
+        return new Listed(
+                keys,
+                page.size() < PAGE
+                        ? Optional.empty()
+                        : Optional.of(page.get(PAGE - 1).position()));
+    }
+
+    /** For each template of C_CreateObject, the stored keys or certificates with the same value. */
+    public List<List<HsmObject>> locate(List<Template> templates) {
+        NamedKeys.requireUser(session);
+        if (templates.size() > NamedKeyOperations.MAX_LOCATED) {
+            throw Fault.ARGUMENTS_BAD.because(
+                    "look for at most " + NamedKeyOperations.MAX_LOCATED + " objects at once");
+        }
+        Map<Integer, HsmObject> built = new LinkedHashMap<>();
+        try {
+            for (int i = 0; i < templates.size(); i++) {
+                int at = i;
+                build(templates.get(i)).ifPresent(object -> built.put(at, object));
+            }
+            List<Integer> places = built.keySet().stream()
+                    .filter(at -> isKeyOrCertificate(Objects.requireNonNull(built.get(at))))
+                    .toList();
+            List<List<HsmObject>> found = named.index()
+                    .withValuesOf(
+                            session.access(), places.stream().map(built::get).toList());
+            List<List<HsmObject>> all = new ArrayList<>(Collections.nCopies(templates.size(), List.of()));
+            for (int i = 0; i < places.size(); i++) {
+                all.set(places.get(i), found.get(i));
+            }
+            return all;
+        } finally {
+            built.values().forEach(HsmObject::close);
+        }
+    }
+
+    private static boolean isKeyOrCertificate(HsmObject object) {
+        return object.holdsSecret() || NamedKey.isPart(object);
+    }
+
+    /** What the token would refuse, it cannot have. */
+    private Optional<HsmObject> build(Template template) {
+        try {
+            return Optional.of(named.objects().build(session, template));
+        } catch (HsmException e) {
+            if (e.fault() == Fault.DEVICE_ERROR || e.fault() == Fault.FUNCTION_CANCELED) {
+                throw e;
+            }
+            return Optional.empty();
+        }
+    }
+
+    public List<HsmObject> withPublicKey(byte[] publicKeyInfo) {
+        NamedKeys.requireUser(session);
+        return named.index().withPublicKey(session.access(), PublicKeyBits.of(publicKeyInfo));
+    }
+
+    /** The key's state, including the effect of its dates. */
+    public KeyState state(HsmObject key) {
+        TokenAccess access = session.access();
+        return StateRules.withDates(
+                named.states().of(access.token(), key).state(), access.rules(), key.attributes(), named.clock());
+    }
+
+    /** Creates a session object that verifies for a private key whose public key is not stored. */
+    public long temporaryVerifier(HsmObject key) {
+        byte[] info = key.attributes().bytes(Cka.CKA_PUBLIC_KEY_INFO);
+        if (key.objectClass() != Cko.CKO_PRIVATE_KEY
+                || info.length == 0
+                || key.attributes().contains(Cka.CKA_PRIME)
+                || !key.attributes().flag(Cka.CKA_SIGN)) {
+            throw Fault.KEY_FUNCTION_NOT_PERMITTED.because("the token has no public key that verifies for this key");
+        }
+        KeyState state = state(key);
+        if (state != KeyState.ACTIVE && state != KeyState.RETIRED) {
+            throw Fault.KEY_FUNCTION_NOT_PERMITTED.because("the key is " + state + ", so it cannot verify");
+        }
+        return named.objects()
+                .create(
+                        session,
+                        PrivateKeyFile.publicHalf(key.keyType(), key.attributes(), info).toBuilder()
+                                .put(Cka.CKA_CLASS, Cko.CKO_PUBLIC_KEY)
+                                .put(Cka.CKA_KEY_TYPE, key.keyType())
+                                .put(Cka.CKA_LABEL, NamedKey.nameOf(key))
+                                .put(Cka.CKA_VERIFY, true)
+                                .put(Cka.CKA_ENCRYPT, false)
+                                .build());
+    }
+}

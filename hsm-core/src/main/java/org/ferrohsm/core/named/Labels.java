@@ -1,0 +1,131 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.core.named;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.ferrohsm.core.admin.NamedKeyOperations.Action;
+import org.ferrohsm.core.attribute.AttributeValue;
+import org.ferrohsm.core.ck.Cka;
+import org.ferrohsm.crypto.object.HsmObject;
+import org.ferrohsm.crypto.object.KeyStatus;
+import org.ferrohsm.crypto.object.VersionId;
+
+/** Invariant 2: only the newest version has the plain label. The others are {@code NAME@N}, and none takes its place. */
+final class Labels {
+    private final Draft draft;
+    private final NamedKey key;
+    private final Set<String> given = new HashSet<>();
+
+    private Labels(Draft draft) {
+        this.draft = draft;
+        this.key = draft.key;
+    }
+
+    /** Relabels the versions that the change would leave under a label that is not theirs. */
+    static void stepBack(Draft draft) {
+        Labels labels = new Labels(draft);
+        if (draft.has(Action.ADD)) {
+            labels.allBut(Optional.empty());
+            return;
+        }
+        labels.afterRemoval();
+        for (Step step : draft.steps(Action.RECALL, Action.RESTORE)) {
+            if (step.object().holdsSecret()) {
+                labels.afterReturn(Version.of(step.object()));
+            }
+        }
+    }
+
+    /** Mends the clashes that earlier releases and PKCS#11 programs leave. */
+    static void repair(Draft draft) {
+        NamedKey key = draft.key;
+        List<Version> rivals = key.claimants().isEmpty()
+                ? key.versions().stream()
+                        .filter(version -> !version.isReplaced())
+                        .toList()
+                : key.claimants();
+        // Of two keys with the highest number, nothing says which is meant.
+        Optional<Version> keeper = rivals.stream()
+                .reduce((older, newer) -> newer)
+                .filter(newest -> rivals.stream()
+                                .filter(each -> each.number() == newest.number())
+                                .count()
+                        == 1);
+        List<HsmObject> strays = draft.parts.strays(key);
+        new Labels(draft).allBut(keeper);
+        for (HsmObject stray : strays) {
+            if (Parts.isChangeable(stray)) {
+                String label = key.name() + "@0";
+                draft.change.put(stray, Cka.CKA_LABEL, AttributeValue.of(label));
+                draft.add(Action.RELABEL, key, stray, label);
+            }
+        }
+    }
+
+    private void allBut(Optional<Version> keeper) {
+        Set<String> seen = new HashSet<>();
+        for (Version version : key.versions()) {
+            boolean isPlain = version.label().equals(key.name());
+            if (isPlain ? !keeper.equals(Optional.of(version)) : !seen.add(version.label())) {
+                relabel(version);
+            }
+        }
+    }
+
+    /** Where versions share the plain label, the next one would become current when the newest goes. */
+    private void afterRemoval() {
+        key.current()
+                .filter(current -> draft.removes(current)
+                        || draft.change.after(current.key()).contains(KeyStatus.HIDDEN))
+                .ifPresent(current -> key.claimants().stream()
+                        .filter(other -> !other.equals(current))
+                        .forEach(this::replace));
+    }
+
+    /** A version that comes back must not hide a key that was added in the meantime. */
+    private void afterReturn(Version returned) {
+        if (!returned.label().equals(key.name())) {
+            return;
+        }
+        List<HsmObject> order = key.objects();
+        boolean isNewest = returned.number() >= key.highest()
+                && key.claimants().stream()
+                        .allMatch(other -> other.number() < returned.number()
+                                && order.indexOf(other.key()) < order.indexOf(returned.key()));
+        (isNewest ? key.claimants() : List.of(returned)).forEach(this::replace);
+    }
+
+    /** A key that cannot be relabelled is marked instead. */
+    private void replace(Version version) {
+        relabel(version);
+        if (!version.isModifiable() && !draft.removes(version)) {
+            draft.change.put(version.key(), VersionId.HIGHEST, AttributeValue.of(key.highest()));
+        }
+    }
+
+    private void relabel(Version version) {
+        if (!version.isModifiable() || draft.removes(version)) {
+            return;
+        }
+        String label = freeLabel(version.number());
+        draft.change.put(version.key(), Cka.CKA_LABEL, AttributeValue.of(label));
+        draft.change.put(version.key(), VersionId.FAMILY, AttributeValue.of(key.name()));
+        draft.add(Action.RELABEL, key, version.key(), label);
+    }
+
+    private String freeLabel(long number) {
+        String first = key.name() + "@" + number;
+        String label = first;
+        for (int twin = 2; !given.add(label) || isTaken(label); twin++) {
+            label = first + "-" + twin;
+        }
+        return label;
+    }
+
+    private boolean isTaken(String label) {
+        return draft.rows.find(Rows.having(Cka.CKA_LABEL, label)).stream().anyMatch(HsmObject::holdsSecret);
+    }
+}

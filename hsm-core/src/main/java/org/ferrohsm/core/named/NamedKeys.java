@@ -1,0 +1,239 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.core.named;
+
+import java.nio.charset.StandardCharsets;
+import java.security.SecureRandom;
+import java.time.Clock;
+import java.util.HexFormat;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Supplier;
+import org.ferrohsm.audit.log.Lease;
+import org.ferrohsm.core.admin.KeyOperations.Transition;
+import org.ferrohsm.core.admin.NamedChange;
+import org.ferrohsm.core.admin.NamedKeyOperations.Action;
+import org.ferrohsm.core.admin.NamedKeyOperations.Effect;
+import org.ferrohsm.core.admin.NamedKeyOperations.Plan;
+import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.core.governance.CallBytes;
+import org.ferrohsm.core.governance.Deed;
+import org.ferrohsm.core.governance.Governance;
+import org.ferrohsm.core.governance.GovernedUse;
+import org.ferrohsm.core.service.Gate;
+import org.ferrohsm.core.service.KeyService;
+import org.ferrohsm.core.service.ObjectService;
+import org.ferrohsm.core.session.Session;
+import org.ferrohsm.core.token.KeyStates;
+import org.ferrohsm.core.token.Role;
+import org.ferrohsm.core.token.TokenAccess;
+import org.ferrohsm.crypto.object.HsmObject;
+import org.ferrohsm.crypto.primitive.Binding;
+import org.ferrohsm.store.api.ObjectRow;
+
+/** The one way to change a named key: plan the change, complete it by the invariants, get its approval, and commit it. */
+public record NamedKeys(
+        Gate gate,
+        Governance governance,
+        KeyStates states,
+        ObjectService objects,
+        KeyService keys,
+        Successors successors,
+        ValueIndex index,
+        Clock clock,
+        SecureRandom random) {
+    public static final int LONGEST_REASON = 200;
+
+    private static final int MAX_ATTEMPTS = 8;
+    private static final String CONFLICT = "somebody else has just changed the key: check it and try again";
+
+    /** A change that has been made. {@code name} is the key's name afterwards, and {@code subject} the version that it was about. */
+    public record Applied(Plan plan, String name, Optional<UUID> subject) {}
+
+    /** The refusal of a change that was planned for a key as it no longer is. */
+    public static HsmException conflict() {
+        return Fault.OPERATION_ACTIVE.because(CONFLICT);
+    }
+
+    public static boolean isConflict(HsmException failure) {
+        return failure.fault() == Fault.OPERATION_ACTIVE
+                && String.valueOf(failure.getMessage()).endsWith(CONFLICT);
+    }
+
+    /** Repeats a change that lost a race. It must mean the same whatever the winner has done. */
+    public static <T> T retrying(Supplier<T> change) {
+        for (int attempt = 1; ; attempt++) {
+            try {
+                return change.get();
+            } catch (HsmException e) {
+                if (attempt == MAX_ATTEMPTS || !isConflict(e)) {
+                    throw e;
+                }
+            }
+        }
+    }
+
+    /** What a user's change would do now. */
+    public Plan plan(Session session, NamedChange change) {
+        try (Draft draft = new Draft(this, session, Authority.USER, keyOf(session, change), change.reason(), true)) {
+            return complete(draft, Change.of(change));
+        }
+    }
+
+    /** Makes a user's change. Unless {@code digest} is empty, it must be that of the plan. */
+    public Applied apply(Session session, NamedChange change, String digest) {
+        Supplier<Applied> once = () ->
+                apply(session, Authority.USER, keyOf(session, change), Change.of(change), change.reason(), digest);
+        boolean harmless = switch (change.kind()) {
+            case GENERATE, CREATE, KEEP, CERTIFY, STORE_CERTIFICATE -> true;
+            default -> change.transition().equals(Optional.of(Transition.SUSPEND));
+        };
+        return harmless && digest.isEmpty() ? retrying(once) : once.get();
+    }
+
+    /** Changes a key, provided that it is still as {@code key} shows it. */
+    public Applied apply(Session session, Authority authority, NamedKey key, Change change) {
+        return apply(session, authority, key, change, "", "");
+    }
+
+    private Applied apply(
+            Session session, Authority authority, NamedKey key, Change change, String reason, String digest) {
+        try (Draft draft = new Draft(this, session, authority, key, reason, false)) {
+            Plan plan = complete(draft, change);
+            if (!digest.isEmpty() && !digest.equals(plan.digest())) {
+                throw conflict();
+            }
+            draft.change.finish(plan.text());
+            if (plan.effects().stream()
+                    .anyMatch(effect ->
+                            effect.action() != Action.PRESENT || !effect.parts().isEmpty())) {
+                commit(draft, plan.text());
+            }
+            return new Applied(
+                    plan,
+                    draft.steps(Action.RENAME).stream()
+                            .map(step -> step.detail)
+                            .findFirst()
+                            .orElse(key.name()),
+                    draft.subject);
+        }
+    }
+
+    /** Plans a job's change, which the job commits together with its progress. */
+    public KeyChange prepare(Session session, NamedKey key, Change change, String reason) {
+        Draft draft = new Draft(this, session, Authority.JOB, key, reason, false);
+        try {
+            draft.change.finish(complete(draft, change).text());
+            return draft.change;
+        } catch (RuntimeException e) {
+            draft.close();
+            throw e;
+        }
+    }
+
+    /** Refuses a transition that a job must skip. It does not read the key's other versions. */
+    public void requireDue(Session session, HsmObject key, Transition transition) {
+        try (Draft draft = new Draft(this, session, Authority.JOB, NamedKey.read(session.access(), ""), "", true)) {
+            Moves.check(draft, key, transition);
+        }
+    }
+
+    /** Plans the repair of an object's index columns, and takes the object over. */
+    public KeyChange reindex(Session session, HsmObject object, ObjectRow repaired, String reason) {
+        KeyChange change = new KeyChange(this, session, reason);
+        change.reindex(object, repaired);
+        return change;
+    }
+
+    private static Plan complete(Draft draft, Change change) {
+        change.plan(draft);
+        Labels.stepBack(draft);
+        Numbers.keepHighest(draft);
+        Copies.showOrRefuse(draft);
+        Parts.follow(draft);
+        draft.change.dependOn(draft.rows.answers());
+
+        String text = EffectText.of(draft);
+        byte[] digest = CallBytes.digest(Binding.of("ferrohsm key plan")
+                .with(Approvals.digest(draft))
+                .with(text.getBytes(StandardCharsets.UTF_8))
+                .bytes());
+        return new Plan(
+                draft.steps.stream().map(step -> effect(draft, step)).toList(),
+                text,
+                HexFormat.of().formatHex(digest));
+    }
+
+    private static Effect effect(Draft draft, Step step) {
+        Optional<HsmObject> object = Optional.ofNullable(step.object);
+        return new Effect(
+                step.action,
+                step.name(),
+                step.number,
+                object.map(HsmObject::id),
+                object.map(each -> Version.labelOf(draft.change.after(each))).orElse(step.name()),
+                step.parts.stream().map(HsmObject::id).toList());
+    }
+
+    private void commit(Draft draft, String text) {
+        Governance.Work work = draft.change.work();
+        Optional<Deed> deed = Approvals.needed(draft, text);
+        if (deed.isPresent()) {
+            governance.perform(deed.get(), Approvals.digest(draft), work);
+        } else if (draft.use.orElse(null) instanceof GovernedUse governed) {
+            governed.toMake(text).used(work);
+        } else {
+            draft.use.ifPresent(Lease::used);
+            governance.performUngoverned(tx -> {
+                if (draft.policy.isEmpty()
+                        && governance
+                                .inForce(tx, draft.session.access().token())
+                                .isPresent()) {
+                    throw conflict();
+                }
+                return work.run(tx);
+            });
+        }
+        draft.change.committed();
+    }
+
+    private NamedKey keyOf(Session session, NamedChange change) {
+        TokenAccess access = session.access();
+        if (change.reason().length() > LONGEST_REASON) {
+            throw Fault.ARGUMENTS_BAD.because("the reason can have at most " + LONGEST_REASON + " characters");
+        }
+        Optional<HsmObject> object = change.target().object().map(id -> stored(session, id));
+        boolean isAboutCertificate = change.kind() == NamedChange.Kind.STORE_CERTIFICATE;
+        // Like PKCS#11, Java's key store keeps certificates and removes public objects without a login.
+        if (!isAboutCertificate && !(change.kind() == NamedChange.Kind.DESTROY && object.isPresent())) {
+            requireUser(session);
+        }
+        if (object.isPresent()) {
+            return NamedKey.of(access, object.get());
+        }
+        return change.material().isPresent() || isAboutCertificate
+                ? NamedKey.read(access, change.target().label())
+                : NamedKey.find(access, change.target().label());
+    }
+
+    /** A stored key or certificate that the session can see. */
+    public static HsmObject stored(Session session, UUID id) {
+        HsmObject object = session.access().load(id);
+        if (object == null
+                || (object.isPrivate() && !session.access().seesPrivate())
+                || !(object.holdsSecret() || NamedKey.isPart(object))) {
+            throw Fault.KEY_HANDLE_INVALID.because("the token has no key or certificate with the id " + id);
+        }
+        return object;
+    }
+
+    public static void requireUser(Session session) {
+        if (session.access().role() != Role.USER) {
+            throw Fault.USER_NOT_LOGGED_IN.because("log in as a user to manage keys");
+        }
+        if (!session.readWrite()) {
+            throw Fault.SESSION_READ_ONLY.because("managing keys needs a read-write session");
+        }
+    }
+}

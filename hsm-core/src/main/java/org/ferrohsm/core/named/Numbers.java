@@ -1,0 +1,58 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.core.named;
+
+import java.util.List;
+import org.ferrohsm.core.admin.NamedKeyOperations.Action;
+import org.ferrohsm.core.attribute.AttributeValue;
+import org.ferrohsm.core.ck.Cka;
+import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.crypto.object.VersionId;
+
+/** Invariant 1: a name and a number mean one key. */
+public final class Numbers {
+    private Numbers() {}
+
+    /** The number of the next version. Hidden and destroyed versions keep theirs. */
+    public static long next(NamedKey key) {
+        return key.highest() + 1;
+    }
+
+    /** If the highest number goes while older versions stay, the newest of those remembers it. */
+    static void keepHighest(Draft draft) {
+        List<Version> staying = draft.key.versions().stream()
+                .filter(version -> !draft.removes(version))
+                .toList();
+        if (staying.size() == draft.key.versions().size()
+                || draft.has(Action.ADD)
+                || staying.stream().anyMatch(version -> version.highestKnown() >= draft.key.highest())) {
+            return;
+        }
+        staying.stream()
+                .filter(version -> version.isHidden() || Version.isReplaced(draft.change.after(version.key())))
+                .reduce((older, newer) -> newer)
+                .ifPresent(version ->
+                        draft.change.put(version.key(), VersionId.HIGHEST, AttributeValue.of(draft.key.highest())));
+    }
+
+    /** Refuses to move versions to a name that has some of its own. */
+    static void requireFree(Draft draft, NamedKey target) {
+        if (target.damage().isPresent()
+                || target.versions().stream().anyMatch(version -> !draft.change.deletes(version.key()))) {
+            throw Fault.OPERATION_ACTIVE.because(
+                    "a key with that label already exists, perhaps in the archive or the trash");
+        }
+        requireNoVersionLabel(draft, target.name());
+    }
+
+    /** Refuses a name that is the label of another key's version. */
+    static void requireNoVersionLabel(Draft draft, String name) {
+        if (name.contains("@")
+                && draft.rows.find(Rows.having(Cka.CKA_LABEL, name)).stream()
+                        .anyMatch(other ->
+                                other.holdsSecret() && !NamedKey.nameOf(other).equals(name))) {
+            throw Fault.OPERATION_ACTIVE.because(
+                    "that is the label of an older version of another key: choose a different one");
+        }
+    }
+}

@@ -1,0 +1,118 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.core.named;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.ferrohsm.core.attribute.Template;
+import org.ferrohsm.core.ck.Cka;
+import org.ferrohsm.core.ck.Cko;
+import org.ferrohsm.core.token.TokenAccess;
+import org.ferrohsm.crypto.object.HsmObject;
+
+/**
+ * Finds the public keys and certificates of private keys. They have the key's CKA_ID and its public key. Copies of a key have
+ * those too, and then the label decides whose they are.
+ */
+public final class PartLookup {
+    private final Rows rows;
+
+    public PartLookup(TokenAccess access) {
+        this(new Rows(access));
+    }
+
+    PartLookup(Rows rows) {
+        this.rows = rows;
+    }
+
+    /** The public key that programs see beside a key. */
+    public Optional<HsmObject> publicKey(HsmObject key) {
+        return shown(key, Cko.CKO_PUBLIC_KEY);
+    }
+
+    /** The key's current certificate: the one that was stored last. */
+    public Optional<HsmObject> certificate(HsmObject key) {
+        return shown(key, Cko.CKO_CERTIFICATE);
+    }
+
+    private Optional<HsmObject> shown(HsmObject key, long objectClass) {
+        return Stream.of(own(key), fitting(key))
+                .flatMap(parts -> parts.stream()
+                        .filter(part -> part.objectClass() == objectClass)
+                        .filter(part -> Version.isHidden(key) || !Version.isHidden(part))
+                        .reduce((older, newer) -> newer)
+                        .stream())
+                .findFirst();
+    }
+
+    /** The parts that belong to this key and to no other, oldest first. */
+    List<HsmObject> own(HsmObject key) {
+        return fitting(key).stream()
+                .filter(part ->
+                        owners(part).stream().allMatch(owner -> owner.id().equals(key.id())))
+                .toList();
+    }
+
+    /** The parts of the key and of its copies. */
+    List<HsmObject> fitting(HsmObject key) {
+        return key.objectClass() == Cko.CKO_PRIVATE_KEY
+                ? sameId(key).stream()
+                        .filter(part -> NamedKey.isPart(part) && fits(part, key))
+                        .toList()
+                : List.of();
+    }
+
+    /** The private keys that a public key or a certificate belongs to. */
+    public List<HsmObject> owners(HsmObject part) {
+        List<HsmObject> keys = sameId(part).stream()
+                .filter(key -> key.objectClass() == Cko.CKO_PRIVATE_KEY && fits(part, key))
+                .toList();
+        List<HsmObject> named =
+                keys.stream().filter(key -> hasSameLabel(part, key)).toList();
+        return named.isEmpty() ? keys : named;
+    }
+
+    /** The name's public keys and certificates that belong to no key. */
+    public List<HsmObject> loose(NamedKey key) {
+        return key.objects().stream()
+                .filter(part -> NamedKey.isPart(part) && owners(part).isEmpty())
+                .toList();
+    }
+
+    /** The loose parts that programs find under a key's name, although they are for another key. */
+    List<HsmObject> strays(NamedKey key) {
+        Set<PublicKeyBits> own = key.versions().stream()
+                .map(version -> PublicKeyBits.of(version.key()))
+                .collect(Collectors.toSet());
+        return key.claimants().isEmpty()
+                ? List.of()
+                : loose(key).stream()
+                        .filter(part ->
+                                !Version.isHidden(part) && Version.labelOf(part).equals(key.name()))
+                        .filter(part -> !own.contains(PublicKeyBits.of(part)))
+                        .toList();
+    }
+
+    /** Without a CKA_ID, the label pairs objects. */
+    private List<HsmObject> sameId(HsmObject object) {
+        byte[] id = object.attributes().bytes(Cka.CKA_ID);
+        Template.Builder wanted = Template.builder().put(Cka.CKA_ID, id);
+        if (id.length == 0) {
+            wanted.put(Cka.CKA_LABEL, object.attributes().bytes(Cka.CKA_LABEL));
+        }
+        return rows.find(wanted.build());
+    }
+
+    private static boolean fits(HsmObject part, HsmObject key) {
+        PublicKeyBits theirs = PublicKeyBits.of(part);
+        PublicKeyBits ours = PublicKeyBits.of(key);
+        return (theirs.isKnown() && ours.isKnown()) ? theirs.equals(ours) : hasSameLabel(part, key);
+    }
+
+    private static boolean hasSameLabel(HsmObject part, HsmObject key) {
+        return Version.labelOf(part).equals(Version.labelOf(key));
+    }
+}

@@ -1,0 +1,146 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.core.named;
+
+import java.util.Arrays;
+import java.util.List;
+import org.ferrohsm.core.admin.KeyOperations.Transition;
+import org.ferrohsm.core.admin.NamedKeyOperations.Action;
+import org.ferrohsm.core.attribute.AttributeSet;
+import org.ferrohsm.core.ck.Cka;
+import org.ferrohsm.core.ck.Cko;
+import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.crypto.object.HsmObject;
+import org.ferrohsm.crypto.object.KeyState;
+import org.ferrohsm.crypto.object.KeyStatus;
+import org.ferrohsm.crypto.object.VersionId;
+
+/** Invariant 3: a version is whole. Its public key and its certificate follow it, unless a copy shares them. */
+final class Parts {
+    private final Draft draft;
+    private final KeyChange change;
+
+    private Parts(Draft draft) {
+        this.draft = draft;
+        this.change = draft.change;
+    }
+
+    static void follow(Draft draft) {
+        Parts parts = new Parts(draft);
+        for (Step step : draft.steps) {
+            if (step.object != null && step.object.objectClass() == Cko.CKO_PRIVATE_KEY) {
+                parts.follow(step, step.object);
+            }
+        }
+    }
+
+    private void follow(Step step, HsmObject key) {
+        switch (step.action) {
+            case SUSPEND, RESUME, RETIRE, COMPROMISE -> draft.parts.fitting(key).forEach(part -> move(step, part));
+            case RELABEL, RENAME -> own(key).forEach(part -> relabel(step, part));
+            case ARCHIVE -> own(key).forEach(part -> archive(step, part));
+            case TRASH, DESTROY -> own(key).forEach(part -> dispose(step, part));
+            case RECALL, RESTORE -> own(key).forEach(part -> reveal(step, part));
+            case ADD, PRESENT, RETAG, CERTIFY, UNCERTIFY -> {}
+        }
+    }
+
+    /** Leaves out a certificate that the change replaces. */
+    private List<HsmObject> own(HsmObject key) {
+        return draft.parts.own(key).stream()
+                .filter(part -> !change.deletes(part)
+                        && Arrays.equals(
+                                change.after(part).bytes(Cka.CKA_ID),
+                                key.attributes().bytes(Cka.CKA_ID)))
+                .toList();
+    }
+
+    /** Only the SO can change a trusted certificate. */
+    static boolean isChangeable(HsmObject part) {
+        return part.attributes().flag(Cka.CKA_MODIFIABLE) && !isTrustedCertificate(part);
+    }
+
+    static boolean isTrustedCertificate(HsmObject part) {
+        return !part.isKey() && part.attributes().flag(Cka.CKA_TRUSTED);
+    }
+
+    /** All copies share a state, so their public keys follow too. */
+    private void move(Step step, HsmObject part) {
+        KeyState state = KeyStatus.ofValue(change.after(part)).state();
+        if (part.isKey()
+                && !Version.isHidden(part)
+                && Moves.origins(Transition.valueOf(step.action.name())).contains(state)) {
+            change.move(part, step.valueState().orElseThrow(), draft.time);
+            step.parts.add(part);
+        }
+    }
+
+    /** Java and NSS find a key through its certificate's label. One that has a label of its own keeps it. */
+    private void relabel(Step step, HsmObject part) {
+        HsmObject key = step.object();
+        if (!part.isKey() && !Version.labelOf(part).equals(Version.labelOf(key))) {
+            return;
+        }
+        if (!isChangeable(part)) {
+            if (step.action == Action.RENAME && !isTrustedCertificate(part)) {
+                throw Fault.ACTION_PROHIBITED.because(
+                        "the key cannot be renamed: the CKA_MODIFIABLE of its " + EffectText.kind(part) + " is false");
+            }
+            step.staying.add(part);
+            return;
+        }
+        AttributeSet after = change.after(key);
+        AttributeSet.Builder renamed =
+                change.after(part).without(VersionId.FAMILY).toBuilder().put(Cka.CKA_LABEL, after.bytes(Cka.CKA_LABEL));
+        if (part.isKey() && after.contains(VersionId.FAMILY)) {
+            renamed.put(VersionId.FAMILY, after.bytes(VersionId.FAMILY));
+        }
+        if (step.action == Action.RENAME) {
+            Edits.requireSameRules(draft, part, renamed.build());
+        }
+        change.update(part, renamed.build());
+        step.parts.add(part);
+    }
+
+    private void archive(Step step, HsmObject part) {
+        if (isTrustedCertificate(part)) {
+            step.staying.add(part);
+        } else if (!Version.isHidden(part)) {
+            change.move(part, KeyState.ARCHIVED, draft.time);
+            step.parts.add(part);
+        }
+    }
+
+    private void dispose(Step step, HsmObject part) {
+        if (!Approvals.letsFollow(draft, step.object(), part)) {
+            step.staying.add(part);
+        } else if (step.action == Action.TRASH) {
+            if (part.ownStatus().state() != KeyState.TRASHED) {
+                change.move(part, KeyState.TRASHED, draft.time);
+                step.parts.add(part);
+            }
+        } else {
+            Certificates.remove(draft, part, false);
+            step.parts.add(part);
+        }
+    }
+
+    private void reveal(Step step, HsmObject part) {
+        HsmObject key = step.object();
+        KeyState hidden = part.ownStatus().state();
+        if (hidden != KeyState.ARCHIVED && hidden != key.ownStatus().state()) {
+            return;
+        }
+        change.update(part, KeyStatus.revealed(change.after(part)));
+        step.parts.add(part);
+        // A copy may have changed the state of the value while this version was hidden.
+        KeyStatus value = change.status(key);
+        KeyStatus own = change.status(part);
+        if (part.isKey()
+                && value.since() > own.since()
+                && value.state() != own.state()
+                && own.state() != KeyState.COMPROMISED) {
+            change.move(part, value.state(), draft.time);
+        }
+    }
+}

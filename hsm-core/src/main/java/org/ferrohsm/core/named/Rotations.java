@@ -1,0 +1,113 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.core.named;
+
+import java.util.List;
+import org.ferrohsm.core.admin.NamedKeyOperations.Action;
+import org.ferrohsm.core.ck.Cka;
+import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.crypto.object.HsmObject;
+import org.ferrohsm.crypto.object.KeyState;
+import org.ferrohsm.crypto.object.PolicyTags;
+import org.ferrohsm.crypto.object.VersionId;
+
+/** Adds a key's next version and retires older ones, within what the caller's authority covers. */
+final class Rotations {
+    private Rotations() {}
+
+    /** @param retires whether the active versions are retired; otherwise they stay in use, as in Vault */
+    static void rotate(Draft draft, boolean retires) {
+        HsmObject model = model(draft);
+        if (retires && !draft.key.claimants().stream().allMatch(Version::isModifiable)) {
+            throw Fault.ACTION_PROHIBITED.because("rotation renames the key, but its CKA_MODIFIABLE is false");
+        }
+        if (draft.change.status(model).state() == KeyState.ACTIVE) {
+            requireCovered(draft, model, model);
+        }
+        // A suspended or compromised version keeps its state: retiring it would allow more.
+        List<HsmObject> retired = retires ? active(draft, draft.key.visible()) : List.of();
+        retired.forEach(key -> requireCovered(draft, key, model));
+        new Additions(draft).succeed(model);
+        retired.forEach(key -> retire(draft, key));
+    }
+
+    static void retireBelow(Draft draft, long number) {
+        for (HsmObject key : active(
+                draft,
+                draft.key.visible().stream()
+                        .filter(version -> version.number() < number)
+                        .toList())) {
+            requireCovered(draft, key, key);
+            retire(draft, key);
+        }
+    }
+
+    private static void retire(Draft draft, HsmObject key) {
+        draft.change.move(key, KeyState.RETIRED, draft.time);
+        draft.add(Action.RETIRE, draft.key, key, "");
+    }
+
+    private static List<HsmObject> active(Draft draft, List<Version> versions) {
+        return versions.stream()
+                .map(Version::key)
+                .filter(key ->
+                        Additions.mayBeInUse(key) && draft.change.status(key).state() == KeyState.ACTIVE)
+                .toList();
+    }
+
+    /** The version that the next one takes after. */
+    private static HsmObject model(Draft draft) {
+        NamedKey key = draft.key;
+        if (key.name().isEmpty()) {
+            throw Fault.ACTION_PROHIBITED.because("a key needs a label to be rotated");
+        }
+        List<Version> claimants = key.claimants();
+        long kinds = claimants.stream()
+                .map(version -> List.of(
+                        version.key().keyType(), PolicyTags.of(version.key().attributes())))
+                .distinct()
+                .count();
+        long unnumbered = claimants.stream()
+                .filter(version ->
+                        VersionId.of(version.key().attributes()).created().isEmpty())
+                .count();
+        if (kinds > 1 || (key.isAmbiguous() && (unnumbered > 1 || draft.authority != Authority.USER))) {
+            throw Fault.ACTION_PROHIBITED.because(
+                    "several keys have that label, and they are unrelated or have different tags: rename all but one, or use `ferrohsm key repair`");
+        }
+        return (claimants.isEmpty() ? key.visible() : claimants)
+                .stream()
+                        .reduce((older, newer) -> newer)
+                        .orElseThrow(() -> key.damage()
+                                .orElseGet(() -> Fault.KEY_HANDLE_INVALID.because(
+                                        "the token has no private or secret key with that label")))
+                        .key();
+    }
+
+    /**
+     * Refuses what a standing approval does not cover. A key that derives would lose its data. Whoever imports a value chooses its
+     * tags and its name, and could use them to retire somebody else's key with that value.
+     */
+    private static void requireCovered(Draft draft, HsmObject key, HsmObject model) {
+        boolean derives = key.attributes().flag(Cka.CKA_DERIVE);
+        boolean imported = draft.policy.isPresent() && !key.attributes().flag(Cka.CKA_LOCAL);
+        if (draft.authority == Authority.CLIENT && (derives || imported)) {
+            throw Fault.ACTION_PROHIBITED.because(
+                    "a client cannot rotate or retire a key that can derive or, under a policy, one that was imported: use `ferrohsm key rotate`");
+        }
+        if (draft.authority != Authority.JOB) {
+            return;
+        }
+        if (imported) {
+            throw Fault.FUNCTION_REJECTED.because(
+                    "the key was not generated in this token, so its first rotation needs approval: use `ferrohsm key rotate`");
+        }
+        if (derives) {
+            throw Fault.ACTION_PROHIBITED.because(
+                    "a retired key cannot derive: use `ferrohsm key rotate` if no data depends on that");
+        }
+        if (!PolicyTags.of(key.attributes()).equals(PolicyTags.of(model.attributes()))) {
+            throw Fault.FUNCTION_REJECTED.because("its versions have different tags: use `ferrohsm key rotate`");
+        }
+    }
+}

@@ -1,0 +1,145 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.core.named;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.ferrohsm.core.attribute.AttributeValue;
+import org.ferrohsm.core.attribute.Template;
+import org.ferrohsm.core.ck.Cka;
+import org.ferrohsm.core.ck.Cko;
+import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.core.token.BlindIndex;
+import org.ferrohsm.core.token.ObjectRef;
+import org.ferrohsm.core.token.TokenAccess;
+import org.ferrohsm.core.token.TokenKeys;
+import org.ferrohsm.core.token.Transactions;
+import org.ferrohsm.crypto.object.HsmObject;
+import org.ferrohsm.crypto.object.KeyStatus;
+import org.ferrohsm.store.api.IndexColumn;
+import org.ferrohsm.store.api.ObjectPosition;
+import org.ferrohsm.store.api.StoreReader;
+import org.jspecify.annotations.Nullable;
+
+/** Looks up stored objects, hidden ones too, and remembers each answer so that a transaction can check that it still holds. */
+final class Rows {
+    private static final int PAGE = 1000;
+    private static final int MAX_ATTEMPTS = 16;
+
+    private final TokenAccess access;
+    private final Map<Template, List<ObjectPosition>> answers = new LinkedHashMap<>();
+    private final Map<List<Template>, List<HsmObject>> found = new HashMap<>();
+    private final Map<UUID, HsmException> damaged = new HashMap<>();
+
+    Rows(TokenAccess access) {
+        this.access = access;
+    }
+
+    TokenAccess access() {
+        return access;
+    }
+
+    static Template having(long attribute, String value) {
+        return Template.builder().put(attribute, value).build();
+    }
+
+    /** What matches one of the templates at one moment, oldest first. They can only have attributes that the index covers. */
+    List<HsmObject> find(Template... templates) {
+        List<HsmObject> known = found.get(List.of(templates));
+        for (int attempt = 1; known == null; attempt++) {
+            if (attempt > MAX_ATTEMPTS) {
+                throw NamedKeys.conflict();
+            }
+            TokenKeys keys = access.keys();
+            Map<Template, List<ObjectPosition>> now = access.store().read(tx -> {
+                Map<Template, List<ObjectPosition>> each = new LinkedHashMap<>();
+                Stream.of(templates).forEach(template -> each.put(template, positions(tx, keys, template, 0)));
+                return each;
+            });
+            known = open(now.values());
+            if (known != null) {
+                now.forEach(answers::putIfAbsent);
+                found.put(List.of(templates), known);
+            }
+        }
+        return known;
+    }
+
+    /** Null if an object has changed since it was found. */
+    private @Nullable List<HsmObject> open(Collection<List<ObjectPosition>> lists) {
+        boolean seesPrivate = access.seesPrivate();
+        Map<Long, HsmObject> objects = new TreeMap<>();
+        boolean current = true;
+        for (List<ObjectPosition> list : lists) {
+            for (ObjectPosition position : list) {
+                if (seesPrivate || !position.isPrivate()) {
+                    current &= open(position, objects);
+                }
+            }
+        }
+        return current ? List.copyOf(objects.values()) : null;
+    }
+
+    private boolean open(ObjectPosition position, Map<Long, HsmObject> objects) {
+        try {
+            HsmObject object = access.load(position.id());
+            if (object == null || object.version() != position.version()) {
+                access.changed(new ObjectRef(position.id(), true, position.isPrivate()), false);
+                return false;
+            }
+            objects.put(position.position(), object);
+        } catch (HsmException e) {
+            if (!Transactions.isDamagedRow(e)) {
+                throw e;
+            }
+            damaged.put(position.id(), e);
+        }
+        return true;
+    }
+
+    /** Why a private or secret key with this label could not be opened, if {@link #find} has met one. */
+    Optional<HsmException> damage(String label) {
+        if (damaged.isEmpty()) {
+            return Optional.empty();
+        }
+        TokenKeys keys = access.keys();
+        return Stream.of(Cko.CKO_PRIVATE_KEY, Cko.CKO_SECRET_KEY)
+                .map(kind -> having(Cka.CKA_LABEL, label).toBuilder()
+                        .put(Cka.CKA_CLASS, kind)
+                        .build())
+                .flatMap(wanted -> access.store().read(tx -> positions(tx, keys, wanted, 0)).stream())
+                .flatMap(position -> Stream.ofNullable(damaged.get(position.id())))
+                .findFirst();
+    }
+
+    /** The answers so far. */
+    Map<Template, List<ObjectPosition>> answers() {
+        return Map.copyOf(answers);
+    }
+
+    /** The matching rows after a position, in no particular order. */
+    static List<ObjectPosition> positions(StoreReader tx, TokenKeys keys, Template visible, long after) {
+        List<ObjectPosition> all = new ArrayList<>();
+        Template hidden = visible.toBuilder()
+                .put(KeyStatus.HIDDEN, AttributeValue.empty())
+                .build();
+        for (Template wanted : List.of(visible, hidden)) {
+            Map<IndexColumn, byte[]> columns = BlindIndex.columns(keys, wanted::get);
+            List<ObjectPosition> page = List.of();
+            do {
+                long from = page.isEmpty() ? after : page.get(PAGE - 1).position();
+                page = tx.findObjects(keys.token(), columns, from, PAGE);
+                all.addAll(page);
+            } while (page.size() == PAGE);
+        }
+        return all;
+    }
+}

@@ -1,0 +1,66 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.core.named;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.ferrohsm.core.admin.NamedKeyOperations.Action;
+import org.ferrohsm.crypto.object.HsmObject;
+import org.ferrohsm.crypto.object.KeyState;
+import org.jspecify.annotations.Nullable;
+
+/** One effect of a change: what happens to a version, to a copy of it, or to a part by itself. */
+final class Step {
+    final Action action;
+
+    /** The key that the object belongs to; null for a copy under another name. */
+    final @Nullable NamedKey key;
+
+    /** As it was before. Null for a key that a preview has not generated. */
+    final @Nullable HsmObject object;
+
+    /** 0 for a part. */
+    final long number;
+
+    /** What the sentence says after naming the object, such as its new label. */
+    final String detail;
+
+    /** The parts that go along, and those that cannot. */
+    final List<HsmObject> parts = new ArrayList<>();
+
+    final List<HsmObject> staying = new ArrayList<>();
+
+    Step(Action action, @Nullable NamedKey key, @Nullable HsmObject object, long number, String detail) {
+        this.action = action;
+        this.key = key;
+        this.object = object;
+        this.number = number;
+        this.detail = detail;
+    }
+
+    static Step of(Action action, @Nullable NamedKey key, HsmObject object, String detail) {
+        return new Step(
+                action, key, object, object.holdsSecret() ? Version.of(object).number() : 0, detail);
+    }
+
+    HsmObject object() {
+        return Objects.requireNonNull(object);
+    }
+
+    String name() {
+        return key == null ? NamedKey.nameOf(object()) : key.name();
+    }
+
+    /** The state that this gives to the key's value, and so to all its copies. */
+    Optional<KeyState> valueState() {
+        return switch (action) {
+            case SUSPEND -> Optional.of(KeyState.SUSPENDED);
+            case RESUME -> Optional.of(KeyState.ACTIVE);
+            case RETIRE -> Optional.of(KeyState.RETIRED);
+            case COMPROMISE -> Optional.of(KeyState.COMPROMISED);
+            default -> Optional.empty();
+        };
+    }
+}

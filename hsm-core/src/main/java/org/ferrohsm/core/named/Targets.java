@@ -1,0 +1,137 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.core.named;
+
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.ferrohsm.core.admin.KeyOperations.Transition;
+import org.ferrohsm.core.admin.NamedChange.Target;
+import org.ferrohsm.core.ck.Cka;
+import org.ferrohsm.core.ck.Cko;
+import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.core.governance.Deed;
+import org.ferrohsm.crypto.object.HsmObject;
+import org.ferrohsm.crypto.object.KeyState;
+
+/** Which objects a target means for a change. */
+final class Targets {
+    private static final int MOST_LISTED = 8;
+
+    private final Draft draft;
+    private final NamedKey key;
+    private final Target target;
+
+    Targets(Draft draft, Target target) {
+        this.draft = draft;
+        this.key = draft.key;
+        this.target = target;
+    }
+
+    /** Whether the target is the key's name, and not one of its versions or parts. */
+    boolean isWholeKey() {
+        return target.object().isEmpty()
+                && target.label().equals(key.name())
+                && !key.versions().isEmpty();
+    }
+
+    List<HsmObject> toMove(Transition transition) {
+        List<HsmObject> all = !isWholeKey()
+                ? List.of()
+                : switch (transition) {
+                    case SUSPEND -> in(KeyState.ACTIVE, key.visible());
+                    case RESUME -> toResume();
+                    default -> List.of();
+                };
+        if (!all.isEmpty()) {
+            return all;
+        }
+        return List.of(
+                switch (transition) {
+                    case RECALL -> hidden(KeyState.ARCHIVED);
+                    case RESTORE, PURGE -> hidden(KeyState.TRASHED);
+                    case TRASH -> one(object -> object.ownStatus().state() != KeyState.TRASHED, "");
+                    default -> visible();
+                });
+    }
+
+    /** A version that was suspended for a reason of its own stays so. */
+    private List<HsmObject> toResume() {
+        List<HsmObject> suspended = in(KeyState.SUSPENDED, key.visible());
+        Optional<Long> since = key.current()
+                .map(Version::key)
+                .filter(suspended::contains)
+                .map(current -> draft.change.status(current).since());
+        return suspended.stream()
+                .filter(each -> since.isEmpty() || draft.change.status(each).since() == since.get())
+                .toList();
+    }
+
+    private List<HsmObject> in(KeyState state, List<Version> versions) {
+        return versions.stream()
+                .map(Version::key)
+                .filter(each -> Additions.mayBeInUse(each) && draft.change.state(each) == state)
+                .toList();
+    }
+
+    /** The one object that is neither in the archive nor in the trash. */
+    HsmObject visible() {
+        return one(object -> !Version.isHidden(object), "");
+    }
+
+    /** A hidden version loses the plain label when the name is used again, so the name also means the only one in that state. */
+    private HsmObject hidden(KeyState state) {
+        Predicate<HsmObject> fits = object -> object.ownStatus().state() == state;
+        if (isWholeKey() && labelled(fits).isEmpty()) {
+            return only(key.versions().stream().map(Version::key).filter(fits).toList(), fits, state.toString());
+        }
+        return one(fits, state.toString());
+    }
+
+    private HsmObject one(Predicate<HsmObject> fits, String state) {
+        return target.object().isPresent()
+                ? key.object(target.object().get()).orElseThrow(NamedKeys::conflict)
+                : only(labelled(fits), fits, state);
+    }
+
+    private List<HsmObject> labelled(Predicate<HsmObject> fits) {
+        return key.labelled(target.label()).stream()
+                .map(Version::key)
+                .filter(fits)
+                .toList();
+    }
+
+    private HsmObject only(List<HsmObject> versions, Predicate<HsmObject> fits, String state) {
+        if (key.damage().isPresent() && target.label().equals(key.name())) {
+            throw key.damage().get();
+        }
+        List<HsmObject> found = versions.isEmpty() ? publicKeys(fits) : versions;
+        if (found.size() > 1) {
+            throw Fault.TEMPLATE_INCOMPLETE.because("more than one key matches; choose one with --id or --unique-id: "
+                    + found.stream()
+                            .limit(MOST_LISTED)
+                            .map(each -> Deed.quoted(each) + ", id "
+                                    + HexFormat.of().formatHex(each.attributes().bytes(Cka.CKA_ID)) + ", unique id "
+                                    + each.id())
+                            .collect(Collectors.joining("; ")));
+        }
+        if (found.isEmpty()) {
+            throw Fault.KEY_HANDLE_INVALID.because(
+                    state.isEmpty()
+                            ? "the token has no such key; `ferrohsm key list` shows its keys"
+                            : "no such key is " + state + "; see `ferrohsm key list --state " + state + "`");
+        }
+        return found.get(0);
+    }
+
+    /** Those that have the label to themselves. */
+    private List<HsmObject> publicKeys(Predicate<HsmObject> fits) {
+        return key.objects().stream()
+                .filter(each -> each.objectClass() == Cko.CKO_PUBLIC_KEY
+                        && Version.labelOf(each).equals(target.label()))
+                .filter(fits)
+                .toList();
+    }
+}

@@ -1,0 +1,66 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.core.named;
+
+import java.nio.charset.StandardCharsets;
+import java.util.UUID;
+import org.ferrohsm.core.attribute.AttributeSet;
+import org.ferrohsm.core.ck.Cka;
+import org.ferrohsm.crypto.object.HsmObject;
+import org.ferrohsm.crypto.object.KeyStatus;
+import org.ferrohsm.crypto.object.VersionId;
+
+/** One version of a named key: a stored private or secret key. */
+public record Version(HsmObject key, long number) {
+
+    static Version of(HsmObject key) {
+        return new Version(key, VersionId.of(key.attributes()).number());
+    }
+
+    public UUID id() {
+        return key.id();
+    }
+
+    public String label() {
+        return labelOf(key);
+    }
+
+    public boolean isHidden() {
+        return isHidden(key);
+    }
+
+    /** Whether the key has had a newer version, so that this one is never the current one again. */
+    public boolean isReplaced() {
+        return isReplaced(key.attributes());
+    }
+
+    /** Whether programs find it under the key's name, and nothing has replaced it. */
+    boolean claimsName() {
+        return !isHidden() && !isReplaced();
+    }
+
+    /** The highest number that the key had when this version last learned of it. */
+    long highestKnown() {
+        return Math.max(number, key.attributes().number(VersionId.HIGHEST, 0));
+    }
+
+    boolean isModifiable() {
+        return key.attributes().flag(Cka.CKA_MODIFIABLE);
+    }
+
+    static boolean isReplaced(AttributeSet key) {
+        return key.contains(VersionId.FAMILY) || key.contains(VersionId.HIGHEST);
+    }
+
+    public static String labelOf(HsmObject object) {
+        return labelOf(object.attributes());
+    }
+
+    static String labelOf(AttributeSet object) {
+        return new String(object.bytes(Cka.CKA_LABEL), StandardCharsets.UTF_8);
+    }
+
+    public static boolean isHidden(HsmObject object) {
+        return object.attributes().contains(KeyStatus.HIDDEN);
+    }
+}
