@@ -3,6 +3,7 @@
 package org.ferrohsm.core.seal;
 
 import java.security.SecureRandom;
+import java.util.List;
 import org.ferrohsm.core.secret.SecretBytes;
 
 /**
@@ -24,4 +25,9 @@ public interface SealProvider {
 
     /** Recovers a key. {@code wrapped} is not authenticated yet, so it must never select an address or a file. */
     SecretBytes unwrap(byte[] wrapped, String context);
+
+    /** Why a seal that opens protects less than it seems to, or will stop working. */
+    default List<String> warnings() {
+        return List.of();
+    }
 }

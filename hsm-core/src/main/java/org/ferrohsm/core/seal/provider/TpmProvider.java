@@ -4,10 +4,12 @@ package org.ferrohsm.core.seal.provider;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HexFormat;
+import java.util.List;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.seal.SealFields;
@@ -48,6 +50,9 @@ final class TpmProvider implements SealProvider {
         try (TpmTools tpm = new TpmTools(tcti)) {
             byte[] parent = createParent(tpm);
             if (!pcrs.isEmpty()) {
+                readPcrs(tpm).defect().ifPresent(defect -> {
+                    throw Fault.ACTION_PROHIBITED.because(defect);
+                });
                 loadPolicyKey(tpm);
                 tpm.run("startauthsession -S session");
                 tpm.run("policyauthorize -S session -n signer.name -L policy");
@@ -78,6 +83,23 @@ final class TpmProvider implements SealProvider {
                 }
             }
         }
+    }
+
+    @Override
+    public List<String> warnings() {
+        if (pcrs.isEmpty()) {
+            return List.of();
+        }
+        try (TpmTools tpm = new TpmTools(tcti)) {
+            return readPcrs(tpm).warnings();
+        } catch (IOException e) {
+            throw fileFailure(e);
+        }
+    }
+
+    /** Reads all banks, because the tool's answer for one that is not active depends on its version. */
+    private PcrValues readPcrs(TpmTools tpm) {
+        return PcrValues.parse(pcrs, new String(tpm.run("pcrread"), StandardCharsets.US_ASCII));
     }
 
     private SecretBytes unseal(TpmTools tpm, ByteBuffer in) throws IOException {

@@ -3,8 +3,11 @@
 package org.ferrohsm.core.seal.provider;
 
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.seal.SealProvider;
 import org.ferrohsm.core.secret.SecretBytes;
@@ -12,6 +15,11 @@ import org.ferrohsm.core.secret.SecretBytes;
 /** The transit engine of OpenBao, Vault or another FerroHSM. */
 final class TransitProvider implements SealProvider {
     private static final String NAME = "\\w[\\w.-]*";
+
+    /** A token that can be renewed only has to outlast a downtime. One that cannot has to be replaced in time. */
+    private static final Duration SHORTEST_PERIOD = Duration.ofDays(1);
+
+    private static final Duration NOTICE = Duration.ofDays(14);
 
     private final KmsClient client;
     private final String api;
@@ -60,11 +68,36 @@ final class TransitProvider implements SealProvider {
     }
 
     /** The daemon's regular check thus keeps a periodic token alive. */
-    private void renewToken() {
+    private Optional<KmsClient.Reply> renewToken() {
         try {
-            client.post(api + "auth/token/renew-self", headers, Map.of());
+            return Optional.of(client.post(api + "auth/token/renew-self", headers, Map.of()));
         } catch (HsmException e) {
-            // Many tokens cannot be renewed. If this one expires, the next check says so.
+            // Many tokens cannot be renewed.
+            return Optional.empty();
         }
+    }
+
+    /** At its maximum lifetime, a token is still renewed: for a shorter time, and with a warning. */
+    @Override
+    public List<String> warnings() {
+        Optional<KmsClient.Reply> renewed = renewToken();
+        Duration left = renewed.map(reply -> seconds(reply, "/auth/lease_duration"))
+                .orElseGet(() -> seconds(client.get(api + "auth/token/lookup-self", headers), "/data/ttl"));
+        boolean isFinal =
+                renewed.map(reply -> reply.values().containsKey("/warnings/0")).orElse(true);
+        if (left.isZero() || left.compareTo(isFinal ? NOTICE : SHORTEST_PERIOD) >= 0) {
+            return List.of();
+        }
+        String time = left.toHours() < 2 ? left.toMinutes() + " min" : left.toHours() + " hours";
+        return List.of(
+                isFinal
+                        ? "its token expires in " + time + " and cannot be renewed: replace it"
+                        : "its token expires if the daemon is down for " + time + ": use one with a longer period");
+    }
+
+    /** Zero stands for a token that does not expire. */
+    private static Duration seconds(KmsClient.Reply reply, String pointer) {
+        String number = reply.values().getOrDefault(pointer, "");
+        return Duration.ofSeconds(number.matches("\\d{1,12}") ? Long.parseLong(number) : 0);
     }
 }

@@ -24,6 +24,7 @@ import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.seal.RootEntry;
 import org.ferrohsm.core.seal.RootKey;
 import org.ferrohsm.core.seal.SealFields;
+import org.ferrohsm.core.seal.SealProvider;
 import org.ferrohsm.core.seal.SealSlot;
 import org.ferrohsm.core.seal.SealType;
 import org.ferrohsm.core.secret.SecretBytes;
@@ -82,6 +83,15 @@ class KmsFailuresTest {
                 List.of("/v1/transit/encrypt/seal", "/v1/transit/decrypt/seal", "/v1/auth/token/renew-self"), requests);
         answer = "<html>Log in</html>";
         assertAddingFails(SealType.TRANSIT, "has no valid data/ciphertext");
+    }
+
+    @Test
+    void a_token_that_will_run_out_is_announced() {
+        SealProvider seal = providers.automatic("kms", SealType.TRANSIT);
+        answer = "{\"auth\": {\"lease_duration\": 259200}}";
+        assertEquals(List.of(), seal.warnings());
+        answer = "{\"auth\": {\"lease_duration\": 259200}, \"warnings\": [\"TTL value is capped\"]}";
+        assertEquals(List.of("its token expires in 72 hours and cannot be renewed: replace it"), seal.warnings());
     }
 
     @Test
