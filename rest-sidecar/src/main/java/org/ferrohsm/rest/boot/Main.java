@@ -15,6 +15,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.ferrohsm.client.Cryptoki;
 import org.ferrohsm.client.daemon.DaemonCryptoki;
+import org.ferrohsm.core.config.ConfigKey;
 import org.ferrohsm.core.config.ConfigValues;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.rest.watch.Log;
@@ -95,7 +96,9 @@ public final class Main {
     private void serve(ConfigValues config) throws IOException, InterruptedException {
         Settings settings = Settings.of(config);
         Path launcher = Path.of(System.getProperty("ferrohsm.home", ""), "bin", "ferrohsm");
-        try (OwnDaemon own = OwnDaemon.isNeeded(config, environment) ? new OwnDaemon(launcher, environment) : null;
+        try (OwnDaemon own = OwnDaemon.isNeeded(config, environment)
+                        ? new OwnDaemon(launcher, config.value(ConfigKey.STORE), environment)
+                        : null;
                 Cryptoki daemon =
                         new DaemonCryptoki(own == null ? config.daemonSockets() : List.of(own.socket()), "serve", "")) {
             if (own != null) {

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.ferrohsm.client.daemon.ServiceDaemonFolders;
 import org.ferrohsm.core.config.ConfigKey;
 import org.ferrohsm.core.config.ConfigValues;
 import org.jspecify.annotations.Nullable;
@@ -29,8 +30,8 @@ final class OwnDaemon implements AutoCloseable {
     private @Nullable Process process;
     private boolean closed;
 
-    OwnDaemon(Path launcher, Map<String, String> environment) throws IOException {
-        folder = Files.createTempDirectory("ferrohsm-serve-");
+    OwnDaemon(Path launcher, String store, Map<String, String> environment) throws IOException {
+        folder = new ServiceDaemonFolders(store).create();
         command = new ProcessBuilder(
                         "/bin/sh",
                         "-c",
@@ -57,7 +58,7 @@ final class OwnDaemon implements AutoCloseable {
     }
 
     Path socket() {
-        return folder.resolve("daemon.sock");
+        return ServiceDaemonFolders.socketIn(folder);
     }
 
     /** Starts the daemon unless it is running, and waits until it listens. */
