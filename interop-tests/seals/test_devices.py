@@ -46,7 +46,11 @@ class Tpm(unittest.TestCase):
         run = self.machine.run
         run("openssl genrsa -out pcr.key 2048 && openssl rsa -in pcr.key -pubout -out pcr.pem && " + SIGN_PCRS)
         self.machine.configure("chip", type="tpm", tcti=self.tcti, pcrs="sha256:7,11", policy_key_file="pcr.pem", signature_folder=".")
-        run("ferrohsm seal add chip && rm .config/ferrohsm/seal.key")
+        run("ferrohsm seal add chip", 8, "protect nothing")
+        run("openssl genrsa -out pcr.key 2048 && openssl rsa -in pcr.key -pubout -out pcr.pem")
+        run(f"tpm2_pcrextend 7:sha256={'1' * 64} && " + SIGN_PCRS)
+        run("ferrohsm seal add chip", says="nothing was measured into PCR 11")
+        run("ferrohsm seal status && rm .config/ferrohsm/seal.key", says="nothing was measured into PCR 11")
         run(f"tpm2_pcrextend 11:sha256={'1' * 64} && ferrohsm seal status", 13, "are not signed")
         run(SIGN_PCRS)
         self.assert_key_never_crossed_the_bus()

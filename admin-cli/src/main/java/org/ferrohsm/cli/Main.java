@@ -12,6 +12,7 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import org.ferrohsm.cli.app.FerroHsm;
 import org.ferrohsm.cli.command.Invocation;
+import org.ferrohsm.cli.command.LineRunner;
 import org.ferrohsm.cli.input.ConsoleTerminal;
 import org.ferrohsm.cli.input.Terminal;
 import org.ferrohsm.cli.output.CliException;
@@ -19,6 +20,7 @@ import org.ferrohsm.cli.output.ExitCode;
 import org.ferrohsm.cli.output.ExitFailure;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.text.UrlPasswords;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 
 /** The ferrohsm command. */
@@ -48,13 +50,27 @@ public final class Main {
             PrintWriter err,
             Terminal terminal,
             BooleanSupplier expected) {
-        Invocation invocation = new Invocation(
-                environment,
-                out,
-                err,
-                terminal,
-                (words, surroundings, person) ->
-                        run(words.toArray(String[]::new), surroundings, out, err, person, expected));
+        return run(arguments, environment, out, err, terminal, expected, null);
+    }
+
+    private static int run(
+            String[] arguments,
+            Map<String, String> environment,
+            PrintWriter out,
+            PrintWriter err,
+            Terminal terminal,
+            BooleanSupplier expected,
+            @Nullable Invocation shell) {
+        LineRunner runner = (parent, words, surroundings, person) ->
+                run(words.toArray(String[]::new), surroundings, out, err, person, expected, parent);
+        try (Invocation invocation = new Invocation(environment, out, err, terminal, runner, shell)) {
+            return execute(invocation, arguments, expected);
+        }
+    }
+
+    private static int execute(Invocation invocation, String[] arguments, BooleanSupplier expected) {
+        PrintWriter out = invocation.out();
+        PrintWriter err = invocation.err();
         CommandLine command = FerroHsm.commandLine(invocation, List.of(arguments))
                 .setOut(out)
                 .setErr(err)
@@ -62,6 +78,9 @@ public final class Main {
                 .setParameterExceptionHandler((exception, line) -> usage(invocation, exception))
                 .setExecutionExceptionHandler((exception, line, parsed) -> failure(invocation, exception));
         int code = command.execute(isHelpOnVerb(arguments) ? ofVerb(arguments) : arguments);
+        if (code == ExitCode.OK.code()) {
+            invocation.remarkOnUnusedSecrets();
+        }
         boolean lost = out.checkError() && !expected.getAsBoolean();
         if (lost) {
             invocation

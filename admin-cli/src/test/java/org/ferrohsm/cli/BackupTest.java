@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -88,11 +89,41 @@ class BackupTest {
     }
 
     @Test
-    void a_backup_without_its_seal_key_is_verified_as_far_as_that_goes() throws IOException {
+    void a_backup_without_its_seal_key_only_passes_a_check_that_asks_for_no_seal() throws IOException {
         operator.succeeds("backup", "create", file);
         Files.delete(folder.resolve("seal.key"));
-        Operator.Outcome outcome = operator.succeeds("backup", "verify", file);
+
+        Operator.Outcome outcome = operator.runs("backup", "verify", file);
+
+        assertEquals(13, outcome.code());
+        assertTrue(outcome.out().startsWith("FAILED: "), outcome.out());
         assertTrue(outcome.out().contains("cannot be restored here: there is no seal key at"), outcome.out());
+        assertFalse(operator.runs("backup", "verify", file, "--json")
+                .json()
+                .get("ok")
+                .asBoolean());
+        assertTrue(operator.succeeds("backup", "verify", file, "--without-seal")
+                .out()
+                .contains("No seal was tried"));
+    }
+
+    @Test
+    void a_restore_names_the_query_that_lists_what_it_has_undone() {
+        operator.succeeds("backup", "create", file);
+        operator.succeeds("key", "list", "--pin", "env:PIN");
+        operator.runs("key", "suspend", "signer", "--pin", "env:WRONG");
+        operator.succeeds("key", "suspend", "signer", "--pin", "env:PIN");
+        operator.succeeds("user", "add", "ann", "--so-pin", "env:SO_PIN", "--new-pin", "env:NEXT");
+
+        String said = operator.succeeds("backup", "restore", file, "--store", "sqlite:" + folder.resolve("new.db"))
+                .out();
+
+        String options = said.replaceFirst("(?s).*ferrohsm audit show (.*) --store OLD.*", "$1");
+        assertEquals(
+                List.of("KEY_STATE", "PIN_INIT"),
+                operator.recorded("operation", options.split(" ", -1)).stream()
+                        .distinct()
+                        .toList());
     }
 
     @Test

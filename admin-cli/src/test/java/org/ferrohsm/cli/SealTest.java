@@ -10,7 +10,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import org.ferrohsm.core.boot.HsmConfig;
@@ -19,8 +18,7 @@ import org.ferrohsm.core.boot.HsmSeals;
 import org.ferrohsm.core.secret.SecretBytes;
 import org.junit.jupiter.api.Test;
 
-class SealTest extends CliTest {
-    private static final String SHARES = " --threshold 2 --share @a --share @b --share @c";
+class SealTest extends SealCommands {
 
     @Test
     void a_store_that_is_back_to_its_key_file_has_its_first_entry_again() {
@@ -60,7 +58,7 @@ class SealTest extends CliTest {
         assertTrue(run(0, "backup create @backup").contains("default, words, paper"));
         Files.move(folder.resolve("seal.key"), folder.resolve("away"));
 
-        assertTrue(run(0, "backup verify @backup").contains("cannot be restored here"));
+        assertTrue(run(13, "backup verify @backup").contains("cannot be restored here"));
         assertTrue(run(10, "backup verify @backup --secret env:OLD").contains("the passphrase is wrong"));
         assertFalse(run(0, "backup verify @backup --secret env:NEW").contains("cannot be restored here"));
         assertTrue(run(13, "backup restore @backup --store sqlite:@new.db --secret file:@b")
@@ -114,7 +112,7 @@ class SealTest extends CliTest {
         String plain = Files.readString(operator.configuration());
         Files.writeString(operator.configuration(), plain + "seal.allow = credential shares:3\n");
         assertTrue(run(13, "token list").contains("ferrohsm seal init"));
-        run(0, "seal init unit --type credential");
+        assertSays("lost with this machine", run(0, "seal init unit --type credential"));
         run(2, "seal init again --type credential");
         String findings = operator.runs("doctor").out();
         assertTrue(findings.contains("if the only seal is lost") && !findings.contains("seal.key"), findings);
@@ -130,14 +128,7 @@ class SealTest extends CliTest {
     @Test
     void an_approval_allows_exactly_one_change() throws IOException {
         operator.hasToken("demo");
-        Files.writeString(folder.resolve("policy"), """
-                {"ferrohsm-policy": 1, "version": 1, "default": "allow",
-                 "administration": {"approvals": [{"group": "board", "count": 1}]}}
-                """);
-        run(0, "approver keygen @olga --passphrase env:NEXT");
-        run(0, "approver enroll olga --group board --public @olga.pub --so-pin env:SO_PIN");
-        approve(run(17, "policy apply @policy --so-pin env:SO_PIN"), " --file @policy");
-        run(0, "policy apply @policy --so-pin env:SO_PIN");
+        govern("");
 
         String refusal = run(17, "seal add paper" + SHARES);
         assertTrue(run(0, "approval list --output json").contains("add the shares seal paper (2 of 3 shares)"));
@@ -148,18 +139,20 @@ class SealTest extends CliTest {
         run(0, "audit verify");
     }
 
-    private void approve(String refusal, String options) {
-        String request = refusal.replaceFirst("(?s).*?request ([0-9a-f-]{36}).*", "$1");
-        run(0, "approval approve " + request + " --key @olga --passphrase env:NEXT --yes" + options);
-    }
+    @Test
+    void an_erased_token_has_no_say_in_seals_and_backups_until_it_holds_a_key_again() throws IOException {
+        operator.hasToken("demo");
+        govern("backup");
+        run(17, "backup create @backup");
+        run(0, "token init --token demo --label erased --yes --so-pin env:SO_PIN --pin env:PIN");
 
-    /** Returns everything that the command printed; an at sign stands for the test's folder. */
-    private String run(int expected, String line) {
-        Operator.Outcome outcome = operator.runs(Arrays.stream(line.split(" ", -1))
-                .map(word -> word.replace("@", folder + "/"))
-                .toArray(String[]::new));
-        assertEquals(expected, outcome.code(), line + ": " + outcome.out() + outcome.err());
-        return outcome.out() + outcome.err();
+        run(0, "backup create @backup");
+        run(0, "seal rotate-root --yes");
+        run(0, "audit verify");
+
+        operator.makesKey("aes:256", "new");
+        run(17, "backup create @later");
+        run(17, "seal rotate-root --yes");
     }
 
     private byte[] entry() {

@@ -14,6 +14,7 @@ import org.ferrohsm.cli.client.IssuerCommand;
 import org.ferrohsm.cli.command.GlobalOptions;
 import org.ferrohsm.cli.command.Invocation;
 import org.ferrohsm.cli.command.Noun;
+import org.ferrohsm.cli.command.SecretOption;
 import org.ferrohsm.cli.governance.ApprovalCommand;
 import org.ferrohsm.cli.governance.ApproverCommand;
 import org.ferrohsm.cli.governance.PolicyCommand;
@@ -79,8 +80,8 @@ public final class FerroHsm {
             if (words.size() >= 2 && isNamed(noun, words.get(0))) {
                 for (Callable<Integer> verb : noun.verbs(invocation)) {
                     if (isNamed(verb, words.get(1))) {
-                        return new CommandLine(new FerroHsm(invocation.options()))
-                                .addSubcommand(new CommandLine(noun).addSubcommand(verb));
+                        return SecretOption.inheritedBelow(new CommandLine(new FerroHsm(invocation.options()))
+                                .addSubcommand(new CommandLine(noun).addSubcommand(verb)));
                     }
                 }
             }
@@ -108,7 +109,7 @@ public final class FerroHsm {
                 .usageMessage()
                 .exitCodeListHeading("Exit codes:%n")
                 .exitCodeList(exitCodes());
-        return root;
+        return SecretOption.inheritedBelow(root);
     }
 
     private static boolean isNamed(Object command, String name) {

@@ -89,7 +89,7 @@ public final class Shell extends Verb {
     private int run(String line, Map<String, String> environment, RememberingTerminal terminal) {
         try {
             List<String> words = CommandWords.of(line);
-            int code = words.isEmpty() ? 0 : invocation.runner().run(words, environment, terminal);
+            int code = words.isEmpty() ? 0 : invocation.runner().run(invocation, words, environment, terminal);
             if (code == ExitCode.PIN_INCORRECT.code() || words.contains("set-pin")) {
                 terminal.forget();
             }

@@ -33,6 +33,12 @@ import picocli.CommandLine.TypeConversionException;
 /** The options that say which records. A record that cannot be read always fits: nobody should overlook it. */
 final class RecordFilter {
     private static final Pattern VERIFIED_FACT = Pattern.compile("\\b(uid[: ]|pid |as )");
+    /** The operations that leave nothing to repeat. Any other counts as a change, so that a new one cannot be overlooked. */
+    private static final Pattern NO_CHANGE =
+            Pattern.compile("LOG_.*|TOKEN_STATE|CLOCK_SET|CHECKPOINT.*|ANCHOR_.*|APPROVAL_.*"
+                    + "|LOGIN|LOGOUT|UNSEAL|BACKUP|OBJECT_DAMAGED|CLIENT_CALL|CLIENT_TRACE|JWT_CHECK|RESULT_READ"
+                    + "|SIGN|VERIFY|ENCRYPT|DECRYPT|DIGEST_KEY|KEY_WRAP|KEY_READ|KEY_USE_.*");
+
     private static final Pattern UUID_TEXT = Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
 
     @Option(
@@ -81,6 +87,11 @@ final class RecordFilter {
 
     @Option(names = "--failed", description = "only operations that were refused or failed")
     boolean failed;
+
+    @Option(
+            names = "--changes",
+            description = "only changes to keys, PINs, clients, policies and the like: what a restore undoes")
+    boolean changes;
 
     @Option(
             names = "--since",
@@ -147,6 +158,10 @@ final class RecordFilter {
         add(all, login, (record, name) -> hasCaller(record, Actor::login, name));
         add(all, since, (record, time) -> record.wallMillis() >= time.toEpochMilli());
         add(all, until, (record, time) -> record.wallMillis() < time.toEpochMilli());
+        if (changes) {
+            all.add(record -> record.event().result().equals(AuditEvent.OK)
+                    && !NO_CHANGE.matcher(record.event().operation()).matches());
+        }
         if (failed) {
             all.add(record -> !record.event().result().equals(AuditEvent.OK));
         }

@@ -6,12 +6,18 @@ import java.io.IOException;
 import java.net.ConnectException;
 import java.net.SocketTimeoutException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.ferrohsm.client.daemon.DaemonCryptoki;
+import org.ferrohsm.client.daemon.ServiceDaemonFolders;
 import org.ferrohsm.core.boot.HsmConfig;
+import org.ferrohsm.core.boot.HsmSeals;
+import org.ferrohsm.core.boot.Machine;
 import org.ferrohsm.core.config.ConfigKey;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
@@ -27,11 +33,71 @@ final class DaemonLookup {
     }
 
     /**
-     * The daemon to use, if any.
+     * The daemon to use, if any. One that {@code ferrohsm serve} has started is used only for a store that does not open here.
      *
      * @throws HsmException if a daemon is expected, none can be used, and opening the store would create an empty one
      */
     Optional<Hsm> find() {
+        return ofMachine().or(() -> {
+            List<Path> sockets = serviceSockets();
+            return !sockets.isEmpty() && new HsmSeals(config).isSealed()
+                    ? sockets.stream()
+                            .flatMap(socket -> ofService(socket).stream())
+                            .findFirst()
+                    : Optional.empty();
+        });
+    }
+
+    /** The machine's daemon and those of services, each of which is unsealed separately. */
+    List<Hsm> findAll() {
+        Optional<Hsm> machine = ofMachine();
+        List<Hsm> all = new ArrayList<>(machine.stream().toList());
+        if (machine.isEmpty()
+                || isNamedStore(machine.get().admin().store().location().store())) {
+            serviceSockets().forEach(socket -> ofService(socket).ifPresent(all::add));
+        }
+        return all;
+    }
+
+    private List<Path> serviceSockets() {
+        try {
+            return new ServiceDaemonFolders(config.store())
+                    .list().stream()
+                            .filter(this::isTrusted)
+                            .map(ServiceDaemonFolders::socketIn)
+                            .toList();
+        } catch (IOException e) {
+            // Without a folder for temporary files, no service can have started a daemon.
+            return List.of();
+        }
+    }
+
+    /** Shares and PINs go to its socket, so the folder must belong to this user or to the store's owner. */
+    private boolean isTrusted(Path folder) {
+        try {
+            Object owner = Files.getAttribute(folder, "unix:uid", LinkOption.NOFOLLOW_LINKS);
+            Optional<Path> store = config.storeFile();
+            return Machine.account().equals("uid:" + owner)
+                    || (store.isPresent() && owner.equals(Files.getAttribute(store.get(), "unix:uid")));
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    private Optional<Hsm> ofService(Path socket) {
+        Hsm daemon = new Hsm(new DaemonCryptoki(List.of(socket), "cli", config.purpose()));
+        try {
+            if (isNamedStore(daemon.admin().store().location().store())) {
+                return Optional.of(daemon);
+            }
+        } catch (HsmException e) {
+            // A service that was killed leaves its folder behind.
+        }
+        daemon.close();
+        return Optional.empty();
+    }
+
+    private Optional<Hsm> ofMachine() {
         String mode = config.value(ConfigKey.MODE);
         boolean expected = mode.equals("daemon") || config.isSet(ConfigKey.DAEMON_SOCKET);
         if (mode.equals("embedded")

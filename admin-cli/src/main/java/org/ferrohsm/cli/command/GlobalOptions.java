@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import org.ferrohsm.cli.output.OutputFormat;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ScopeType;
 
@@ -38,6 +39,9 @@ public final class GlobalOptions {
 
     @Option(names = "--json", scope = ScopeType.INHERIT, description = "same as --output json")
     boolean json;
+
+    @Mixin
+    final SecretOption secrets = new SecretOption();
 
     /** How results are written. */
     OutputFormat format() {

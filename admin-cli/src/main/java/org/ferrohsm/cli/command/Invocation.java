@@ -4,6 +4,7 @@ package org.ferrohsm.cli.command;
 
 import java.io.PrintWriter;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.ferrohsm.cli.input.AskingTerminal;
@@ -13,23 +14,33 @@ import org.ferrohsm.cli.output.ExitCode;
 import org.ferrohsm.cli.output.Output;
 import org.ferrohsm.cli.output.PlainText;
 import org.ferrohsm.core.boot.HsmConfig;
+import org.ferrohsm.core.secret.SecretBytes;
+import org.jspecify.annotations.Nullable;
 
 /** One run of the command: what it is given by its surroundings and by the options that all verbs take. */
-public final class Invocation {
+public final class Invocation implements AutoCloseable {
     private final Map<String, String> environment;
     private final PrintWriter out;
     private final PrintWriter err;
     private final Terminal terminal;
     private final LineRunner runner;
     private final GlobalOptions options = new GlobalOptions();
+    private final @Nullable Invocation shell;
 
     /** An invocation that runs no others. */
     public Invocation(Map<String, String> environment, PrintWriter out, PrintWriter err, Terminal terminal) {
-        this(environment, out, err, terminal, (words, surroundings, person) -> ExitCode.USAGE.code());
+        this(environment, out, err, terminal, (parent, words, surroundings, person) -> ExitCode.USAGE.code(), null);
     }
 
+    /** If this is a line of a {@code shell}, the shell's {@code --secret} opens the store unless the line has its own. */
     public Invocation(
-            Map<String, String> environment, PrintWriter out, PrintWriter err, Terminal terminal, LineRunner runner) {
+            Map<String, String> environment,
+            PrintWriter out,
+            PrintWriter err,
+            Terminal terminal,
+            LineRunner runner,
+            @Nullable Invocation shell) {
+        this.shell = shell;
         this.runner = runner;
         this.environment = environment;
         this.out = out;
@@ -86,7 +97,27 @@ public final class Invocation {
      * @throws org.ferrohsm.core.fault.HsmException if it is not right
      */
     public HsmConfig config() {
-        return HsmConfig.load(surroundings());
+        HsmConfig config = HsmConfig.load(surroundings());
+        Invocation holder = shell == null || options.secrets.isGiven() ? this : shell;
+        return holder.options.secrets.isGiven() ? config.withSecrets(holder::secrets) : config;
+    }
+
+    /** What {@code --secret} names, on a line each; empty without the option. The caller does not close it. */
+    public SecretBytes secrets() {
+        return options.secrets.read(pins());
+    }
+
+    /** The same; without the option, asks for one secret. */
+    public SecretBytes secretsOrAsk() {
+        options.secrets.askByDefault();
+        return secrets();
+    }
+
+    /** Says so if {@code --secret} was given and nothing has read it, because success would seem to vouch for it. */
+    public void remarkOnUnusedSecrets() {
+        if (options.secrets.isUnused()) {
+            remark("The command did not need --secret, so no secret was checked.");
+        }
     }
 
     /** The environment, with what the options say above it. */
@@ -104,5 +135,15 @@ public final class Invocation {
     /** The daemon's tokens, for the caller to close; empty if the command is to open the store itself. */
     public Optional<Hsm> daemon() {
         return new DaemonLookup(config(), this::remark).find();
+    }
+
+    /** All daemons that serve the store, for the caller to close. */
+    public List<Hsm> daemons() {
+        return new DaemonLookup(config(), this::remark).findAll();
+    }
+
+    @Override
+    public void close() {
+        options.secrets.close();
     }
 }

@@ -10,5 +10,5 @@ import org.ferrohsm.cli.input.Terminal;
 @FunctionalInterface
 public interface LineRunner {
     /** The exit code. */
-    int run(List<String> words, Map<String, String> environment, Terminal terminal);
+    int run(Invocation shell, List<String> words, Map<String, String> environment, Terminal terminal);
 }

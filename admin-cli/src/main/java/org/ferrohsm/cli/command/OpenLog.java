@@ -4,6 +4,7 @@ package org.ferrohsm.cli.command;
 
 import org.ferrohsm.core.boot.HsmAudit;
 import org.ferrohsm.core.boot.PagedLog;
+import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.maintenance.AuditService;
 import org.jspecify.annotations.Nullable;
 
@@ -19,8 +20,12 @@ public record OpenLog(AuditService service, @Nullable String stateUnknown, Runna
         if (daemon != null) {
             return new OpenLog(new AuditService(new PagedLog(daemon.admin().audit())), null, daemon::close);
         }
-        HsmAudit local = HsmAudit.open(invocation.config());
-        return new OpenLog(local.service(), local.stateUnknown(), local::close);
+        try {
+            HsmAudit local = HsmAudit.open(invocation.config());
+            return new OpenLog(local.service(), local.stateUnknown(), local::close);
+        } catch (HsmException e) {
+            throw Hsm.openFailure(e);
+        }
     }
 
     @Override

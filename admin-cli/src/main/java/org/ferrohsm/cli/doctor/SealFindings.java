@@ -4,6 +4,7 @@ package org.ferrohsm.cli.doctor;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 import org.ferrohsm.core.admin.SealOperations;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
@@ -14,10 +15,39 @@ public final class SealFindings {
 
     /** The checks, or none for a client that is not an officer. */
     public static List<SealOperations.Check> checkIfAllowed(SealOperations seals) {
+        return ifAvailable(seals::check);
+    }
+
+    /** See {@link SealOperations#recovery}; empty for a client that is not an officer, and from a daemon of an earlier release. */
+    public static List<SealOperations.Recovery> recovery(SealOperations seals) {
+        return ifAvailable(seals::recovery);
+    }
+
+    /** What is wrong with seals that work, as far as the daemon tells this client. */
+    public static List<String> warnings(SealOperations seals) {
+        return warnings(recovery(seals), singleWarnings(seals));
+    }
+
+    /** See {@link SealOperations#warnings}; empty where {@link #recovery} is. */
+    public static List<String> singleWarnings(SealOperations seals) {
+        return ifAvailable(seals::warnings);
+    }
+
+    /** Adds to the warnings about single seals the one about all of them. */
+    public static List<String> warnings(List<SealOperations.Recovery> seals, List<String> single) {
+        List<String> all = new ArrayList<>(single);
+        if (!seals.isEmpty() && seals.stream().noneMatch(SealOperations.Recovery::portable)) {
+            all.add(
+                    "no seal opens a backup on another machine, so the keys would be lost with this machine: add shares with `ferrohsm seal add`, and then make a backup");
+        }
+        return all;
+    }
+
+    private static <T> List<T> ifAvailable(Supplier<List<T>> operation) {
         try {
-            return seals.check();
+            return operation.get();
         } catch (HsmException e) {
-            if (e.fault() != Fault.ACTION_PROHIBITED) {
+            if (e.fault() != Fault.ACTION_PROHIBITED && e.fault() != Fault.FUNCTION_NOT_SUPPORTED) {
                 throw e;
             }
             return List.of();
@@ -47,6 +77,9 @@ public final class SealFindings {
         if (root != null && root.rotating()) {
             findings.add(Finding.warning(
                     "root key", "the " + unfinished(root), "if it was interrupted: ferrohsm seal rotate-root"));
+        }
+        if (!status.sealed()) {
+            warnings(operations).forEach(warning -> findings.add(Finding.warning("seals", warning, "")));
         }
         List<SealOperations.Seal> seals = status.seals();
         List<String> files = seals.stream()

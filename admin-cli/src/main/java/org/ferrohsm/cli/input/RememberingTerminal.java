@@ -9,6 +9,9 @@ import java.util.Optional;
 
 /** A terminal at which a PIN that is in use is typed once; new PINs are asked for each time. */
 public final class RememberingTerminal implements Terminal, AutoCloseable {
+    /** What the prompt for a seal's secret begins with. Each answer is another share, so none is remembered. */
+    public static final String SEAL_SECRET = "passphrase or share";
+
     private final Terminal terminal;
     private final Map<String, char[]> typed = new HashMap<>();
 
@@ -18,7 +21,7 @@ public final class RememberingTerminal implements Terminal, AutoCloseable {
 
     @Override
     public Optional<char[]> secret(String prompt) {
-        if (prompt.startsWith("new ")) {
+        if (prompt.startsWith("new ") || prompt.startsWith(SEAL_SECRET)) {
             return terminal.secret(prompt);
         }
         char[] known = typed.get(prompt);

@@ -3,12 +3,14 @@
 package org.ferrohsm.cli.store;
 
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.ferrohsm.cli.command.Hsm;
 import org.ferrohsm.cli.command.Invocation;
 import org.ferrohsm.cli.command.NewFile;
 import org.ferrohsm.cli.command.ProgressBar;
+import org.ferrohsm.cli.command.Safekeeping;
 import org.ferrohsm.cli.command.Verb;
 import org.ferrohsm.cli.output.ExitCode;
 import org.ferrohsm.core.admin.SealOperations;
@@ -47,19 +49,21 @@ public final class BackupCreate extends Verb {
             fields.put("sealKey", backup.sealKey());
         }
         fields.put("seals", seals);
-        String advice = backup.seals().hasOnlyDefaultSeal()
-                ? "It can only be restored with the seal key " + backup.sealKey()
-                        + ", which it does not contain: keep a copy of that key in another place."
-                : "It can only be restored with one of these seals, as they are now: " + String.join(", ", seals) + ".";
-        invocation
-                .output()
-                .statement(
-                        List.of("Wrote " + BackupText.contents(backup.manifest()) + " to " + file + ".", advice),
-                        fields);
+        fields.put("keep", backup.keep().files());
+        List<String> lines =
+                new ArrayList<>(List.of("Wrote " + BackupText.contents(backup.manifest()) + " to " + file + "."));
+        List<String> advice = backup.keep().lines();
+        if (seals.size() > 1 || advice.isEmpty()) {
+            lines.add("It can only be restored with one of these seals, as they are now: " + String.join(", ", seals)
+                    + ".");
+        }
+        lines.addAll(advice);
+        invocation.output().statement(lines, fields);
+        backup.keep().warn(invocation, List.of());
         return ExitCode.OK;
     }
 
-    private record Backup(Manifest manifest, String sealKey, SealOperations.Status seals) {}
+    private record Backup(Manifest manifest, String sealKey, SealOperations.Status seals, Safekeeping keep) {}
 
     private Backup write() {
         try (HsmRuntime runtime = HsmRuntime.open(invocation.config());
@@ -68,7 +72,8 @@ public final class BackupCreate extends Verb {
             return new Backup(
                     manifest,
                     runtime.config().sealKeyFile().toString(),
-                    runtime.seals().status());
+                    runtime.seals().status(),
+                    new Safekeeping(runtime.seals().recovery()));
         } catch (HsmException e) {
             throw Hsm.openFailure(e);
         }
@@ -92,7 +97,8 @@ public final class BackupCreate extends Verb {
             return new Backup(
                     Manifest.read(file, (done, total) -> {}),
                     store.location().sealKey(),
-                    daemon.admin().seals().status());
+                    daemon.admin().seals().status(),
+                    Safekeeping.of(daemon.admin().seals()));
         }
     }
 }

@@ -12,14 +12,20 @@ import org.ferrohsm.cli.command.ProgressBar;
 import org.ferrohsm.cli.command.Verb;
 import org.ferrohsm.cli.output.ExitCode;
 import org.ferrohsm.core.maintenance.BackupService;
+import org.ferrohsm.core.seal.SealKeySource;
+import org.ferrohsm.core.seal.provider.Ceremony;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code backup verify}. */
-@Command(name = "verify", description = "checks that a backup is intact and can be restored here; needs no store")
+@Command(
+        name = "verify",
+        description = {
+            "checks that a backup is intact and can be restored here; needs no store",
+            "Exits with 13 if no seal opens it. With --secret, only those secrets are tried, and all must be right."
+        })
 public final class BackupVerify extends Verb {
     @Parameters(paramLabel = "FILE", description = "the backup")
     Path file = Path.of("");
@@ -32,8 +38,10 @@ public final class BackupVerify extends Verb {
     @Nullable
     Path keys;
 
-    @Mixin
-    SecretOption secrets = new SecretOption();
+    @Option(
+            names = "--without-seal",
+            description = "only check that the file is intact, and its origin; for those who have no seal")
+    boolean withoutSeal;
 
     BackupVerify(Invocation invocation) {
         super(invocation);
@@ -41,27 +49,37 @@ public final class BackupVerify extends Verb {
 
     @Override
     protected ExitCode run() {
-        BackupService.Checked checked;
-        try (ProgressBar bar = new ProgressBar(invocation, "bytes")) {
-            checked = secrets.unsealing(
-                    invocation,
-                    seals ->
-                            BackupService.check(file, keys == null ? List.of() : AuditEvidence.keys(keys), seals, bar));
-        }
+        BackupService.Checked checked = check();
+        boolean failed = !withoutSeal && checked.unopened() != null;
+        String intact = file + " is intact, written at " + BackupText.origin(checked.manifest()) + ": "
+                + BackupText.contents(checked.manifest()) + ".";
         List<String> lines = new ArrayList<>();
-        lines.add("OK: " + file + " is intact, written at " + BackupText.origin(checked.manifest()) + ": "
-                + BackupText.contents(checked.manifest()) + ".");
+        if (failed) {
+            lines.add("FAILED: " + file + " cannot be restored here: " + checked.unopened());
+            lines.add(intact + " To check only that, add --without-seal.");
+        } else {
+            lines.add("OK: " + intact);
+        }
         if (checked.unsigned() != null) {
             lines.add("Its origin was not checked: " + checked.unsigned());
         }
-        if (checked.unopened() != null) {
-            lines.add("It cannot be restored here: " + checked.unopened());
+        if (withoutSeal) {
+            lines.add("No seal was tried, so this does not show that it can be restored.");
         }
         Map<String, Object> fields = BackupText.fields(checked.manifest());
-        fields.put("ok", true);
+        fields.put("ok", !failed);
         fields.put("signed", checked.unsigned() == null);
         fields.put("opened", checked.unopened() == null);
         invocation.output().statement(lines, fields);
-        return ExitCode.OK;
+        return failed ? ExitCode.DAMAGED : ExitCode.OK;
+    }
+
+    private BackupService.Checked check() {
+        try (Ceremony ceremony = new Ceremony(invocation.config().seals(), System::nanoTime)) {
+            SealKeySource seals = withoutSeal ? null : ceremony.withEvery(invocation.secrets());
+            try (ProgressBar bar = new ProgressBar(invocation, "bytes")) {
+                return BackupService.check(file, keys == null ? List.of() : AuditEvidence.keys(keys), seals, bar);
+            }
+        }
     }
 }

@@ -2,20 +2,25 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.cli.store;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.ferrohsm.cli.command.Hsm;
 import org.ferrohsm.cli.command.Invocation;
+import org.ferrohsm.cli.command.Safekeeping;
 import org.ferrohsm.cli.command.Verb;
+import org.ferrohsm.cli.doctor.SealFindings;
 import org.ferrohsm.cli.input.Confirmation;
 import org.ferrohsm.cli.output.CliException;
 import org.ferrohsm.cli.output.ExitCode;
 import org.ferrohsm.core.admin.SealOperations;
 import org.ferrohsm.core.boot.HsmHost;
 import org.ferrohsm.core.boot.HsmSeals;
-import org.ferrohsm.core.secret.SecretBytes;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -29,6 +34,9 @@ abstract class SealChange extends Verb {
     private static final String OLD_COPIES =
             " Earlier backups and copies of the store still open with the old seal, and reveal the current root key. To revoke it, run `ferrohsm seal rotate-root`.";
 
+    private static final String NEW_BACKUP =
+            "Make a new backup now. Earlier backups only open with the seals of their time, so keep those as long as you keep the backups.";
+
     @Parameters(paramLabel = "NAME", description = "the seal's name")
     String name = "";
 
@@ -36,10 +44,21 @@ abstract class SealChange extends Verb {
         super(invocation);
     }
 
-    ExitCode done(String result, List<String> advice) {
+    /** Reports a change, and what to do so that the newest backup can be restored with the seals as they are now. */
+    ExitCode done(SealOperations seals, String result, List<String> advice) {
+        List<String> lines = new ArrayList<>(List.of(result));
+        lines.addAll(advice);
+        lines.add(NEW_BACKUP);
+        return report(lines, Safekeeping.of(seals), SealFindings.singleWarnings(seals));
+    }
+
+    ExitCode report(List<String> lines, Safekeeping keep, List<String> warnings) {
         invocation
                 .output()
-                .statement(Stream.concat(Stream.of(result), advice.stream()).toList(), Map.of("name", name));
+                .statement(
+                        Stream.concat(lines.stream(), keep.lines().stream()).toList(),
+                        new TreeMap<>(Map.of("name", name, "keep", keep.files())));
+        keep.warn(invocation, warnings);
         return ExitCode.OK;
     }
 
@@ -81,10 +100,15 @@ abstract class SealChange extends Verb {
         protected ExitCode run() {
             HsmSeals seals = new HsmSeals(invocation.config());
             Optional<String> chosen = options.type(type);
-            options.withSecret(invocation, chosen, secret -> seals.initialize(name, chosen, secret, Hsm.actor()));
-            return done(
-                    "Created the store with the seal " + name + ". Add a second seal in case this one is lost.",
-                    options.advice());
+            AtomicReference<HsmSeals.Created> result = new AtomicReference<>();
+            options.withSecret(
+                    invocation, chosen, secret -> result.set(seals.initialize(name, chosen, secret, Hsm.actor())));
+            HsmSeals.Created created = Objects.requireNonNull(result.get());
+            List<String> lines = new ArrayList<>(List.of(
+                    "Created the store with the seal " + name + ". Add a second seal in case this one is lost."));
+            lines.addAll(options.advice());
+            lines.add(Safekeeping.auditKey(created.auditKey().toString()));
+            return report(lines, new Safekeeping(List.of(created.seal())), created.warnings());
         }
     }
 
@@ -108,10 +132,8 @@ abstract class SealChange extends Verb {
             try (Hsm hsm = invocation.open()) {
                 SealOperations seals = seals(hsm);
                 options.withSecret(invocation, chosen, secret -> seals.add(name, chosen, secret));
+                return done(seals, "Added the seal " + name + ".", options.advice());
             }
-            return done(
-                    "Added the seal " + name + ". It does not open earlier backups, so make a new one.",
-                    options.advice());
         }
     }
 
@@ -132,8 +154,8 @@ abstract class SealChange extends Verb {
             try (Hsm hsm = invocation.open()) {
                 SealOperations seals = seals(hsm);
                 options.withSecret(invocation, options.type(existingType(seals)), secret -> seals.rotate(name, secret));
+                return done(seals, "Rotated the seal " + name + "." + OLD_COPIES, options.advice());
             }
-            return done("Rotated the seal " + name + "." + OLD_COPIES, options.advice());
         }
     }
 
@@ -145,8 +167,6 @@ abstract class SealChange extends Verb {
                 "If the remaining seals need people, give a passphrase or enough shares with --secret."
             })
     static final class Remove extends SealChange {
-        @Mixin
-        SecretOption proof = new SecretOption();
 
         @Mixin
         Confirmation confirmation = new Confirmation();
@@ -160,11 +180,9 @@ abstract class SealChange extends Verb {
             try (Hsm hsm = invocation.open()) {
                 SealOperations seals = seals(hsm);
                 confirmation.require(invocation.terminal(), "remove the " + existingType(seals) + " seal " + name);
-                try (SecretBytes secret = proof.read(invocation)) {
-                    seals.remove(name, secret);
-                }
+                seals.remove(name, invocation.secrets());
+                return done(seals, "Removed the seal " + name + "." + OLD_COPIES, List.of());
             }
-            return done("Removed the seal " + name + "." + OLD_COPIES, List.of());
         }
     }
 }

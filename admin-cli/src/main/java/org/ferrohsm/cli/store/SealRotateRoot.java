@@ -12,12 +12,12 @@ import java.util.stream.Collectors;
 import org.ferrohsm.cli.command.Hsm;
 import org.ferrohsm.cli.command.Invocation;
 import org.ferrohsm.cli.command.ProgressBar;
+import org.ferrohsm.cli.command.Safekeeping;
 import org.ferrohsm.cli.command.Verb;
 import org.ferrohsm.cli.input.Confirmation;
 import org.ferrohsm.cli.output.ExitCode;
 import org.ferrohsm.core.admin.SealOperations;
 import org.ferrohsm.core.seal.SealType;
-import org.ferrohsm.core.secret.SecretBytes;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -29,8 +29,6 @@ import picocli.CommandLine.Mixin;
             "Every seal gets the new key, so remove or replace stolen seals first. Give --secret for those that need people. If the command is interrupted, run it again."
         })
 public final class SealRotateRoot extends Verb {
-    @Mixin
-    SecretOption secrets = new SecretOption();
 
     @Mixin
     Confirmation confirmation = new Confirmation();
@@ -61,7 +59,13 @@ public final class SealRotateRoot extends Verb {
                 lines.add("These seals still open with the same key file, credential, passphrase or shares: "
                         + unchanged + ".");
             }
-            invocation.output().statement(lines, new TreeMap<>(Map.of("version", version, "resumed", resumed)));
+            Safekeeping keep = Safekeeping.of(seals);
+            lines.addAll(keep.lines());
+            invocation
+                    .output()
+                    .statement(
+                            lines, new TreeMap<>(Map.of("version", version, "resumed", resumed, "keep", keep.files())));
+            keep.warn(invocation, List.of());
         }
         return ExitCode.OK;
     }
@@ -71,9 +75,7 @@ public final class SealRotateRoot extends Verb {
                 invocation.terminal(),
                 "replace the root key and give the new one to every seal (" + names(seals, type -> true)
                         + "), after which releases without this command cannot open the store");
-        try (SecretBytes secret = secrets.read(invocation)) {
-            seals.rotateRoot(secret);
-        }
+        seals.rotateRoot(invocation.secrets());
     }
 
     private long reencrypt(SealOperations seals) {

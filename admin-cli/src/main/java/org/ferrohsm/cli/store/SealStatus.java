@@ -3,6 +3,7 @@
 package org.ferrohsm.cli.store;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,14 +36,21 @@ public final class SealStatus extends Verb {
 
     @Override
     protected ExitCode run() {
-        return invocation.daemon().map(this::ofDaemon).orElseGet(this::ofStore);
+        List<Hsm> daemons = invocation.daemons();
+        try {
+            return daemons.stream()
+                    .map(daemon -> daemon.admin().seals())
+                    .max(Comparator.comparing(seals -> seals.status().sealed()))
+                    .map(this::ofDaemon)
+                    .orElseGet(this::ofStore);
+        } finally {
+            daemons.forEach(Hsm::close);
+        }
     }
 
-    private ExitCode ofDaemon(Hsm daemon) {
-        try (daemon) {
-            SealOperations seals = daemon.admin().seals();
-            return show(seals.status(), SealFindings.checkIfAllowed(seals), seals::root);
-        }
+    private ExitCode ofDaemon(SealOperations seals) {
+        return show(
+                seals.status(), SealFindings.checkIfAllowed(seals), seals::root, () -> SealFindings.warnings(seals));
     }
 
     private ExitCode ofStore() {
@@ -56,7 +64,10 @@ public final class SealStatus extends Verb {
             return show(
                     host.status(),
                     host.check(),
-                    () -> host.runtime().seals().rotation().status());
+                    () -> host.runtime().seals().rotation().status(),
+                    () -> SealFindings.warnings(
+                            host.runtime().seals().recovery(),
+                            host.runtime().seals().warnings()));
         } catch (HsmException e) {
             throw Hsm.openFailure(e);
         }
@@ -65,7 +76,8 @@ public final class SealStatus extends Verb {
     private ExitCode show(
             SealOperations.Status status,
             List<SealOperations.Check> checks,
-            Supplier<SealOperations.RootStatus> rootKey) {
+            Supplier<SealOperations.RootStatus> rootKey,
+            Supplier<List<String>> weaknesses) {
         List<String> lines =
                 new ArrayList<>(List.of(status.sealed() ? "The store is sealed." : "The store is unsealed."));
         List<Map<String, Object>> rows = new ArrayList<>();
@@ -89,9 +101,15 @@ public final class SealStatus extends Verb {
                             row.getOrDefault("detail", ""))
                     .strip());
         }
+        if (checks.isEmpty()) {
+            lines.add("No seal was tried: only the daemon's officers can do that.");
+        }
         lines.addAll(progress(status));
         Map<String, Object> fields = new TreeMap<>(Map.of("sealed", status.sealed(), "seals", rows));
         if (!status.sealed()) {
+            List<String> warnings = weaknesses.get();
+            warnings.forEach(warning -> lines.add("Warning: " + warning + "."));
+            fields.put("warnings", warnings);
             SealOperations.RootStatus root = rootKey.get();
             lines.add(
                     root.rotating()

@@ -11,15 +11,16 @@ import org.ferrohsm.cli.command.Verb;
 import org.ferrohsm.cli.output.CliException;
 import org.ferrohsm.cli.output.ExitCode;
 import org.ferrohsm.core.admin.SealOperations;
-import org.ferrohsm.core.secret.SecretBytes;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 
 /** {@code seal unseal}. */
-@Command(name = "unseal", description = "gives a sealed daemon a passphrase or a share; needs no PIN")
+@Command(
+        name = "unseal",
+        description = {
+            "gives a sealed daemon a passphrase or a share; needs no PIN",
+            "Asks for one, unless you give --secret."
+        })
 public final class SealUnseal extends Verb {
-    @Mixin
-    SecretOption secrets = new SecretOption();
 
     SealUnseal(Invocation invocation) {
         super(invocation);
@@ -27,38 +28,42 @@ public final class SealUnseal extends Verb {
 
     @Override
     protected ExitCode run() {
-        try (Hsm daemon = invocation
-                .daemon()
-                .orElseThrow(() -> new CliException(
-                        ExitCode.USAGE, "no daemon serves this store: start `ferrohsm daemon`, and then unseal it"))) {
-            SealOperations seals = daemon.admin().seals();
-            SealOperations.Status status = seals.status();
-            List<String> lines = List.of("The daemon is already unsealed, so no secret was checked.");
-            if (status.sealed()) {
-                status = unseal(seals);
-                lines = status.sealed() ? SealStatus.progress(status) : List.of("The daemon is unsealed.");
-            }
-            invocation
-                    .output()
-                    .statement(
-                            lines,
-                            new TreeMap<>(Map.of(
-                                    "sealed",
-                                    status.sealed(),
-                                    "seals",
-                                    status.seals().stream()
-                                            .map(SealStatus::fields)
-                                            .toList())));
+        List<Hsm> daemons = invocation.daemons();
+        if (daemons.isEmpty()) {
+            throw new CliException(
+                    ExitCode.USAGE,
+                    "no daemon serves this store: start `ferrohsm daemon`, and then unseal it. If `ferrohsm serve` is running, use its account and its store");
+        }
+        try {
+            unseal(daemons.stream().map(daemon -> daemon.admin().seals()).toList());
+        } finally {
+            daemons.forEach(Hsm::close);
         }
         return ExitCode.OK;
     }
 
-    private SealOperations.Status unseal(SealOperations seals) {
-        if (secrets.sources.isEmpty()) {
-            secrets.sources.add(SecretOption.ASK);
+    private void unseal(List<SealOperations> daemons) {
+        SealOperations.Status status = daemons.get(0).status();
+        List<String> lines = List.of("The daemon is already unsealed, so no secret was checked.");
+        List<SealOperations.Status> results = daemons.stream()
+                .filter(seals -> seals.status().sealed())
+                .map(seals -> seals.unseal(invocation.secretsOrAsk()))
+                .toList();
+        if (!results.isEmpty()) {
+            status = results.stream()
+                    .filter(SealOperations.Status::sealed)
+                    .findFirst()
+                    .orElse(results.get(0));
+            lines = status.sealed() ? SealStatus.progress(status) : List.of("The daemon is unsealed.");
         }
-        try (SecretBytes secret = secrets.read(invocation)) {
-            return seals.unseal(secret);
-        }
+        invocation
+                .output()
+                .statement(
+                        lines,
+                        new TreeMap<>(Map.of(
+                                "sealed",
+                                status.sealed(),
+                                "seals",
+                                status.seals().stream().map(SealStatus::fields).toList())));
     }
 }

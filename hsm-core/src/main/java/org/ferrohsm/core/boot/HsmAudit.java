@@ -60,6 +60,10 @@ public final class HsmAudit implements AutoCloseable {
             LayeredStore unsealed = StoreOpener.unseal(config, store, config.unsealer(), System::nanoTime);
             return new HsmAudit(config, unsealed, unsealed.innerKey(), null);
         } catch (HsmException e) {
+            if (config.hasSecrets()) {
+                // They were given so that the tokens are compared too.
+                throw e;
+            }
             return new HsmAudit(config, store, null, String.valueOf(e.getMessage()));
         }
     }

@@ -11,6 +11,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.ferrohsm.audit.log.Anchoring;
 import org.ferrohsm.audit.log.AuditSettings;
 import org.ferrohsm.audit.log.LeaseTerms;
@@ -27,7 +28,9 @@ import org.ferrohsm.core.seal.SealKeySource;
 import org.ferrohsm.core.seal.provider.AllowedSeals;
 import org.ferrohsm.core.seal.provider.SealProviders;
 import org.ferrohsm.core.seal.provider.SealSettings;
+import org.ferrohsm.core.seal.provider.SecretsUnsealer;
 import org.ferrohsm.core.seal.provider.Unsealer;
+import org.ferrohsm.core.secret.SecretBytes;
 import org.ferrohsm.core.token.Identities;
 import org.ferrohsm.crypto.engine.Engines;
 import org.ferrohsm.crypto.primitive.PinCost;
@@ -41,11 +44,13 @@ public final class HsmConfig {
 
     private final ConfigValues values;
     private final @Nullable PinCost fixedPinCost;
+    private final @Nullable Supplier<SecretBytes> secrets;
     private @Nullable SealProviders seals;
 
-    private HsmConfig(ConfigValues values, @Nullable PinCost fixedPinCost) {
+    private HsmConfig(ConfigValues values, @Nullable PinCost fixedPinCost, @Nullable Supplier<SecretBytes> secrets) {
         this.values = values;
         this.fixedPinCost = fixedPinCost;
+        this.secrets = secrets;
     }
 
     /**
@@ -64,7 +69,7 @@ public final class HsmConfig {
 
     /** Checks values that have been read already. */
     public static HsmConfig of(ConfigValues values) {
-        HsmConfig config = new HsmConfig(values, null);
+        HsmConfig config = new HsmConfig(values, null, null);
         config.check();
         return config;
     }
@@ -124,9 +129,18 @@ public final class HsmConfig {
         return seals;
     }
 
-    /** Opens a store or a backup with the seals that need no people. */
+    /** The same, for a store that may need a passphrase or shares; see {@link SecretsUnsealer}. */
+    public HsmConfig withSecrets(Supplier<SecretBytes> given) {
+        return new HsmConfig(values, fixedPinCost, given);
+    }
+
+    boolean hasSecrets() {
+        return secrets != null;
+    }
+
+    /** Opens a store or a backup with the seals that need no people, or else {@linkplain #withSecrets with secrets}. */
     public SealKeySource unsealer() {
-        return new Unsealer(seals());
+        return secrets == null ? new Unsealer(seals()) : new SecretsUnsealer(seals(), secrets, Machine.account());
     }
 
     private AllowedSeals allowedSeals() {
@@ -162,7 +176,7 @@ public final class HsmConfig {
 
     /** The same with a cost that may be below the floor. Only tests can choose one: no setting leads here. */
     HsmConfig withPinCost(PinCost cost) {
-        return new HsmConfig(values, cost);
+        return new HsmConfig(values, cost, secrets);
     }
 
     public PinCost pinCost() {

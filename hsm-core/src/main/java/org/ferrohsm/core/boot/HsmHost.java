@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.boot;
 
+import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -9,8 +10,6 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
-import org.ferrohsm.audit.record.AuditAction;
-import org.ferrohsm.audit.record.AuditEvent;
 import org.ferrohsm.core.admin.SealOperations;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
@@ -21,7 +20,6 @@ import org.ferrohsm.core.seal.provider.Ceremony;
 import org.ferrohsm.core.seal.provider.Unsealer;
 import org.ferrohsm.core.secret.SecretBytes;
 import org.ferrohsm.core.session.Caller;
-import org.ferrohsm.core.token.Transactions;
 import org.jspecify.annotations.Nullable;
 
 /** A store that may still be sealed, and its runtime once one of the seals has opened. For many threads. */
@@ -55,7 +53,12 @@ public final class HsmHost implements AutoCloseable {
      */
     public static HsmHost start(HsmConfig config, Consumer<String> log, LongSupplier nanos) {
         HsmHost host = new HsmHost(config, log, nanos);
+        boolean hadKey = Files.exists(config.sealKeyFile());
         host.attempt(config.unsealer(), log).ifPresent(host::publish);
+        if (!hadKey && Files.exists(config.sealKeyFile())) {
+            log.accept("created the seal key " + config.sealKeyFile()
+                    + ": copy it to a safe place, because neither the store nor its backups open without it");
+        }
         return host;
     }
 
@@ -148,16 +151,7 @@ public final class HsmHost implements AutoCloseable {
     }
 
     private void recordAndPublish(HsmRuntime opened, Caller caller) {
-        AuditEvent event = AuditEvent.of(AuditAction.UNSEAL)
-                .actor(caller.actor())
-                .detail("seal", ceremony.outcome())
-                .build();
-        try {
-            new Transactions(opened.store()).write(tx -> opened.auditLog().append(tx, event));
-        } catch (HsmException e) {
-            opened.close();
-            throw e;
-        }
+        StoreOpener.recordUnsealing(opened, caller.actor(), ceremony.outcome());
         publish(opened);
         ceremony.close();
     }

@@ -60,16 +60,17 @@ public final class HsmRestore {
     /** Into the store that {@code config} names; {@code actor} is what audit records call who does it. */
     public HsmRestore(HsmConfig config, String actor) {
         this.config = config;
-        this.actor = new Actor(Machine.account(), ProcessHandle.current().pid(), "", actor);
+        this.actor = Machine.actor(actor);
     }
 
     /**
      * What has been restored.
      *
      * @param oldLog the file of the log up to the backup
+     * @param firstLost the number of the old log's first record that the backup does not have
      * @param newKey the file of the new log's verification key
      */
-    public record Restored(Manifest manifest, Path oldLog, Path newKey) {}
+    public record Restored(Manifest manifest, Path oldLog, long firstLost, Path newKey) {}
 
     /**
      * Restores a backup.
@@ -116,7 +117,10 @@ public final class HsmRestore {
         try (AuditLog audit = AuditLog.begin(tx, store, config.auditSettings(root, clock, nanos, random), written)) {
             record(tx, root, audit, manifest, states);
             return new Restored(
-                    manifest, oldLog, config.auditKeyFolder().resolve(VerificationKey.fileName(audit.id())));
+                    manifest,
+                    oldLog,
+                    states.count(),
+                    config.auditKeyFolder().resolve(VerificationKey.fileName(audit.id())));
         }
     }
 

@@ -14,7 +14,6 @@ import org.ferrohsm.audit.log.Checkpoints;
 import org.ferrohsm.audit.log.Pruning;
 import org.ferrohsm.audit.log.UsageLeases;
 import org.ferrohsm.core.governance.Governance;
-import org.ferrohsm.core.governance.StoreConsent;
 import org.ferrohsm.core.governance.approval.Ballot;
 import org.ferrohsm.core.governance.ledger.GovernanceTime;
 import org.ferrohsm.core.governance.ledger.Ledger;
@@ -86,9 +85,7 @@ public final class HsmRuntime implements AutoCloseable {
     private final MessageService messages;
     private final MessageSigningService messageSigning;
     private final HealthService health;
-    private final SealService seals;
-    private final BackupService backups;
-    private final StagedBackups stagedBackups;
+    private final MaintenanceParts maintenance;
     private final GovernanceService governance;
     private final AwaitedCalls awaited;
     private final SavedCalls saved;
@@ -152,16 +149,7 @@ public final class HsmRuntime implements AutoCloseable {
         messages = new MessageService(gate, nonces);
         messageSigning = new MessageSigningService(gate);
         health = new HealthService(transactions, directory, stateRoot);
-        seals = new SealService(store, config.seals(), governed, audit, nanos, random);
-        backups = new BackupService(
-                store,
-                () -> store.keys().current(),
-                stateRoot,
-                random,
-                auditing.checkpoints(),
-                StoreConsent.toBackup(governed, audit),
-                clock);
-        stagedBackups = new StagedBackups(backups, config.stagingFolder());
+        maintenance = MaintenanceParts.of(config, store, tokens, governed, auditing, clock, nanos, random);
         clientServices = new LazyClientServices(() -> ClientServices.of(this, governed, directory, gate, leases, time));
         worker = auditing.startWorker();
     }
@@ -208,6 +196,7 @@ public final class HsmRuntime implements AutoCloseable {
             store = unsealed;
             HsmRuntime runtime = new HsmRuntime(config, unsealed, clock, nanos, policies);
             opened = true;
+            seals.enteredSeal().ifPresent(seal -> StoreOpener.recordUnsealing(runtime, Machine.actor("cli"), seal));
             return runtime;
         } catch (StoreException e) {
             throw Transactions.fault(e);
@@ -249,7 +238,7 @@ public final class HsmRuntime implements AutoCloseable {
     /** Ends an application with all its sessions. */
     public void closeApplication(Application application) {
         if (applications.remove(application)) {
-            stagedBackups.discard(application);
+            stagedBackups().discard(application);
             gate.sessionsClosed(application.close());
             clientServices.endLogins();
         }
@@ -363,15 +352,15 @@ public final class HsmRuntime implements AutoCloseable {
     }
 
     public SealService seals() {
-        return seals;
+        return maintenance.seals();
     }
 
     public BackupService backups() {
-        return backups;
+        return maintenance.backups();
     }
 
     public StagedBackups stagedBackups() {
-        return stagedBackups;
+        return maintenance.stagedBackups();
     }
 
     /** Ends all applications, closes the open leases with their exact counts, and the store. Idempotent. */
@@ -387,7 +376,7 @@ public final class HsmRuntime implements AutoCloseable {
         } finally {
             worker.close();
             auditing.log().close();
-            seals.close();
+            seals().close();
             store.close();
         }
     }

@@ -3,15 +3,18 @@
 package org.ferrohsm.core.boot;
 
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import org.ferrohsm.audit.log.AuditLog;
 import org.ferrohsm.audit.log.AuditSettings;
-import org.ferrohsm.audit.record.Actor;
+import org.ferrohsm.audit.log.VerificationKey;
 import org.ferrohsm.audit.record.AuditAction;
 import org.ferrohsm.audit.record.AuditEvent;
+import org.ferrohsm.core.admin.SealOperations;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.maintenance.SealService;
@@ -19,6 +22,7 @@ import org.ferrohsm.core.seal.RootEntry;
 import org.ferrohsm.core.seal.RootKey;
 import org.ferrohsm.core.seal.SealType;
 import org.ferrohsm.core.seal.provider.SealProviders;
+import org.ferrohsm.core.seal.provider.Unsealer;
 import org.ferrohsm.core.secret.SecretBytes;
 import org.ferrohsm.core.token.Transactions;
 import org.ferrohsm.crypto.engine.Engines;
@@ -36,8 +40,22 @@ public record HsmSeals(HsmConfig config) {
         }
     }
 
+    /** Whether the store exists, and this process could not open it without people or a repair. */
+    public boolean isSealed() {
+        try {
+            peek().ifPresent(entry ->
+                    new Unsealer(config.seals()).open(entry, config.store()).close());
+            return false;
+        } catch (HsmException e) {
+            return true;
+        }
+    }
+
+    /** A new store's only seal, and the file with the verification key of its audit log. */
+    public record Created(SealOperations.Recovery seal, List<String> warnings, Path auditKey) {}
+
     /** Creates a store with this seal instead of the default one, so that no key file has ever protected its root key. */
-    public void initialize(String name, Optional<String> askedType, SecretBytes secret, String program) {
+    public Created initialize(String name, Optional<String> askedType, SecretBytes secret, String program) {
         SealType type = config.seals().typeOf(name, askedType);
         if (type == SealType.TPM) {
             throw Fault.ACTION_PROHIBITED.because(
@@ -50,24 +68,29 @@ public record HsmSeals(HsmConfig config) {
         try (RootKey root = RootKey.generate(random)) {
             SealProviders.NewSeal first = config.seals().create(name, type, secret, root);
             RootEntry entry = RootEntry.of(List.of(first.slot()), root);
-            Actor actor = new Actor(Machine.account(), ProcessHandle.current().pid(), "", program);
+
             AuditEvent event = SealService.describe(
-                            AuditEvent.of(AuditAction.SEAL_CHANGE).actor(actor),
+                            AuditEvent.of(AuditAction.SEAL_CHANGE).actor(Machine.actor(program)),
                             "create the store with " + first.describe(),
                             entry)
                     .build();
-            write(entry, event, config.auditSettings(root, Machine.clock(), System::nanoTime, random));
+            UUID log = write(entry, event, config.auditSettings(root, Machine.clock(), System::nanoTime, random));
+            return new Created(
+                    config.seals().recovery(first.slot()),
+                    config.seals().warnings(first.slot()),
+                    config.auditKeyFolder().resolve(VerificationKey.fileName(log)));
         }
     }
 
-    private void write(RootEntry entry, AuditEvent event, AuditSettings settings) {
+    private UUID write(RootEntry entry, AuditEvent event, AuditSettings settings) {
         try (TokenStore store = config.openStore()) {
-            new Transactions(store).write(tx -> {
+            return new Transactions(store).write(tx -> {
                 if (!entry.replace(tx, null)) {
                     throw alreadyExists();
                 }
                 try (AuditLog audit = AuditLog.begin(tx, store, settings, new ArrayList<>())) {
-                    return audit.append(tx, event);
+                    audit.append(tx, event);
+                    return audit.id();
                 }
             });
         }

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
+import org.ferrohsm.audit.record.Actor;
 
 /** What this process knows of the machine that it runs on. */
 public final class Machine {
@@ -31,11 +32,16 @@ public final class Machine {
     }
 
     /** The account that this process runs under. */
-    static String account() {
+    public static String account() {
         try {
             return "uid:" + Files.getAttribute(SELF, "unix:uid");
         } catch (IOException | UnsupportedOperationException e) {
             return "user:" + System.getProperty("user.name");
         }
+    }
+
+    /** This process, as audit records name it. */
+    static Actor actor(String program) {
+        return new Actor(account(), ProcessHandle.current().pid(), "", program);
     }
 }

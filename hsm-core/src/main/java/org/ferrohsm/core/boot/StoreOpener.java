@@ -6,6 +6,9 @@ import java.security.SecureRandom;
 import java.time.Clock;
 import java.util.Optional;
 import java.util.function.LongSupplier;
+import org.ferrohsm.audit.record.Actor;
+import org.ferrohsm.audit.record.AuditAction;
+import org.ferrohsm.audit.record.AuditEvent;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.seal.RootKeys;
@@ -49,6 +52,20 @@ final class StoreOpener {
     static LayeredStore unseal(HsmConfig config, TokenStore raw, SealKeySource seals, LongSupplier nanos) {
         SecureRandom random = new Engines().random();
         return new LayeredStore(raw, RootKeys.open(raw, seals, random), config.unsealer(), nanos, random);
+    }
+
+    /** Records that people have opened the store. If that fails, the store is closed again. */
+    static void recordUnsealing(HsmRuntime opened, Actor actor, String seal) {
+        AuditEvent event = AuditEvent.of(AuditAction.UNSEAL)
+                .actor(actor)
+                .detail("seal", seal)
+                .build();
+        try {
+            new Transactions(opened.store()).write(tx -> opened.auditLog().append(tx, event));
+        } catch (HsmException e) {
+            opened.close();
+            throw e;
+        }
     }
 
     static TokenStore openAny(HsmConfig config, Clock clock, LongSupplier nanos) {

@@ -22,26 +22,29 @@ import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.StoreWriter;
 import org.ferrohsm.store.api.TokenRow;
 
-/** The approvals for something that affects the whole store: every token whose policy covers it has to agree. */
+/** The approvals for something that affects the whole store: every token whose policy covers it has to agree, unless it is {@linkplain ErasedTokens erased}. */
 public final class StoreConsent {
     private static final int LONGEST_DESCRIPTION = 400;
 
     private record Action(AuditAction recordedAs, GovernedOperation operation, String description, byte[] data) {}
 
     private final Governance governance;
+    private final ErasedTokens erased;
     private final AuditLog audit;
     private final Action action;
 
-    private StoreConsent(Governance governance, AuditLog audit, Action action) {
+    private StoreConsent(Governance governance, ErasedTokens erased, AuditLog audit, Action action) {
         this.governance = governance;
+        this.erased = erased;
         this.audit = audit;
         this.action = action;
     }
 
     /** Approvers allow an account to make one backup, whatever the tokens hold by then. */
-    public static StoreConsent toBackup(Governance governance, AuditLog audit) {
+    public static StoreConsent toBackup(Governance governance, ErasedTokens erased, AuditLog audit) {
         return new StoreConsent(
                 governance,
+                erased,
                 audit,
                 new Action(
                         AuditAction.BACKUP,
@@ -51,13 +54,14 @@ public final class StoreConsent {
     }
 
     /** Approvers allow an account to make exactly the change that these words describe. */
-    public static StoreConsent toSealChange(Governance governance, AuditLog audit, String change) {
+    public static StoreConsent toSealChange(Governance governance, ErasedTokens erased, AuditLog audit, String change) {
         if (change.length() > LONGEST_DESCRIPTION) {
             throw Fault.ARGUMENTS_BAD.because(
                     "the seal's location is too long to show to approvers: use shorter paths and names");
         }
         return new StoreConsent(
                 governance,
+                erased,
                 audit,
                 new Action(
                         AuditAction.SEAL_CHANGE,
@@ -139,6 +143,7 @@ public final class StoreConsent {
             governance
                     .ledger()
                     .read(tx, token.id())
+                    .filter(book -> !erased.includes(tx, book))
                     .ifPresent(book -> Governance.policy(tx, book)
                             .ifPresent(inForce -> all.add(new Governed(book, inForce, deed(token.id(), asker)))));
         }

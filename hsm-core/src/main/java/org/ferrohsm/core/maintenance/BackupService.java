@@ -161,9 +161,10 @@ public final class BackupService {
      * Looks at a backup as far as the keys that are there allow.
      *
      * @param keys the log's public keys, empty if they are not there
+     * @param seal null to leave it closed
      * @throws HsmException DATA_INVALID if it is not as it was written or another has signed it
      */
-    public static Checked check(Path file, List<NoteKey> keys, SealKeySource seal, Progress progress) {
+    public static Checked check(Path file, List<NoteKey> keys, @Nullable SealKeySource seal, Progress progress) {
         Manifest manifest = Manifest.read(file, progress);
         String unsigned = "give the log's keys with --checkpoint-keys";
         if (!keys.isEmpty()) {
@@ -174,7 +175,7 @@ public final class BackupService {
             }
             unsigned = null;
         }
-        return new Checked(manifest, unsigned, open(file, manifest, seal));
+        return new Checked(manifest, unsigned, seal == null ? "no seal was tried" : open(file, manifest, seal));
     }
 
     private static @Nullable String open(Path file, Manifest manifest, SealKeySource seal) {

@@ -31,13 +31,15 @@ import org.jspecify.annotations.Nullable;
 /** Replaces the root key while the store is in use (ADR 0022). */
 public final class RootRotation {
     private final SealChanges changes;
+    private final SealReview review;
     private final SealProviders providers;
     private final SecureRandom random;
     private @Nullable Reencryption pass;
 
-    RootRotation(SealChanges changes, SealProviders providers, SecureRandom random) {
+    RootRotation(SealChanges changes, SealReview review, SecureRandom random) {
         this.changes = changes;
-        this.providers = providers;
+        this.review = review;
+        this.providers = review.providers();
         this.random = random;
     }
 
@@ -79,7 +81,7 @@ public final class RootRotation {
 
     /** Also keeps a changed configuration from moving a seal to a key that no approver has seen. */
     private void requireWorking(SealSlot slot) {
-        SealOperations.Check check = providers.check(slot);
+        SealOperations.Check check = review.check(slot);
         if (check.health() == SealOperations.Health.FAILED || check.health() == SealOperations.Health.ELSEWHERE) {
             throw Fault.ACTION_PROHIBITED.because("the seal " + slot.name() + " cannot take the new root key ("
                     + check.detail() + "): repair it, or remove it and add it again afterwards");

@@ -3,10 +3,10 @@
 package org.ferrohsm.core.maintenance;
 
 import java.util.List;
+import java.util.function.Function;
 import org.ferrohsm.audit.log.AuditLog;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.governance.Asker;
-import org.ferrohsm.core.governance.Governance;
 import org.ferrohsm.core.governance.StoreConsent;
 import org.ferrohsm.core.seal.RootEntry;
 import org.ferrohsm.core.seal.RootKey;
@@ -18,7 +18,7 @@ import org.ferrohsm.core.token.Transactions;
 import org.ferrohsm.store.api.StoreWriter;
 
 /** Replaces the store's root entry, with the approvals and the audit record in the same transaction. */
-record SealChanges(LayeredStore store, Governance governance, AuditLog audit) {
+record SealChanges(LayeredStore store, Function<String, StoreConsent> consentTo, AuditLog audit) {
     RootKeys keys() {
         return new Transactions(store).read(tx -> store.keys());
     }
@@ -32,7 +32,7 @@ record SealChanges(LayeredStore store, Governance governance, AuditLog audit) {
     /** {@code keys} are those that this process needs to follow the change. */
     void commit(Application application, RootEntry before, RootEntry after, String change, List<RootKey> keys) {
         Asker asker = Gate.asker(application);
-        StoreConsent consent = StoreConsent.toSealChange(governance, audit, change);
+        StoreConsent consent = consentTo.apply(change);
         consent.require(asker);
         keys.forEach(store::offer);
         consent.record(asker, event -> SealService.describe(event, change, after), tx -> replace(tx, before, after));

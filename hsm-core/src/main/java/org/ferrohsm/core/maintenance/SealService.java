@@ -6,13 +6,14 @@ import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.ferrohsm.audit.log.AuditLog;
 import org.ferrohsm.audit.record.AuditAction;
 import org.ferrohsm.audit.record.AuditEvent;
 import org.ferrohsm.core.admin.SealOperations;
 import org.ferrohsm.core.fault.Fault;
-import org.ferrohsm.core.governance.Governance;
+import org.ferrohsm.core.governance.StoreConsent;
 import org.ferrohsm.core.seal.RootEntry;
 import org.ferrohsm.core.seal.RootKey;
 import org.ferrohsm.core.seal.RootKeys;
@@ -30,6 +31,7 @@ import org.ferrohsm.core.token.Transactions;
 public final class SealService implements AutoCloseable {
     private final LayeredStore store;
     private final SealProviders providers;
+    private final SealReview review;
     private final SealChanges changes;
     private final RootRotation rotation;
 
@@ -38,15 +40,16 @@ public final class SealService implements AutoCloseable {
 
     public SealService(
             LayeredStore store,
-            SealProviders providers,
-            Governance governance,
+            SealReview review,
+            Function<String, StoreConsent> consent,
             AuditLog audit,
             LongSupplier nanos,
             SecureRandom random) {
         this.store = store;
-        this.providers = providers;
-        changes = new SealChanges(store, governance, audit);
-        rotation = new RootRotation(changes, providers, random);
+        this.review = review;
+        providers = review.providers();
+        changes = new SealChanges(store, consent, audit);
+        rotation = new RootRotation(changes, review, random);
         unsealing = new Ceremony(providers, nanos);
     }
 
@@ -94,9 +97,25 @@ public final class SealService implements AutoCloseable {
     /** See {@link SealOperations#check}. */
     public List<SealOperations.Check> check() {
         unsealing.forgetExpired();
-        return unopened().orElseGet(() -> changes.keys().entry()).slots().stream()
-                .map(providers::check)
+        // Without the root key, the store's own clients cannot be looked up.
+        return unopened()
+                .map(entry -> entry.slots().stream().map(providers::check))
+                .orElseGet(() -> slots().stream().map(review::check))
                 .toList();
+    }
+
+    /** See {@link SealOperations#recovery}. */
+    public List<SealOperations.Recovery> recovery() {
+        return review.recovery(slots());
+    }
+
+    /** See {@link SealOperations#warnings}. */
+    public List<String> warnings() {
+        return review.warnings(slots());
+    }
+
+    private List<SealSlot> slots() {
+        return changes.keys().entry().slots();
     }
 
     /** See {@link SealOperations#add}. */
@@ -110,7 +129,7 @@ public final class SealService implements AutoCloseable {
         if (before.slots().size() == RootEntry.MAX_SEALS) {
             throw Fault.ARGUMENTS_BAD.because("a store can have " + RootEntry.MAX_SEALS + " seals: remove one first");
         }
-        SealProviders.NewSeal added = providers.create(name, providers.typeOf(name, type), secret, keys.current());
+        SealProviders.NewSeal added = create(name, providers.typeOf(name, type), secret, keys.current());
         List<SealSlot> after = new ArrayList<>(before.slots());
         after.add(added.slot());
         commit(application, keys, after, "add " + added.describe());
@@ -121,7 +140,7 @@ public final class SealService implements AutoCloseable {
         RootKeys keys = changes.keysToChange(application);
         RootEntry before = keys.entry();
         SealSlot old = slot(before, name);
-        SealProviders.NewSeal next = providers.create(name, old.type(), secret, keys.current());
+        SealProviders.NewSeal next = create(name, old.type(), secret, keys.current());
         if (next.slot().fingerprint().equals(old.fingerprint())) {
             throw Fault.ARGUMENTS_BAD.because("the key in " + next.location()
                     + " is never overwritten, because backups and other stores may need it:"
@@ -132,6 +151,11 @@ public final class SealService implements AutoCloseable {
         commit(application, keys, after, "rotate " + next.describe());
     }
 
+    private SealProviders.NewSeal create(String name, SealType type, SecretBytes secret, RootKey root) {
+        review.requireIndependent(name, type);
+        return providers.create(name, type, secret, root);
+    }
+
     /** See {@link SealOperations#remove}. */
     public void remove(Application application, String name, SecretBytes secret) {
         RootKeys keys = changes.keysToChange(application);
@@ -140,16 +164,16 @@ public final class SealService implements AutoCloseable {
         List<SealSlot> after = new ArrayList<>(before.slots());
         after.remove(old);
         List<SealSlot> portable =
-                after.stream().filter(slot -> slot.type() != SealType.TPM).toList();
+                after.stream().filter(slot -> slot.type().isPortable()).toList();
         if (portable.isEmpty()) {
             throw Fault.ACTION_PROHIBITED.because(
                     after.isEmpty()
                             ? "the last seal cannot be removed: add another one first"
-                            : "with only a TPM, the store and its backups would be lost with this machine: add another seal first");
+                            : "with only a TPM or a credential, the store and its backups would be lost with this machine: add another seal first");
         }
         if (!anyOpens(portable, secret)) {
             throw Fault.ACTION_PROHIBITED.because(
-                    "no other seal has been shown to open the store, not counting TPMs: give a passphrase or"
+                    "no other seal has been shown to open the store, not counting TPMs and credentials: give a passphrase or"
                             + " enough shares with --secret, or repair a seal (see `ferrohsm seal status`)");
         }
         commit(application, keys, after, "remove the " + old.type() + " seal " + name);
@@ -157,7 +181,7 @@ public final class SealService implements AutoCloseable {
 
     private boolean anyOpens(List<SealSlot> slots, SecretBytes secret) {
         if (secret.length() == 0) {
-            return slots.stream().anyMatch(slot -> providers.check(slot).health() == SealOperations.Health.OK);
+            return slots.stream().anyMatch(slot -> review.check(slot).health() == SealOperations.Health.OK);
         }
         try (Ceremony ceremony = new Ceremony(providers, System::nanoTime)) {
             Optional<RootKey> opened = ceremony.enter(slots, secret, "");

@@ -3,6 +3,7 @@
 package org.ferrohsm.core.seal;
 
 import java.security.SecureRandom;
+import java.util.Optional;
 import org.ferrohsm.core.fault.Fault;
 
 /** Where the seal key comes from. */
@@ -35,6 +36,11 @@ public interface SealKeySource {
         try (SealKey key = load()) {
             return RootKey.unwrap(slot.wrappedRoot(), key, location).verifying(entry, location);
         }
+    }
+
+    /** The seal that {@link #open} has opened with people's secrets, if the caller has to record that. */
+    default Optional<String> enteredSeal() {
+        return Optional.empty();
     }
 
     /** The place, for messages. */

@@ -39,6 +39,11 @@ public enum SealType {
         return this == PASSPHRASE || this == SHARES;
     }
 
+    /** Whether it can open a backup once this machine is lost. systemd encrypts a credential for one machine. */
+    public boolean isPortable() {
+        return this != TPM && this != CREDENTIAL;
+    }
+
     @Override
     public String toString() {
         return name().toLowerCase(Locale.ROOT);

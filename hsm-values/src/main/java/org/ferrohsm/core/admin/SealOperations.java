@@ -40,12 +40,26 @@ public interface SealOperations {
     /** The root key. While it is {@code rotating}, the one before it is still valid, and about {@code done} of {@code total} rows have the new one. */
     record RootStatus(long version, boolean rotating, long done, long total) {}
 
+    /**
+     * What a seal {@code needs} to open a backup, in words.
+     *
+     * @param portable whether it can do so on another machine
+     * @param files those of which the operator has to keep a copy
+     */
+    record Recovery(String name, boolean portable, String needs, List<String> files) {}
+
     Status status();
 
     RootStatus root();
 
     /** Tries every seal that needs no people. For officers. */
     List<Check> check();
+
+    /** What it takes to restore a backup with each seal. Contacts no device or service. For officers. */
+    List<Recovery> recovery();
+
+    /** A sentence for each way in which the seals protect less than they seem to, or will stop working. For officers. */
+    List<String> warnings();
 
     /** Enters a passphrase or shares. Does nothing if the store is open. */
     Status unseal(SecretBytes secret);
@@ -56,7 +70,7 @@ public interface SealOperations {
     /** Gives a seal a new key, protected by the provider's current key or by a new {@code secret}. */
     void rotate(String name, SecretBytes secret);
 
-    /** Removes a seal, provided that another one opens: by itself, or with {@code secret}. */
+    /** Removes a seal, provided that another one, which is not bound to a machine, opens: by itself, or with {@code secret}. */
     void remove(String name, SecretBytes secret);
 
     /** Starts to replace the root key. Every seal has to open: {@code secret} has the passphrases and shares of all that need people. */

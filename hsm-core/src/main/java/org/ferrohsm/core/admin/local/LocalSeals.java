@@ -53,4 +53,14 @@ record LocalSeals(LocalAdministration hsm) implements SealOperations {
     public void remove(String name, SecretBytes secret) {
         hsm.runtime().seals().remove(hsm.application(), name, secret);
     }
+
+    @Override
+    public List<SealOperations.Recovery> recovery() {
+        return hsm.asOfficer("list the seals' files").seals().recovery();
+    }
+
+    @Override
+    public List<String> warnings() {
+        return hsm.asOfficer("check the seals").seals().warnings();
+    }
 }

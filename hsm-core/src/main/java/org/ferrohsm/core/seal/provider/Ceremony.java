@@ -43,6 +43,21 @@ public final class Ceremony implements AutoCloseable {
         return new Unsealer(providers, secrets.length() == 0 ? null : slots -> enter(slots, secrets, account));
     }
 
+    /** The same, but refuses any wrong secret, even if the others are enough: a check must not vouch for one that it has not read. */
+    public SealKeySource withEvery(SecretBytes secrets) {
+        return new Unsealer(providers, secrets.length() == 0 ? null : slots -> enterEvery(slots, secrets));
+    }
+
+    private Optional<RootKey> enterEvery(List<SealSlot> slots, SecretBytes secrets) {
+        List<RootKey> opened = new ArrayList<>();
+        try (SecretLines given = SecretLines.of(secrets)) {
+            given.lines().forEach(line -> enter(slots, line, "").ifPresent(opened::add));
+            return opened.isEmpty() ? Optional.empty() : Optional.of(opened.remove(0));
+        } finally {
+            opened.forEach(RootKey::close);
+        }
+    }
+
     /**
      * Takes a passphrase, or shares on a line each. A wrong one does not disturb those entered before.
      *

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.text.Setting;
@@ -92,6 +93,16 @@ final class SealConfig {
             throw wrong("has an invalid " + key + ": it must be " + form);
         }
         return text(key);
+    }
+
+    /** This file and those that it names with keys such as {@code token-file}. */
+    List<Path> files() {
+        return Stream.concat(
+                        Stream.of(file),
+                        values.keySet().stream()
+                                .filter(key -> key.endsWith("-file"))
+                                .map(this::path))
+                .toList();
     }
 
     Path path(String key) {

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.seal.provider;
 
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -9,6 +11,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.ferrohsm.core.admin.SealOperations;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
@@ -110,6 +114,68 @@ public final class SealProviders {
             return new SealOperations.Check(slot.name(), SealOperations.Health.OK, provider.location());
         } catch (HsmException e) {
             return new SealOperations.Check(slot.name(), SealOperations.Health.FAILED, String.valueOf(e.getMessage()));
+        }
+    }
+
+    /** See {@link SealProvider#warnings}. A seal that cannot be used here has none: {@link #check} reports it. */
+    public List<String> warnings(SealSlot slot) {
+        try {
+            return slot.type().isManual()
+                    ? List.of()
+                    : automatic(slot.name(), slot.type()).warnings();
+        } catch (HsmException e) {
+            return List.of();
+        }
+    }
+
+    /** See {@link SealOperations#recovery}. */
+    public SealOperations.Recovery recovery(SealSlot slot) {
+        if (!slot.type().isPortable()) {
+            String device = slot.type() == SealType.TPM ? "TPM" : "credential";
+            return new SealOperations.Recovery(
+                    slot.name(), false, "works only on the machine with its " + device, List.of());
+        }
+        if (slot.type().isManual()) {
+            return new SealOperations.Recovery(slot.name(), true, needs(slot), List.of());
+        }
+        try {
+            List<Path> files = files(slot);
+            String device = switch (slot.type()) {
+                case FILE -> "";
+                case PKCS11 -> "its HSM, and ";
+                default -> "its key service, and ";
+            };
+            return new SealOperations.Recovery(
+                    slot.name(),
+                    true,
+                    files.stream()
+                            .map(file -> file + (Files.exists(file) ? "" : " (missing on this machine)"))
+                            .collect(Collectors.joining(", ", "needs " + device, "")),
+                    files.stream().filter(Files::exists).map(Path::toString).toList());
+        } catch (HsmException e) {
+            return new SealOperations.Recovery(slot.name(), true, "has to be repaired: " + e.getMessage(), List.of());
+        }
+    }
+
+    private List<Path> files(SealSlot slot) {
+        if (slot.name().equals(SealSlot.DEFAULT)) {
+            return List.of(settings.keyFile().toAbsolutePath());
+        }
+        SealConfig config = config(slot.name());
+        if (slot.type() != SealType.FILE) {
+            return config.files();
+        }
+        Path key = FileProvider.of(config, slot.name()).file();
+        return Stream.concat(Stream.of(key), config.isEmpty() ? Stream.empty() : config.files().stream())
+                .toList();
+    }
+
+    /** The token with which a transit seal logs in; empty for other types, and if it cannot be read. */
+    public Optional<String> transitToken(String name, SealType type) {
+        try {
+            return type == SealType.TRANSIT ? Optional.of(config(name).token("token-file")) : Optional.empty();
+        } catch (HsmException e) {
+            return Optional.empty();
         }
     }
 

@@ -71,7 +71,8 @@ public final class Unsealer implements SealKeySource {
                 .toList()) {
             if (slot.type().isManual()) {
                 reasons.add(slot.name() + " " + SealProviders.needs(slot));
-                advice = "Run `ferrohsm seal unseal` while `ferrohsm daemon` is running; for a backup, add --secret";
+                advice =
+                        "Run `ferrohsm seal unseal` while `ferrohsm daemon` or `ferrohsm serve` is running, or add --secret to a single command";
                 continue;
             }
             try {

@@ -1,0 +1,82 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.cli.command;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.ferrohsm.cli.input.PinSource;
+import org.ferrohsm.cli.input.RememberingTerminal;
+import org.ferrohsm.core.seal.SecretLines;
+import org.ferrohsm.core.secret.SecretBytes;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Option;
+
+/** {@code --secret}: the passphrase or the shares of an existing seal. They are read once, and only if something needs them. */
+public final class SecretOption implements AutoCloseable {
+    private static final String NAME = "--secret";
+    private static final String ASK = "ask";
+
+    @Option(
+            names = NAME,
+            paramLabel = "SOURCE",
+            description =
+                    "a seal's passphrase or one of its shares: env:NAME, file:PATH or ask. Repeat it for more shares")
+    List<String> sources = new ArrayList<>();
+
+    private @Nullable SecretBytes secrets;
+
+    /** Lets all verbs inherit the option. picocli's own inheritance fails for a verb that has another option of this name. */
+    public static CommandLine inheritedBelow(CommandLine root) {
+        inherit(root, root.getCommandSpec().findOption(NAME));
+        return root;
+    }
+
+    private static void inherit(CommandLine parent, OptionSpec option) {
+        for (CommandLine child : parent.getSubcommands().values()) {
+            if (child.getCommandSpec().findOption(NAME) == null) {
+                child.getCommandSpec()
+                        .addOption(OptionSpec.builder(option).inherited(true).build());
+            }
+            inherit(child, option);
+        }
+    }
+
+    boolean isGiven() {
+        return !sources.isEmpty();
+    }
+
+    boolean isUnused() {
+        return isGiven() && secrets == null;
+    }
+
+    /** Without the option, asks for one secret. */
+    void askByDefault() {
+        if (sources.isEmpty()) {
+            sources.add(ASK);
+        }
+    }
+
+    /** The secrets on a line each; empty without the option. The caller does not close them. */
+    synchronized SecretBytes read(PinSource pins) {
+        if (secrets == null) {
+            try (SecretLines lines = new SecretLines(new ArrayList<>())) {
+                for (String source : sources) {
+                    lines.lines()
+                            .add(pins.current(
+                                    source.equals(ASK) ? null : source, RememberingTerminal.SEAL_SECRET, NAME));
+                }
+                secrets = lines.text();
+            }
+        }
+        return secrets;
+    }
+
+    @Override
+    public synchronized void close() {
+        if (secrets != null) {
+            secrets.close();
+        }
+    }
+}

@@ -1,0 +1,56 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.core.boot;
+
+import java.security.SecureRandom;
+import java.time.Clock;
+import java.util.function.LongSupplier;
+import org.ferrohsm.audit.log.AuditLog;
+import org.ferrohsm.core.access.StoreCredentials;
+import org.ferrohsm.core.governance.ErasedTokens;
+import org.ferrohsm.core.governance.Governance;
+import org.ferrohsm.core.governance.Registry;
+import org.ferrohsm.core.governance.StoreConsent;
+import org.ferrohsm.core.maintenance.BackupService;
+import org.ferrohsm.core.maintenance.SealReview;
+import org.ferrohsm.core.maintenance.SealService;
+import org.ferrohsm.core.maintenance.StagedBackups;
+import org.ferrohsm.core.seal.rotation.LayeredStore;
+
+/** The services that work on the store as a whole: seals and backups. */
+record MaintenanceParts(SealService seals, BackupService backups, StagedBackups stagedBackups) {
+    static MaintenanceParts of(
+            HsmConfig config,
+            LayeredStore store,
+            TokenParts tokens,
+            Governance governance,
+            AuditParts auditing,
+            Clock clock,
+            LongSupplier nanos,
+            SecureRandom random) {
+        AuditLog audit = auditing.log();
+        ErasedTokens erased = new ErasedTokens(tokens.directory, tokens.stateRoot);
+        SealReview review = new SealReview(
+                config.seals(),
+                secret -> new StoreCredentials(new Registry(governance, tokens.directory), tokens.directory)
+                        .includes(secret));
+        BackupService backups = new BackupService(
+                store,
+                () -> store.keys().current(),
+                tokens.stateRoot,
+                random,
+                auditing.checkpoints(),
+                StoreConsent.toBackup(governance, erased, audit),
+                clock);
+        return new MaintenanceParts(
+                new SealService(
+                        store,
+                        review,
+                        change -> StoreConsent.toSealChange(governance, erased, audit, change),
+                        audit,
+                        nanos,
+                        random),
+                backups,
+                new StagedBackups(backups, config.stagingFolder()));
+    }
+}
