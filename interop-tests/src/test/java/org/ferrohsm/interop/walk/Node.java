@@ -1,0 +1,211 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.interop.walk;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.io.UncheckedIOException;
+import java.lang.reflect.Field;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.function.UnaryOperator;
+import org.ferrohsm.bridge.server.DaemonInThisJvm;
+import org.ferrohsm.cli.Main;
+import org.ferrohsm.cli.input.Terminal;
+import org.ferrohsm.client.Cryptoki;
+import org.ferrohsm.client.daemon.DaemonCryptoki;
+import org.ferrohsm.core.boot.HsmConfig;
+import org.ferrohsm.core.boot.HsmHost;
+import org.ferrohsm.core.boot.HsmRuntime;
+import org.ferrohsm.core.boot.TestTokens;
+import org.ferrohsm.store.api.TokenStore;
+import org.jspecify.annotations.Nullable;
+
+/** A machine with a home folder and a configuration of its own. Its daemon and its command run in this JVM. */
+public final class Node implements AutoCloseable {
+    public static final String PIN = "24681357";
+    public static final String SO_PIN = "97531864";
+
+    private final Path home;
+    private final Map<String, String> environment = new HashMap<>();
+    private String store = "";
+    private @Nullable DaemonInThisJvm daemon;
+
+    public Node(Path home, String store) {
+        this.home = unchecked(() -> Files.createDirectories(home));
+        environment.put("HOME", home.toString());
+        environment.put("FERROHSM_CONF", file("ferrohsm.conf").toString());
+        environment.put("PIN", PIN);
+        environment.put("SO_PIN", SO_PIN);
+        useStore(store);
+    }
+
+    /** For what fails only if the test itself is broken. */
+    public static <T> T unchecked(Callable<T> work) {
+        try {
+            return work.call();
+        } catch (Exception e) {
+            throw new AssertionError(e);
+        }
+    }
+
+    public void useStore(String url) {
+        store = url;
+        write("ferrohsm.conf", """
+                store = %s
+                node = %s
+                mode = daemon
+                daemon.socket = %s
+                pin.argon2.memory-kib = 19456
+                pin.argon2.passes = 2
+                pin.argon2.lanes = 1
+                """.formatted(url, home.getFileName(), socket()).getBytes(UTF_8));
+    }
+
+    public String store() {
+        return store;
+    }
+
+    public Path socket() {
+        return file("run/daemon.sock");
+    }
+
+    public Path file(String name) {
+        return home.resolve(name);
+    }
+
+    /** Writes a file that only its owner can read. */
+    public Path write(String name, byte[] content) {
+        return unchecked(() -> {
+            Files.createDirectories(
+                    file(name).getParent(),
+                    PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+            return Files.setPosixFilePermissions(
+                    Files.write(file(name), content), PosixFilePermissions.fromString("rw-------"));
+        });
+    }
+
+    /** The command's environment, which can be changed. */
+    public Map<String, String> environment() {
+        return environment;
+    }
+
+    /** Starts the daemon, which may be sealed. */
+    public void start() {
+        serve(HsmHost.start(config(), line -> {}, System::nanoTime));
+    }
+
+    /** Starts the daemon with another clock, and with something between the core and its store. */
+    public void start(Clock clock, UnaryOperator<TokenStore> between) {
+        HsmHost host = HsmHost.open(config());
+        host.runtime().close();
+        Instant started = clock.instant();
+        HsmRuntime runtime = HsmRuntime.open(
+                config(),
+                clock,
+                () -> Duration.between(started, clock.instant()).toNanos());
+        replace(runtime.store(), "raw", raw -> between.apply((TokenStore) raw));
+        replace(host, "runtime", closed -> runtime);
+        serve(host);
+    }
+
+    /** No setting leads to another clock or to a store that fails, and the product should not have one. */
+    private static void replace(Object owner, String name, UnaryOperator<Object> change) {
+        try {
+            Field field = owner.getClass().getDeclaredField(name);
+            field.setAccessible(true);
+            field.set(owner, change.apply(field.get(owner)));
+        } catch (ReflectiveOperationException e) {
+            throw new LinkageError(owner.getClass() + " has no field " + name, e);
+        }
+    }
+
+    private HsmConfig config() {
+        return TestTokens.withCheapPins(HsmConfig.load(environment));
+    }
+
+    private void serve(HsmHost host) {
+        daemon = unchecked(() -> new DaemonInThisJvm(host));
+    }
+
+    public boolean isRunning() {
+        return daemon != null;
+    }
+
+    /** A new application of the daemon, for the caller to close. */
+    public Cryptoki connect() {
+        return new DaemonCryptoki(List.of(socket()), "test", "");
+    }
+
+    /** Runs {@code ferrohsm LINE}, in which each {@code {}} stands for a value. Every question is answered with yes. */
+    public Answer run(String line, Object... values) {
+        String[] words = line.strip().split(" +");
+        int next = 0;
+        for (int i = 0; i < words.length; i++) {
+            if (words[i].contains("{}")) {
+                words[i] = words[i].replace("{}", values[next++].toString());
+            }
+        }
+        StringWriter out = new StringWriter();
+        StringWriter err = new StringWriter();
+        int code = Main.run(words, environment, new PrintWriter(out), new PrintWriter(err), new Agreeing(err));
+        return new Answer(code == 0, code, out.toString(), err.toString() + out);
+    }
+
+    /** The same with the user's PIN. */
+    public Answer asUser(String line, Object... values) {
+        return run(line + " --pin env:PIN", values);
+    }
+
+    public Answer asOfficer(String line, Object... values) {
+        return run(line + " --so-pin env:SO_PIN", values);
+    }
+
+    /** Stops the daemon, if it runs. */
+    public void stop() {
+        DaemonInThisJvm running = daemon;
+        daemon = null;
+        try {
+            if (running != null) {
+                running.close();
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    @Override
+    public void close() {
+        stop();
+    }
+
+    private record Agreeing(StringWriter screen) implements Terminal {
+        @Override
+        public Optional<char[]> secret(String prompt) {
+            return Optional.empty();
+        }
+
+        @Override
+        public Optional<String> line(String prompt) {
+            screen.append(prompt).append('\n');
+            return Optional.of("yes");
+        }
+
+        @Override
+        public boolean isWatched() {
+            return false;
+        }
+    }
+}
