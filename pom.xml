@@ -32,6 +32,7 @@
     <module>ferrohsm-embedded</module>
     <module>jca-provider</module>
     <module>pkcs11-bridge</module>
+    <module>pkcs11-helper</module>
     <module>admin-cli</module>
     <module>rest-sidecar</module>
     <module>interop-tests</module>
@@ -69,6 +70,8 @@
     <jackson.version>2.23.0</jackson.version>
     <jetty.version>12.1.15</jetty.version>
     <jmh.version>1.37</jmh.version>
+    <jnr-constants.version>0.11.4</jnr-constants.version>
+    <jnr-ffi.version>2.3.7</jnr-ffi.version>
     <jose4j.version>0.9.7</jose4j.version>
     <jazzer.version>0.30.0</jazzer.version>
     <jqwik.version>1.10.1</jqwik.version>
@@ -204,6 +207,18 @@
         <groupId>org.ferrohsm</groupId>
         <artifactId>pkcs11-bridge</artifactId>
         <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.ferrohsm</groupId>
+        <artifactId>pkcs11-helper</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.ferrohsm</groupId>
+        <artifactId>pkcs11-helper</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+        <scope>test</scope>
       </dependency>
       <dependency>
         <groupId>org.ferrohsm</groupId>
@@ -673,6 +688,7 @@
                     <include>org/ferrohsm/crypto/**/VectorTest.java</include>
                     <include>org/ferrohsm/crypto/**/JdkLatticeTest.java</include>
                     <include>org/ferrohsm/core/**/WithoutBouncyCastleTest.java</include>
+                    <include>org/ferrohsm/helper/SealHelperTest.java</include>
                     <include>org/ferrohsm/jca/**/*Test.java</include>
                   </includes>
                   <reportsDirectory>${project.build.directory}/second-jdk-reports</reportsDirectory>

@@ -79,6 +79,16 @@
           <artifactId>hsm-core</artifactId>
           <type>test-jar</type>
         </dependency>
+        <dependency>
+          <groupId>org.ferrohsm</groupId>
+          <artifactId>pkcs11-helper</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>org.ferrohsm</groupId>
+          <artifactId>pkcs11-helper</artifactId>
+          <type>test-jar</type>
+        </dependency>
       </dependencies>
     </profile>
   </profiles>

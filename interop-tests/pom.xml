@@ -76,6 +76,10 @@
     </dependency>
     <dependency>
       <groupId>org.ferrohsm</groupId>
+      <artifactId>pkcs11-helper</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.ferrohsm</groupId>
       <artifactId>admin-cli</artifactId>
       <scope>test</scope>
     </dependency>
@@ -263,6 +267,7 @@
                     <include>**/LauncherIT.java</include>
                     <include>**/LiveProcessesIT.java</include>
                     <include>**/OneChainIT.java</include>
+                    <include>**/Pkcs11SealIT.java</include>
                     <include>**/ReadmeIT.java</include>
                   </includes>
                   <reportsDirectory>${project.build.directory}/second-jdk-it-reports</reportsDirectory>

@@ -49,7 +49,7 @@ HEADERS := $(wildcard src/*.h src/*.inc tests/*.h fuzz/*.h)
 FUZZ_SANITIZE := -fsanitize=fuzzer-no-link,address,undefined -fno-sanitize-recover=all -fno-omit-frame-pointer
 
 .PHONY: all asan tsan fuzz test test-release test-asan help clean
-all: $(OUT)/libferrohsm-pkcs11.so $(OUT)/libferrohsm-argon2.so $(OUT)/libferrohsm-platform.so $(OUT)/ferrohsm-seal-pkcs11  ## the library, and what Java needs to hash PINs, call the system and use other HSMs
+all: $(OUT)/libferrohsm-pkcs11.so $(OUT)/libferrohsm-argon2.so $(OUT)/libferrohsm-platform.so  ## the library, and what Java needs to hash PINs and call the system
 asan: $(OUT)/asan/libferrohsm-pkcs11.so  ## the library with ASan and UBSan, see README.md
 tsan: $(OUT)/tsan/libferrohsm-pkcs11.so  ## the library with TSan, for programs that are served by a daemon: a JVM is no sight for it
 fuzz: $(patsubst %,$(OUT)/clang/fuzz_%,$(FUZZ_TARGETS))  ## the fuzzers, with clang's libFuzzer: see scripts/fuzz.sh
@@ -119,18 +119,11 @@ $(OUT)/asan/fuzz_%.ran: $(OUT)/asan/fuzz_% $(wildcard fuzz/corpus/*)
 $(OUT)/libferrohsm-argon2.so: $(OUT)/release/argon2id.o
 	$(CC) $(CFLAGS_ALL) $(HARDENING) $(LDFLAGS_ALL) -shared -Wl,--no-undefined $< -o $@ -largon2
 
-$(OUT)/ferrohsm-seal-pkcs11: $(OUT)/release/sealhelper.o
-	$(CC) $(CFLAGS_ALL) $(HARDENING) $(LDFLAGS_ALL) $< -o $@ -ldl
-
 $(OUT)/libferrohsm-platform.so: $(OUT)/release/platform.o
 	$(CC) $(CFLAGS_ALL) $(HARDENING) $(LDFLAGS_ALL) -shared -Wl,--no-undefined $< -o $@
 
 $(OUT)/libferrohsm-pkcs11.so: $(OUT)/lto/libferrohsm-pkcs11.so
 	cp $< $@
-
-all: $(OUT)/ferrohsm-import-pkcs11
-$(OUT)/ferrohsm-import-pkcs11: $(OUT)/release/importhelper.o
-	$(CC) $(CFLAGS_ALL) $(HARDENING) $(LDFLAGS_ALL) -pie $< -o $@ -ldl
 
 test-release: $(OUT)/libferrohsm-pkcs11.so $(OUT)/release/embedded/embedded $(patsubst %,$(OUT)/release/test_%.ran,$(TESTS))  ## the tests without sanitizers
 	tests/exports.sh $(OUT)/libferrohsm-pkcs11.so functions.def

@@ -64,7 +64,7 @@ finish() {
     if [ -d "$package/etc" ]; then
         (cd "$package" && find etc -type f | sort | sed 's|^|/|') >"$package/DEBIAN/conffiles"
     fi
-    find "$package" -type f \( -name '*.so' -o -path '*/bin/*' -o -name jspawnhelper -o -name jexec -o -name 'ferrohsm-*-pkcs11' \) \
+    find "$package" -type f \( -name '*.so' -o -path '*/bin/*' -o -name jspawnhelper -o -name jexec \) \
         ! -name 'libamazon*' ! -name libsqlitejdbc.so -exec sh -c 'strip --strip-unneeded "$1" 2>/dev/null || true' - {} \;
     find "$package" -name '*.so' -exec chmod a-x {} +
     (cd "$package" && find . -type f ! -path './DEBIAN/*' -printf '%P\n' | LC_ALL=C sort | xargs -d '\n' md5sum) \

@@ -9,8 +9,8 @@ cd "$(dirname "$0")/.."
 dist=$1
 jar=$(scripts/build-java.sh)/bin/jar
 case $(uname -m) in
-    x86_64) sqlite=x86_64 accp=linux-x86_64 ;;
-    aarch64) sqlite=aarch64 accp=linux-aarch_64 ;;
+    x86_64) machine=x86_64 accp=linux-x86_64 ;;
+    aarch64) machine=aarch64 accp=linux-aarch_64 ;;
     *) echo "no native libraries for $(uname -m): FerroHSM runs on x86_64 and aarch64" >&2; exit 1 ;;
 esac
 changed=''
@@ -48,17 +48,20 @@ for file in "$dist"/lib/java/*.jar; do
     [ -e "target/java/${file##*/}" ] || case ${file##*/} in ferrohsm-*) ;; *) rm -f "$file" ;; esac
 done
 for file in target/java/*.jar pkcs11-bridge/target/ferrohsm-pkcs11-bridge.jar jca-provider/target/ferrohsm-jca.jar \
-    admin-cli/target/ferrohsm-cli.jar rest-sidecar/target/ferrohsm-service.jar; do
+    admin-cli/target/ferrohsm-cli.jar rest-sidecar/target/ferrohsm-service.jar pkcs11-helper/target/ferrohsm-pkcs11-helper.jar; do
     case $file in
         *AmazonCorrettoCryptoProvider*"$accp".jar) ;;
         *AmazonCorrettoCryptoProvider*) continue ;;
+        # Without it, jffi can never fall back on unpacking its library into a temporary folder.
+        */jffi-*-native.jar) continue ;;
         */ferrohsm-embedded-*) thin "$file"; continue ;;
     esac
     put 644 "$file" "$dist/lib/java/${file##*/}"
 done
-unpack "$(ls "$PWD"/target/java/sqlite-jdbc-*.jar)" "org/sqlite/native/Linux/$sqlite" libsqlitejdbc.so
+unpack "$(ls "$PWD"/target/java/sqlite-jdbc-*.jar)" "org/sqlite/native/Linux/$machine" libsqlitejdbc.so
 unpack "$(ls "$PWD"/target/java/AmazonCorrettoCryptoProvider-*-"$accp".jar)" com/amazon/corretto/crypto/provider \
     libamazonCorrettoCryptoProvider.so
+unpack "$(ls "$PWD"/target/java/jffi-*-native.jar)" "jni/$machine-Linux" libjffi-1.2.so
 
 if [ -n "$changed" ] || [ ! -d "$dist/lib/java/unsigned" ]; then
     scripts/unsign.sh target/java/bcprov-*.jar "$dist/lib/java/unsigned/bcprov.jar"
@@ -66,9 +69,10 @@ if [ -n "$changed" ] || [ ! -d "$dist/lib/java/unsigned" ]; then
     changed=yes
 fi
 
-put 755 pkcs11-native/target/ferrohsm-import-pkcs11 "$dist/lib/native/ferrohsm-import-pkcs11"
 put 755 pkcs11-native/target/libferrohsm-pkcs11.so "$dist/lib/libferrohsm-pkcs11.so"
-put 755 pkcs11-native/target/ferrohsm-seal-pkcs11 "$dist/lib/native/ferrohsm-seal-pkcs11"
+for program in import seal; do
+    put 755 pkcs11-helper/src/dist/helper.sh "$dist/lib/native/ferrohsm-$program-pkcs11"
+done
 for library in argon2 platform; do
     put 755 "pkcs11-native/target/libferrohsm-$library.so" "$dist/lib/native/libferrohsm-$library.so"
 done

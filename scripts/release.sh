@@ -26,7 +26,7 @@ scripts/runtime.sh "$work/$name/runtime"
 tar -C "$work" --sort=name --mtime="@$SOURCE_DATE_EPOCH" --owner=0 --group=0 --numeric-owner --mode=u=rwX,go=rX -cf - "$name" |
     gzip -9n >"$folder/$name.tar.gz"
 cp target/deb/*.deb "$folder/"
-JAVA_HOME=$(scripts/build-java.sh) mvn -q -B -ntp -Ppublish -pl admin-cli,rest-sidecar,pkcs11-bridge,jca-provider -am cyclonedx:makeAggregateBom \
+JAVA_HOME=$(scripts/build-java.sh) mvn -q -B -ntp -Ppublish -pl admin-cli,rest-sidecar,pkcs11-bridge,pkcs11-helper,jca-provider -am cyclonedx:makeAggregateBom \
     -DprojectType=application -DoutputFormat=json -DoutputReactorProjects=false -Dcyclonedx.skipNotDeployed=false
 scripts/sbom.py target/bom.json "$work/$name" >"$folder/$name.cdx.json"
 (cd "$folder" && sha256sum -- * >"$work/SHA256SUMS" && mv "$work/SHA256SUMS" .)

@@ -39,8 +39,17 @@ License: MIT
  PURPOSE AND NONINFRINGEMENT. IN NO EVENT SHALL THE AUTHORS OR COPYRIGHT HOLDERS BE LIABLE FOR ANY CLAIM, DAMAGES OR OTHER
  LIABILITY, WHETHER IN AN ACTION OF CONTRACT, TORT OR OTHERWISE, ARISING FROM, OUT OF OR IN CONNECTION WITH THE SOFTWARE OR
  THE USE OR OTHER DEALINGS IN THE SOFTWARE.
-Comment: The other libraries there (SQLite JDBC, Jackson, Amazon Corretto Crypto Provider) are under the Apache License 2.0,
- SLF4J and the SLIP-39 word list in hsm-core (by SatoshiLabs) under the license above; SQLite itself is in the public domain.
+Comment: The other libraries there (SQLite JDBC, Jackson, Amazon Corretto Crypto Provider, JNR) are under the Apache License 2.0,
+ SLF4J, jnr-x86asm, the libffi in libjffi and the SLIP-39 word list in hsm-core (by SatoshiLabs) under the license above; SQLite itself is in the public domain.
+
+Files: usr/lib/ferrohsm/lib/java/asm-*.jar
+Copyright: 2000-2011 INRIA, France Telecom
+License: BSD-3-Clause
+ The conditions and the disclaimer of BSD-2-Clause below, and this condition:
+ .
+ 3. Neither the name of the copyright holders nor the names of its
+    contributors may be used to endorse or promote products derived from
+    this software without specific prior written permission.
 
 Files: usr/lib/ferrohsm/lib/java/postgresql-*.jar
 Copyright: 1997 PostgreSQL Global Development Group

@@ -12,6 +12,8 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import org.ferrohsm.cli.output.ExitCode;
+import org.ferrohsm.helper.HelperPrograms;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -47,9 +49,13 @@ class ImportSourcesTest extends CliTest {
     @TempDir
     static Path source;
 
+    @AutoClose
+    static HelperPrograms helpers;
+
     @BeforeAll
     static void writeSources() throws IOException, InterruptedException {
         Script.run(source, SCRIPT);
+        helpers = new HelperPrograms(source.resolve("product"));
     }
 
     @ParameterizedTest

@@ -68,6 +68,8 @@ class ArchitectureTest {
                 .definedBy("org.ferrohsm.cli..")
                 .layer("rest")
                 .definedBy("org.ferrohsm.rest..")
+                .layer("helper")
+                .definedBy("org.ferrohsm.helper..")
                 .layer("embedded")
                 .definedBy("org.ferrohsm.embedded..")
                 .layer("client")
@@ -90,6 +92,8 @@ class ArchitectureTest {
                 .mayNotBeAccessedByAnyLayer()
                 .whereLayer("rest")
                 .mayNotBeAccessedByAnyLayer()
+                .whereLayer("helper")
+                .mayNotBeAccessedByAnyLayer()
                 .whereLayer("embedded")
                 .mayOnlyBeAccessedByLayers("jca", "cli")
                 .whereLayer("client")
@@ -98,7 +102,7 @@ class ArchitectureTest {
                 .mayOnlyBeAccessedByLayers("client", "bridge")
                 .whereLayer("core")
                 .mayOnlyBeAccessedByLayers(
-                        "jca", "bridge", "cli", "rest", "embedded", "client", "wire", "audit", "crypto")
+                        "jca", "bridge", "cli", "rest", "embedded", "client", "wire", "audit", "crypto", "helper")
                 .whereLayer("audit")
                 .mayOnlyBeAccessedByLayers("bridge", "cli", "embedded", "core")
                 .whereLayer("crypto")
@@ -190,6 +194,9 @@ class ArchitectureTest {
                 "org.ferrohsm.store.postgres..");
         confine("org.postgresql..", "org.ferrohsm.store.postgres..");
         confine("org.sqlite..", "org.ferrohsm.store.sqlite..");
+        // JNR would slow down the start of the daemon and of the library (ADR 5).
+        confine("jnr..", "org.ferrohsm.helper..");
+        confine("com.kenai..", "org.ferrohsm.helper..");
         confine("picocli..", "org.ferrohsm.cli..");
         confine(
                 "com.fasterxml.jackson..",
@@ -271,6 +278,7 @@ class ArchitectureTest {
                         "org.ferrohsm.bridge..",
                         "org.ferrohsm.wire..",
                         "org.ferrohsm.cli.pkcs11..",
+                        "org.ferrohsm.helper..",
                         "org.ferrohsm.core.ck.."))))
                 .should()
                 .dependOnClassesThat()

@@ -10,8 +10,8 @@ import java.util.List;
 /** The classes that the architecture rules look at. */
 final class ProductClasses {
     /** The packages below {@code org.ferrohsm}. */
-    static final List<String> ROOTS =
-            List.of("store", "crypto", "audit", "core", "wire", "client", "embedded", "jca", "bridge", "rest", "cli");
+    static final List<String> ROOTS = List.of(
+            "store", "crypto", "audit", "core", "wire", "client", "embedded", "jca", "bridge", "rest", "cli", "helper");
 
     static final JavaClasses CLASSES = new ClassFileImporter()
             .withImportOption(location -> !location.contains("/test-classes/") && !location.contains("-tests.jar"))

@@ -15,7 +15,7 @@ import org.ferrohsm.cli.output.ExitCode;
 import org.ferrohsm.core.ck.Ckr;
 import org.ferrohsm.core.fault.Fault;
 
-/** Another vendor's library, in a process of its own (pkcs11-native/src/importhelper.c), which ends if a call hangs. */
+/** Another vendor's library, in a process of its own (org.ferrohsm.helper.ImportHelper), which ends if a call hangs. */
 final class ForeignModule implements AutoCloseable {
     private static final int SECONDS_TO_END = 10;
 

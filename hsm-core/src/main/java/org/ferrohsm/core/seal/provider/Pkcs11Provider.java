@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.Arrays;
+import java.util.Map;
 import java.util.Set;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
@@ -16,7 +17,7 @@ import org.ferrohsm.core.secret.SecretBytes;
 import org.ferrohsm.core.text.Setting;
 
 /**
- * An AES key in another HSM. Its library runs in a process of its own (pkcs11-native/src/sealhelper.c), where it can
+ * An AES key in another HSM. Its library runs in a process of its own (org.ferrohsm.helper.SealHelper), where it can
  * neither crash the daemon nor read its memory, and is initialised again for every call.
  */
 final class Pkcs11Provider implements SealProvider {
@@ -91,6 +92,7 @@ final class Pkcs11Provider implements SealProvider {
                 config.text("key"),
                 config.path("pin-file").toString(),
                 context);
+        chooseJava(command.environment());
         if (config.has("environment")) {
             Setting variable = Setting.of(config.matching("environment", "\\w+=.*", "NAME=VALUE"));
             command.environment().put(variable.key(), variable.value());
@@ -98,6 +100,18 @@ final class Pkcs11Provider implements SealProvider {
         // A proxy module may load our own library, which would try to unseal the store in turn. It refuses this mode.
         command.environment().put("FERROHSM_MODE", "none");
         return command;
+    }
+
+    /** The helper runs on this Java, which its launcher might not find. A runtime without a launcher leaves it the search. */
+    private static void chooseJava(Map<String, String> environment) {
+        // In a privileged program, the caller's variables could make the helper's JVM load the caller's code.
+        if ("foreign".equals(System.getProperty("ferrohsm.environment"))) {
+            environment.clear();
+        }
+        Path home = Path.of(System.getProperty("java.home"));
+        if (Files.isExecutable(home.resolve("bin/java"))) {
+            environment.put("FERROHSM_JAVA_HOME", home.toString());
+        }
     }
 
     private String pinVersion() {
