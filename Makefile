@@ -84,6 +84,11 @@ publish: dist  ## puts the jars and the BOM into the Maven repository REPOSITORY
 		[ -n "$$url" ] || url="$(OWN_REPOSITORY)"; \
 		scripts/publish.sh "$$url" && interop-tests/consumer/run.sh "$$url"
 
+.PHONY: check
+check:  ## compiles the modules that differ from main (or BASE), and ALSO these, and runs their quick tests
+	@.ci/provision.sh build test
+	@LC_ALL=C.UTF-8 JAVA_HOME=$$(scripts/build-java.sh) python3 -B scripts/check.py $(BASE:%=--base %) $(ALSO)
+
 # On the second JDK runs what depends on one: see the profile second-jdk in the poms.
 .PHONY: test
 test: | deps  ## every check and test, on JDK 17 and, where there is one, on 25; PART selects some (CONTRIBUTING.md)

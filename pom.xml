@@ -98,6 +98,8 @@
 
     <!-- The last Error Prone that runs on a JDK 17. -->
     <errorprone.version>2.42.0</errorprone.version>
+    <!-- ArrayRecordComponent: rows and parameters carry bytes; nobody compares them with equals. -->
+    <errorprone.argument>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-.* -Xep:ArrayRecordComponent:OFF -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=false</errorprone.argument>
     <nullaway.version>0.14.3</nullaway.version>
     <palantir-java-format.version>2.103.0</palantir-java-format.version>
   </properties>
@@ -524,7 +526,6 @@
           <artifactId>maven-compiler-plugin</artifactId>
           <version>3.14.0</version>
           <configuration>
-            <!-- ArrayRecordComponent: rows and parameters carry bytes; nobody compares them with equals. -->
             <showWarnings>true</showWarnings>
             <compilerArgs>
               <arg>-Xlint:all,-processing,-serial,-classfile,-options,-requires-automatic</arg>
@@ -534,7 +535,7 @@
               <arg>-XDstringConcat=inline</arg>
               <arg>-XDcompilePolicy=simple</arg>
               <arg>--should-stop=ifError=FLOW</arg>
-              <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-.* -Xep:ArrayRecordComponent:OFF -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=false</arg>
+              <arg>${errorprone.argument}</arg>
             </compilerArgs>
             <annotationProcessorPaths>
               <path>
@@ -656,6 +657,21 @@
   </build>
 
   <profiles>
+    <!-- Error Prone and NullAway take three quarters of the compiler's time. -->
+    <profile>
+      <id>no-error-prone</id>
+      <properties>
+        <!-- An argument cannot be empty. This one is given anyway. -->
+        <errorprone.argument>-parameters</errorprone.argument>
+      </properties>
+    </profile>
+    <!-- make check: a folder of its own, or the next build would take its classes for checked. -->
+    <profile>
+      <id>check</id>
+      <build>
+        <directory>${project.basedir}/target/check</directory>
+      </build>
+    </profile>
     <!-- make test: what depends on the JDK runs once more, on the one in second.java.home. -->
     <profile>
       <id>second-jdk</id>

@@ -142,7 +142,7 @@ bench: dist  ## JMH benchmarks, and the PKCS#11 library against SoftHSM2
 
 SERVICE_CHECKS := $(addprefix service-,clients browser openapi monitoring kubernetes acme faults soak bench)
 .PHONY: service
-service: $(SERVICE_CHECKS)  ## checks the HTTP service from outside; each part is a target too (CONTRIBUTING.md)
+service: $(SERVICE_CHECKS)  ## checks the HTTP service from outside; each part is a target too (docs/testing.md)
 
 .PHONY: $(SERVICE_CHECKS)
 $(SERVICE_CHECKS): dist

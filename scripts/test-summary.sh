@@ -8,7 +8,7 @@ set -eu
 cd "$(dirname "$0")/.."
 suites=$(mktemp)
 trap 'rm -f "$suites"' EXIT
-find . -path '*/target/*-reports/TEST-*.xml' -exec grep -H -m 1 '<testsuite ' {} + >"$suites"
+find . -path '*/target/check' -prune -o -path '*/target/*-reports/TEST-*.xml' -exec grep -H -m 1 '<testsuite ' {} + >"$suites"
 
 # slowest RUN: of the JDK that all tests run on, or of the second
 slowest() {

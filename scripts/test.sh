@@ -19,6 +19,12 @@ case $part in
     *) echo "unknown part \"$part\": use modules, programs, daemon or second-jdk" >&2; exit 2 ;;
 esac
 
+# CI runs the parts side by side, each in a fresh clone, and Error Prone once. In a working tree, the next build would take
+# these classes for checked.
+case ${CI:+ci}/$part in
+    ci/programs | ci/daemon | ci/second-jdk) set -- "$@" -Pno-error-prone ;;
+esac
+
 # Once is enough, and the shortest part has time for it.
 check_sources() {
     case $part in

@@ -1,0 +1,36 @@
+# SPDX-FileCopyrightText: The FerroHSM authors
+# SPDX-License-Identifier: Apache-2.0
+name: nightly
+on:
+  schedule:
+    - cron: "17 2 * * *"
+  workflow_dispatch:
+permissions:
+  contents: read
+jobs:
+  check:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 240
+    strategy:
+      fail-fast: false
+      matrix:
+        target: [seals, cluster, service, fuzz]
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-java@v4
+        with:
+          distribution: temurin
+          java-version: 17
+      # The programs that the distribution lacks.
+      - if: matrix.target == 'seals' || matrix.target == 'service'
+        uses: mamba-org/setup-micromamba@v2
+        with:
+          environment-name: programs
+          create-args: -c conda-forge cosign etcd go-sops kubernetes-server prometheus vault
+          micromamba-root-path: ${{ runner.temp }}/micromamba
+      - run: PATH="$PATH:$RUNNER_TEMP/micromamba/envs/programs/bin" make --keep-going ${{ matrix.target }}
+      - if: failure() && matrix.target == 'fuzz'
+        uses: actions/upload-artifact@v4
+        with:
+          name: fuzz
+          path: target/fuzz
