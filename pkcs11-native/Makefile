@@ -125,8 +125,9 @@ $(OUT)/libferrohsm-platform.so: $(OUT)/release/platform.o
 $(OUT)/libferrohsm-pkcs11.so: $(OUT)/lto/libferrohsm-pkcs11.so
 	cp $< $@
 
-test-release: $(OUT)/libferrohsm-pkcs11.so $(OUT)/release/embedded/embedded $(patsubst %,$(OUT)/release/test_%.ran,$(TESTS))  ## the tests without sanitizers
+test-release: $(OUT)/libferrohsm-pkcs11.so $(OUT)/libferrohsm-argon2.so $(OUT)/release/embedded/embedded $(patsubst %,$(OUT)/release/test_%.ran,$(TESTS))  ## the tests without sanitizers
 	tests/exports.sh $(OUT)/libferrohsm-pkcs11.so functions.def
+	nm -D $(OUT)/libferrohsm-argon2.so | grep -q Java_org_ferrohsm_core_seal_Argon2id_compute
 	JAVA_HOME=$(JAVA_HOME) TEST_JAVA_HOME=$(TEST_JAVA_HOME) tests/embedded.sh $< $(OUT)/release/embedded
 
 test-asan: $(OUT)/asan/libferrohsm-pkcs11.so $(OUT)/asan/embedded/embedded $(patsubst %,$(OUT)/asan/test_%.ran,$(TESTS)) $(patsubst %,$(OUT)/asan/fuzz_%.ran,$(FUZZ_TARGETS))  ## the tests with ASan and UBSan
