@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.interop;
 
+import static org.ferrohsm.core.fault.FaultAssertions.assertCausedBy;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -18,12 +19,14 @@ import java.security.Provider;
 import java.security.ProviderException;
 import java.security.SecureRandom;
 import java.security.Signature;
+import java.security.SignatureException;
 import java.security.interfaces.RSAPrivateCrtKey;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.Set;
 import javax.crypto.spec.SecretKeySpec;
 import org.ferrohsm.core.boot.HsmRuntime;
 import org.ferrohsm.core.ck.Ckf;
+import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.session.Application;
 import org.ferrohsm.core.session.Session;
 import org.ferrohsm.interop.fixture.Daemon;
@@ -113,8 +116,9 @@ class JavaClientIT {
         first.terminate();
         newPin("another-1234");
         try (Daemon second = home.daemon()) {
-            for (int i = 0; i < 20; i++) {
-                assertThrows(Exception.class, () -> signs(provider, pair));
+            assertCausedBy(SignatureException.class, Fault.PIN_INCORRECT, () -> signs(provider, pair));
+            for (int i = 1; i < 20; i++) {
+                assertCausedBy(SignatureException.class, Fault.KEY_HANDLE_INVALID, () -> signs(provider, pair));
             }
             KeyStore again = KeyStore.getInstance("FERROHSM", provider);
             again.load(null, "another-1234".toCharArray());
@@ -131,7 +135,8 @@ class JavaClientIT {
         provider.logout();
         first.terminate();
         try (Daemon second = home.daemon()) {
-            assertThrows(Exception.class, () -> signs(provider, pair), second::toString);
+            assertCausedBy(SignatureException.class, Fault.KEY_HANDLE_INVALID, () -> signs(provider, pair));
+            assertTrue(second.pid() > 0);
         }
     }
 

@@ -11,6 +11,7 @@ import java.math.BigInteger;
 import java.nio.file.Path;
 import java.security.InvalidAlgorithmParameterException;
 import java.security.InvalidKeyException;
+import java.security.InvalidParameterException;
 import java.security.KeyFactory;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
@@ -97,7 +98,7 @@ class FiniteFieldTest {
     @Test
     void groups_that_the_platform_or_the_token_lacks_are_refused() throws Exception {
         KeyPairGenerator generator = KeyPairGenerator.getInstance("DSA", provider);
-        assertThrows(RuntimeException.class, () -> generator.initialize(1024));
+        assertThrows(InvalidParameterException.class, () -> generator.initialize(1024));
         assertThrows(
                 InvalidAlgorithmParameterException.class,
                 () -> generator.initialize(new ECGenParameterSpec("secp256r1")));

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.jca;
 
+import static org.ferrohsm.core.fault.FaultAssertions.assertCausedBy;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
@@ -22,6 +23,7 @@ import java.security.PrivateKey;
 import java.security.Provider;
 import java.security.ProviderException;
 import java.security.Signature;
+import java.security.SignatureException;
 import java.security.UnrecoverableKeyException;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -31,6 +33,7 @@ import javax.security.auth.callback.PasswordCallback;
 import javax.security.auth.login.FailedLoginException;
 import javax.security.auth.login.LoginException;
 import org.ferrohsm.audit.record.AuditAction;
+import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.jca.spec.FerroKeySpec;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -141,7 +144,7 @@ class LoginsTest {
         Key anns = load(provider, ANN).getKey("release", null);
         provider.logout();
         load(provider, BEN);
-        assertThrows(Exception.class, () -> sign(anns));
+        assertCausedBy(SignatureException.class, Fault.KEY_HANDLE_INVALID, () -> sign(anns));
         load(provider, ANN);
         sign(anns);
         assertEquals(List.of("ann"), token.actors(AuditAction.KEY_USE_OPEN));

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.jca;
 
+import static org.ferrohsm.core.fault.FaultAssertions.assertCausedBy;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -43,6 +44,7 @@ import javax.security.auth.login.LoginException;
 import org.ferrohsm.core.boot.HsmConfig;
 import org.ferrohsm.core.boot.HsmRuntime;
 import org.ferrohsm.core.ck.Ckm;
+import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.jca.key.OpaqueKey;
 import org.ferrohsm.jca.key.Platform;
 import org.ferrohsm.jca.spec.FerroKeySpec;
@@ -199,7 +201,7 @@ class ProviderTest {
         sign(lasting);
         sign(passing);
         provider.logout();
-        assertThrows(Exception.class, () -> sign(lasting));
+        assertCausedBy(SignatureException.class, Fault.KEY_HANDLE_INVALID, () -> sign(lasting));
         provider.login(null, answering(TestToken.PIN));
         sign(lasting);
         assertEquals(lasting.getPrivate(), store.getKey("lasting", null));

@@ -21,4 +21,16 @@ public final class FaultAssertions {
             assertTrue(detail.contains(part), detail);
         }
     }
+
+    /** The call throws a {@code type}, among whose causes is {@code fault}. */
+    public static void assertCausedBy(Class<? extends Exception> type, Fault fault, Executable call) {
+        Exception thrown = assertThrows(type, call);
+        for (Throwable cause = thrown; cause != null; cause = cause.getCause()) {
+            if (cause instanceof HsmException refused) {
+                assertEquals(fault, refused.fault(), refused.getMessage());
+                return;
+            }
+        }
+        throw new AssertionError("no fault among the causes", thrown);
+    }
 }
