@@ -16,6 +16,7 @@ import org.ferrohsm.cli.pki.KeyFile;
 import org.ferrohsm.cli.pki.PemText;
 import org.ferrohsm.core.secret.SecretBytes;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Keys, requests and certificates as other programs write them and as people pass them on. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("slow")
 class ForeignFilesTest {
     private Path folder;
     private Operator operator;

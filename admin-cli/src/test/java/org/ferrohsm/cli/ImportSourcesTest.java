@@ -15,12 +15,14 @@ import org.ferrohsm.cli.output.ExitCode;
 import org.ferrohsm.helper.HelperPrograms;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** What the real OpenSSL, NSS and SoftHSM2 wrote. Each source has the same RSA key, so each import must give the same signature. */
+@Tag("slow")
 class ImportSourcesTest extends CliTest {
     private static final String SCRIPT = """
             echo $1 > pw

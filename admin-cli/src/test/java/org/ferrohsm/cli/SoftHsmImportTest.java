@@ -31,12 +31,14 @@ import org.ferrohsm.core.secret.SecretBytes;
 import org.ferrohsm.embedded.LocalCryptoki;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A token that the real SoftHSM2 wrote. */
+@Tag("slow")
 class SoftHsmImportTest extends CliTest {
     private static final String SCRIPT = """
             mkdir tokens

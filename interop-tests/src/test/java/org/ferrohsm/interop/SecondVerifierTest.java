@@ -37,6 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
  * which record and with which exit code.
  */
 @Tag("one-jdk")
+@Tag("slow")
 class SecondVerifierTest {
     private static final int BAD = 12;
     private static final int BAD_LINE = ExportedLog.FIRST + BAD;

@@ -18,10 +18,12 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.ferrohsm.jca.spec.FerroKeySpec;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** One key and one provider, shared. */
+@Tag("slow")
 class ManyThreadsTest {
     private static final int THREADS = 64;
     private static final int SIGNATURES_EACH = Integer.getInteger("soak.signatures", 50);

@@ -20,6 +20,7 @@ import org.ferrohsm.jca.key.ObjectAttributes;
 import org.ferrohsm.jca.key.OpaqueKey;
 import org.ferrohsm.jca.token.Token;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The JDK's own tools, run as docs/use/java.md says. */
+@Tag("slow")
 class ToolsTest {
 
     @TempDir

@@ -24,10 +24,12 @@ import org.ferrohsm.audit.verify.VerifyReport;
 import org.ferrohsm.core.ChildJvm;
 import org.ferrohsm.store.Stores;
 import org.ferrohsm.store.api.TokenStore;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Several writers of one SQLite file: logs of one process, and a process that is killed. */
+@Tag("slow")
 class AuditProcessesTest {
     @TempDir
     Path folder;

@@ -28,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** No byte of the audit table can be changed unnoticed. */
 @Tag("one-jdk")
+@Tag("slow")
 class EveryByteTest {
     private static final int COUNT = 1000;
 

@@ -27,6 +27,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * in memory, under the rules of the product.
  */
 @Tag("one-jdk")
+@Tag("slow")
 class KeySearchTest {
     private static final int DEPTH = Integer.getInteger("ferrohsm.search.depth", 2);
 

@@ -20,10 +20,12 @@ import org.ferrohsm.core.governance.approval.Dossier;
 import org.ferrohsm.core.governance.approval.RequestState;
 import org.ferrohsm.core.governance.approval.Verdict;
 import org.ferrohsm.core.session.Session;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** 32 threads in 4 processes race for one approval. {@code make race} does it 1,000 times. */
+@Tag("slow")
 class ApprovalRaceTest {
     private static final int PROCESSES = 4;
     private static final int ROUNDS = Integer.getInteger("ferrohsm.race.rounds", 10);

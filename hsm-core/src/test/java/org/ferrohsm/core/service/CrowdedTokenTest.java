@@ -30,10 +30,12 @@ import org.ferrohsm.core.session.Session;
 import org.ferrohsm.crypto.object.PolicyTags;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Many governed keys and one program that asks without end: `make crowd` has 100,000 and 10,000 of them. */
+@Tag("slow")
 class CrowdedTokenTest {
     private static final int KEYS = Integer.getInteger("ferrohsm.crowd.keys", 20);
     private static final int CALLS = Integer.getInteger("ferrohsm.crowd.calls", 1020);

@@ -25,12 +25,14 @@ import org.ferrohsm.core.governance.approval.RequestState;
 import org.ferrohsm.core.seal.rotation.LayeredStore;
 import org.ferrohsm.core.seal.rotation.Rotations;
 import org.ferrohsm.core.session.Session;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A token that the first release governed goes on as it was, also where a process was killed as it took it over. */
+@Tag("slow")
 class FirstGovernanceTest {
     @TempDir
     Path folder;

@@ -27,6 +27,7 @@ import org.ferrohsm.core.maintenance.AuditService;
 import org.ferrohsm.core.session.Session;
 import org.ferrohsm.core.token.ManyTokens;
 import org.ferrohsm.store.api.StoreReader;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -34,6 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Costs do not grow with what is stored; {@code make growth} runs this at full size. It prints processor time, but asserts
  * allocated bytes, which grow with every row that is read and do not depend on the machine's load.
  */
+@Tag("slow")
 class GrowthTest {
     private static final int RECORDS = Integer.getInteger("ferrohsm.growth.records", 6000);
     private static final int TOKENS = Integer.getInteger("ferrohsm.growth.tokens", 200);

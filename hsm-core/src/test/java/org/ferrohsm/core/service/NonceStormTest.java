@@ -42,6 +42,7 @@ import org.junit.jupiter.api.io.TempDir;
  * restored backup. {@code make nonces} has 8 of them protect 10,000 texts each.
  */
 @Tag("one-jdk")
+@Tag("slow")
 class NonceStormTest {
     /** How many texts each process protects in the long form; 0 for the short one, in which one alone is a real process. */
     private static final int LONG = Integer.getInteger("ferrohsm.nonces", 0);

@@ -28,12 +28,14 @@ import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.secret.SecretBytes;
 import org.ferrohsm.core.session.Session;
 import org.ferrohsm.store.fixture.PostgresServer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** One runtime rotates the root key while another uses the store. */
+@Tag("slow")
 class RootRotationTest {
     private static final SecretBytes NO_SECRET = HsmFixture.pin("");
 

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("one-jdk")
+@Tag("slow")
 class PinGuardRaceTest {
     private static final int LIMIT = GuessingChild.LIMIT;
 

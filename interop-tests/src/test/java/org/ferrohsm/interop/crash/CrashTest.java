@@ -30,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
  * process is killed. {@code make crash} and {@code make disk-full} are the long runs.
  */
 @Tag("one-jdk")
+@Tag("slow")
 class CrashTest {
     private static final String STORE = System.getProperty("ferrohsm.crash.store", "sqlite");
     private static final long SEED = Long.getLong("ferrohsm.crash.seed", 1);

@@ -70,6 +70,7 @@ import org.ferrohsm.jca.TestPem;
 import org.ferrohsm.jca.TestProcess;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -77,6 +78,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Bouncy Castle's PKIX library, checked by OpenSSL where that has the same thing. */
+@Tag("slow")
 class BouncyCastlePkixTest {
     private static final byte[] DATA = "to be signed".getBytes(UTF_8);
     private static final AlgorithmIdentifier SHA256 = new AlgorithmIdentifier(NISTObjectIdentifiers.id_sha256);

@@ -17,11 +17,13 @@ import org.bouncycastle.asn1.x509.KeyPurposeId;
 import org.ferrohsm.jca.TestPem;
 import org.ferrohsm.jca.TestProcess;
 import org.ferrohsm.jca.TestToken;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** jsign: Authenticode signatures, checked by osslsigncode. */
+@Tag("slow")
 class JsignTest {
     @TempDir
     Path folder;

@@ -15,10 +15,12 @@ import org.apache.kafka.common.config.SslConfigs;
 import org.apache.kafka.common.security.ssl.DefaultSslEngineFactory;
 import org.ferrohsm.jca.TestPem;
 import org.ferrohsm.jca.TestToken;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The SslEngineFactory of Kafka, which brokers and clients share. */
+@Tag("slow")
 class KafkaTest {
     @TempDir
     Path folder;

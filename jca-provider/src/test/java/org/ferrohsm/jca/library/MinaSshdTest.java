@@ -18,11 +18,13 @@ import org.apache.sshd.server.SshServer;
 import org.apache.sshd.server.command.AbstractCommandSupport;
 import org.ferrohsm.jca.TestProcess;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Apache MINA sshd with a host key of the token, seen by OpenSSH. */
+@Tag("slow")
 class MinaSshdTest {
     @TempDir
     Path folder;

@@ -25,6 +25,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import javax.net.ssl.SSLSocket;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -33,6 +34,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Netty, whose engines are the JDK's: its OpenSSL wants the bytes of keys. Keys come by their managers: Netty copies a key
  * given by itself into a store of the JDK's, which cannot keep it.
  */
+@Tag("slow")
 class NettyTest {
     @TempDir
     Path folder;

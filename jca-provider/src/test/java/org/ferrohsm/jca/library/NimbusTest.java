@@ -42,6 +42,7 @@ import javax.crypto.SecretKey;
 import org.ferrohsm.jca.spec.KeyUsage;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -49,6 +50,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** nimbus-jose-jwt. */
+@Tag("slow")
 class NimbusTest {
     private static final Payload CLAIMS = new Payload("{\"sub\":\"alice\"}");
 

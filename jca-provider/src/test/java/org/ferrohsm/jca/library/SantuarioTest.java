@@ -29,6 +29,7 @@ import org.apache.xml.security.utils.XMLUtils;
 import org.ferrohsm.jca.spec.KeyUsage;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -37,6 +38,7 @@ import org.w3c.dom.Document;
 import org.w3c.dom.Element;
 
 /** Apache Santuario: XML signatures and encryption. */
+@Tag("slow")
 class SantuarioTest {
     private static final String ORDER = "<order><item>42</item></order>";
 

@@ -20,6 +20,7 @@ import java.security.cert.X509Certificate;
 import java.util.stream.Stream;
 import org.ferrohsm.jca.FerroHsmProvider;
 import org.ferrohsm.jca.TestToken;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -37,6 +38,7 @@ import org.springframework.boot.web.server.WebServer;
 import org.springframework.boot.web.server.servlet.ServletWebServerFactory;
 
 /** Spring Boot's SSL bundles under its embedded Tomcat and Jetty. */
+@Tag("slow")
 class SpringBootTest {
     @TempDir
     Path folder;

@@ -17,10 +17,12 @@ import javax.crypto.Cipher;
 import javax.crypto.SecretKey;
 import javax.crypto.spec.GCMParameterSpec;
 import org.ferrohsm.jca.spec.KeyUsage;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tink: data keys of its own, sealed by a key of the token. */
+@Tag("slow")
 class TinkTest {
     private static final byte[] DATA = "for few eyes".getBytes(StandardCharsets.UTF_8);
     private static final byte[] CONTEXT = "record 42".getBytes(StandardCharsets.UTF_8);

@@ -24,10 +24,12 @@ import java.util.List;
 import org.ferrohsm.jca.FerroHsmProvider;
 import org.ferrohsm.jca.TestProcess;
 import org.ferrohsm.jca.TestToken;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A page that Chromium loads from a server whose key is on a token. */
+@Tag("slow")
 class BrowserTest {
     /** The kinds of keys that browsers take. */
     private static final List<String> KINDS = List.of("RSA", "EC");

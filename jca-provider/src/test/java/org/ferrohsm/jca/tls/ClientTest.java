@@ -27,11 +27,13 @@ import org.ferrohsm.jca.TestPem;
 import org.ferrohsm.jca.TestProcess;
 import org.ferrohsm.jca.TestToken;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Clients that show a certificate of the token to OpenSSL's server, which insists on one and verifies it. */
+@Tag("slow")
 class ClientTest {
     private static final byte[] REQUEST = "GET / HTTP/1.0\r\n\r\n".getBytes(StandardCharsets.US_ASCII);
 

@@ -22,6 +22,7 @@ import org.ferrohsm.embedded.TokenCounts;
 import org.ferrohsm.jca.FerroHsmProvider;
 import org.ferrohsm.jca.TestToken;
 import org.ferrohsm.jca.library.Handshake;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -30,6 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Full handshakes with a key of the token on both sides, of each kind in turn, and what is left of them. The property
  * {@code soak.handshakes} says how many.
  */
+@Tag("slow")
 class HandshakesTest {
     private static final int COUNT = Integer.getInteger("soak.handshakes", 200);
     private static final int THREADS = 4;

@@ -21,11 +21,13 @@ import org.ferrohsm.core.ChildJvm;
 import org.ferrohsm.jca.TestProcess;
 import org.ferrohsm.jca.TestToken;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A server with keys of the token, seen from OpenSSL's client. */
+@Tag("slow")
 class ServerTest {
     private static final Pattern GREETING = Pattern.compile("session of (\\d+) served");
 

@@ -25,10 +25,12 @@ import org.ferrohsm.store.fixture.Background;
 import org.ferrohsm.store.fixture.FaultyNetwork;
 import org.ferrohsm.store.fixture.FaultyNetwork.Failure;
 import org.ferrohsm.store.fixture.PostgresServer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("slow")
 class PostgresFailuresTest extends OnPostgres {
     private static final String WAITING = "FROM pg_stat_activity WHERE wait_event = 'SyncRep'";
 

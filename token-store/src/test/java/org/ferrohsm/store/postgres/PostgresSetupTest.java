@@ -30,10 +30,12 @@ import org.ferrohsm.store.api.TokenStore;
 import org.ferrohsm.store.contract.Samples;
 import org.ferrohsm.store.fixture.Background;
 import org.ferrohsm.store.fixture.PostgresServer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("slow")
 class PostgresSetupTest extends OnPostgres {
     @ParameterizedTest
     @ValueSource(strings = {"off", "local", "remote_write"})

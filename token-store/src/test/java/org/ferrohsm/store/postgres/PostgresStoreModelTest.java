@@ -9,8 +9,10 @@ import org.ferrohsm.store.api.Node;
 import org.ferrohsm.store.api.TokenStore;
 import org.ferrohsm.store.contract.ModelProperties;
 import org.ferrohsm.store.fixture.PostgresServer;
+import org.junit.jupiter.api.Tag;
 
 @PropertyDefaults(tries = 12)
+@Tag("slow")
 class PostgresStoreModelTest extends ModelProperties {
     @Override
     protected TokenStore open() {

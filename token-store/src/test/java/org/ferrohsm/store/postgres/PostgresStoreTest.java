@@ -22,8 +22,10 @@ import org.ferrohsm.store.contract.StoreContract;
 import org.ferrohsm.store.fixture.Background;
 import org.ferrohsm.store.fixture.PostgresServer;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class PostgresStoreTest extends OnPostgres implements StoreContract {
     private final TokenStore store = open(url);
     private @Nullable TokenStore second;

@@ -21,8 +21,10 @@ import java.util.function.UnaryOperator;
 import org.ferrohsm.store.api.Scopes;
 import org.ferrohsm.store.api.TokenStore;
 import org.ferrohsm.store.fixture.PostgresServer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class UnixSocketTest extends OnPostgres {
     /** More than the buffers of a socket hold. */
     private static final int LARGE = 4 << 20;

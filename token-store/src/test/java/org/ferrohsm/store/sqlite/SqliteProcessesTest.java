@@ -19,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Several processes on one file, living and dying. */
 @Tag("one-jdk")
+@Tag("slow")
 class SqliteProcessesTest {
     @TempDir
     Path folder;

@@ -15,6 +15,7 @@ import org.ferrohsm.store.api.TokenStore;
 import org.ferrohsm.store.contract.ModelProperties;
 
 @Tag("one-jdk")
+@Tag("slow")
 class SqliteStoreModelTest extends ModelProperties {
     private Path folder = Path.of("");
     private int opened;

@@ -32,6 +32,7 @@ import org.ferrohsm.crypto.engine.Engines;
  * its part in that.
  */
 @Tag("one-jdk")
+@Tag("slow")
 class QuorumSequencesTest {
     private static final int ENOUGH = 20_000;
     private static final String ACCOUNT = "uid:7";

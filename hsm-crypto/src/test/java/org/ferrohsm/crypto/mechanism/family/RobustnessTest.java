@@ -68,6 +68,7 @@ import org.ferrohsm.crypto.object.HsmObject;
 
 /** Any key, any parameters and any data in any mechanism: a result or a fault that the caller's input explains. */
 @Tag("one-jdk")
+@Tag("slow")
 class RobustnessTest {
     private static final MechanismTable TABLE = Families.table(new Engines());
     private static final List<HsmObject> KEYS = keys();

@@ -22,9 +22,11 @@ import org.ferrohsm.crypto.mechanism.NewKeyPair;
 import org.ferrohsm.crypto.mechanism.Signer;
 import org.ferrohsm.crypto.mechanism.Verifier;
 import org.ferrohsm.crypto.object.HsmObject;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** One key, many threads at once: each gets its own result. */
+@Tag("slow")
 class ThreadsTest {
     private static final MechanismTable TABLE = Families.table(new Engines());
 
