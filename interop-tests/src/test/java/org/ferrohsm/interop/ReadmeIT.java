@@ -56,7 +56,7 @@ class ReadmeIT {
 
     @Test
     void every_make_target_that_a_page_names_is_one() throws IOException {
-        String help = home.run("make", "-C", Product.PROJECT.toString(), "help")
+        String rules = home.run("make", "-C", Product.PROJECT.toString(), "--print-data-base", "help")
                 .succeeded()
                 .text();
         StringBuilder pages = new StringBuilder(Files.readString(README));
@@ -70,7 +70,7 @@ class ReadmeIT {
                 .toList();
         assertTrue(targets.contains("demo"), targets.toString());
         for (String target : targets) {
-            assertTrue(help.contains("make " + target + " "), target);
+            assertTrue(rules.contains("\n" + target + ":"), target);
         }
     }
 
