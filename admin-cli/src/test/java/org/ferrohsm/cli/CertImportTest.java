@@ -31,11 +31,80 @@ class CertImportTest extends LineTest {
         Files.writeString(folder.resolve(target), text);
     }
 
+    private String subject(String label) {
+        return run(ExitCode.OK, "cert show " + label + " --json")
+                .json()
+                .get("subject")
+                .asText();
+    }
+
     @BeforeEach
     void makeAuthority() {
         operator.makesKey("ed25519", "root");
         operator.makesKey("ed25519", "web");
         root("CN=Root", "root.pem");
+    }
+
+    @Test
+    void an_issued_certificate_replaces_a_self_signed_one_and_a_second_import_changes_nothing() throws IOException {
+        user("cert self-sign web --subject CN=test --days 3000");
+        issue("web", "CN=web", "web.pem");
+        join("chain.pem", "root.pem", "web.pem", "root.pem");
+
+        assertEquals(
+                1, user("cert import %chain.pem --json").json().get("stored").asInt());
+        assertEquals(
+                0, user("cert import %chain.pem --json").json().get("stored").asInt());
+        assertEquals(List.of("root", "web"), certificates());
+        assertEquals("CN=web", subject("web"));
+    }
+
+    @Test
+    void an_old_root_in_a_chain_does_not_replace_the_root_s_present_certificate() throws IOException {
+        issue("web", "CN=web", "web.pem");
+        join("chain.pem", "web.pem", "root.pem");
+        root("CN=Renewed", "renewed.pem");
+
+        assertContains(user("cert import %chain.pem").out(), "Kept the certificate of CN=Root");
+        assertEquals("CN=Renewed", subject("root"));
+    }
+
+    @Test
+    void a_certificate_finds_an_older_version_of_its_key() {
+        issue("web", "CN=web", "web.pem");
+        user("key rotate web");
+        user("cert import %web.pem");
+        assertEquals(List.of("root", "web@1"), certificates());
+    }
+
+    @Test
+    void a_renewed_certificate_without_a_key_replaces_the_one_under_its_label() throws IOException {
+        issue("web", "CN=web", "old.pem");
+        issue("web", "CN=web", "new.pem");
+        user("key destroy web --yes");
+        user("cert import %old.pem --label partner");
+        user("cert import %new.pem --label partner");
+
+        run(ExitCode.OK, "cert export partner --out %stored.pem");
+        assertEquals(Files.readString(folder.resolve("new.pem")), Files.readString(folder.resolve("stored.pem")));
+        user("cert destroy partner --yes");
+        assertEquals(List.of("root"), certificates());
+    }
+
+    @Test
+    void a_key_s_label_is_refused_for_another_key_s_certificate() {
+        assertContains(
+                user(ExitCode.INVALID, "cert import %root.pem --label web").err(),
+                "no certificate in the file is for that key");
+        assertEquals(List.of("root"), certificates());
+    }
+
+    @Test
+    void destroying_a_certificate_leaves_its_key() {
+        user(ExitCode.CANCELLED, "cert destroy root");
+        user("cert destroy root --yes");
+        assertEquals(List.of(), certificates());
+        assertEquals(2, keys(" root").size());
     }
 
     @Test

@@ -17,18 +17,12 @@ import java.util.List;
 import java.util.stream.StreamSupport;
 import org.ferrohsm.cli.Operator.Outcome;
 import org.ferrohsm.cli.output.ExitCode;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class KeyTest extends CliTest {
-    @BeforeEach
-    void makeToken() {
-        operator.hasToken("demo");
-    }
-
+class KeyTest extends LineTest {
     @ParameterizedTest
     @CsvSource({
         "rsa:2048, private, sign",
@@ -113,7 +107,8 @@ class KeyTest extends CliTest {
     @Test
     void two_keys_of_one_label_are_told_apart_by_id() {
         String first = operator.makesKey("aes:128", "same").get("id").asText();
-        String second = operator.makesKey("aes:128", "same").get("id").asText();
+        String second = operator.makesKey("aes:128", "other").get("id").asText();
+        relabel("other", "same");
         assertNotEquals(first, second);
         Outcome ambiguous = operator.runs("key", "destroy", "--label", "same", "--pin", "env:PIN", "--yes");
         assertEquals(ExitCode.AMBIGUOUS.code(), ambiguous.code());
@@ -127,9 +122,9 @@ class KeyTest extends CliTest {
 
     @Test
     void keys_with_one_label_and_id_are_told_apart_by_their_unique_ids() {
-        String[] make = {"key", "generate", "--type", "aes:256", "--label", "same", "--id", "01", "--pin", "env:PIN"};
-        operator.succeeds(make);
-        operator.succeeds(make);
+        operator.makesKey("aes:256", "same", "--id", "01");
+        operator.makesKey("aes:256", "other", "--id", "01");
+        relabel("other", "same");
         String[] destroy = {"key", "destroy", "same", "--pin", "env:PIN", "--yes"};
         Outcome ambiguous = operator.runs(destroy);
         assertEquals(ExitCode.AMBIGUOUS.code(), ambiguous.code());
@@ -146,7 +141,7 @@ class KeyTest extends CliTest {
         assertEquals(ExitCode.CANCELLED.code(), operator.runs(words).code());
         assertEquals(ExitCode.CANCELLED.code(), operator.types("y").runs(words).code());
         Outcome done = operator.types("yes").succeeds(words);
-        assertTrue(done.out().contains("private") && done.out().contains("public"), done.out());
+        assertTrue(done.out().contains("the key \"doomed\", with its public key"), done.out());
         JsonNode left = operator.succeeds("key", "list", "--pin", "env:PIN", "--output", "json")
                 .json();
         assertEquals(2, left.size());

@@ -11,16 +11,18 @@ import java.io.Writer;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.ferrohsm.cli.Operator.Outcome;
 import org.ferrohsm.cli.command.Hsm;
 import org.ferrohsm.cli.command.Invocation;
+import org.ferrohsm.cli.command.StoredKey;
 import org.ferrohsm.cli.output.ExitCode;
 import org.ferrohsm.client.Session;
 import org.ferrohsm.core.attribute.Template;
 import org.ferrohsm.core.boot.TestTokens;
 import org.ferrohsm.core.ck.Cka;
+import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.ck.Cku;
 import org.ferrohsm.core.secret.SecretBytes;
 import org.junit.jupiter.api.BeforeEach;
@@ -74,11 +76,30 @@ abstract class LineTest extends CliTest {
                 Template.builder().put(Cka.CKA_LABEL, to).build()));
     }
 
-    final void asProgram(Consumer<Session> work) {
+    /** Relabels a secret key as any PKCS#11 program can, even if the label is in use. */
+    final void relabel(String label, String to) {
+        asProgram(session -> {
+            session.change(
+                    session.search(Template.builder().put(Cka.CKA_LABEL, label).build())[0],
+                    Template.builder().put(Cka.CKA_LABEL, to).build());
+            return to;
+        });
+    }
+
+    final String publicKeyId(String label) {
+        Template wanted = Template.builder()
+                .put(Cka.CKA_LABEL, label)
+                .put(Cka.CKA_CLASS, Cko.CKO_PUBLIC_KEY)
+                .build();
+        return asProgram(
+                session -> StoredKey.read(session, session.search(wanted)[0]).uniqueId());
+    }
+
+    private <T> T asProgram(Function<Session, T> work) {
         PrintWriter nowhere = new PrintWriter(Writer.nullWriter());
         try (Hsm hsm = new Invocation(operator.environment(), nowhere, nowhere, operator).open();
                 SecretBytes pin = TestTokens.pin(Operator.PIN)) {
-            work.accept(hsm.login(hsm.tokens().get(0), Cku.CKU_USER, pin));
+            return work.apply(hsm.login(hsm.tokens().get(0), Cku.CKU_USER, pin));
         }
     }
 

@@ -127,7 +127,7 @@ class TerminalIT {
         Outcome destruction =
                 at("[[\"" + QUESTION + "\", \"no\"]]", "key", "destroy", "--label", LABEL, "--pin", "env:PIN");
         String screen = String.join("\n", screen(destruction.failed().text()));
-        assertTrue(screen.startsWith("This will destroy the private key ec:P-256 with label \"nightly\\u{22}"), screen);
+        assertTrue(screen.startsWith("This will destroy the key \"nightly' of the test token."), screen);
     }
 
     private Outcome sign() {

@@ -31,8 +31,8 @@ import picocli.CommandLine.Option;
 public final class Doctor extends Verb {
     @Option(
             names = "--keys",
-            description = "also check the keys of a token, and list those that can no longer do everything their"
-                    + " attributes allow")
+            description = "also check the keys of a token, and list names that clash and keys that can no longer do"
+                    + " everything their attributes allow")
     boolean keys;
 
     @Mixin
@@ -74,10 +74,15 @@ public final class Doctor extends Verb {
         try (Hsm hsm = daemon.orElseGet(() -> Hsm.open(config))) {
             findings.addAll(SealFindings.of(hsm.admin().seals()));
             findings.addAll(new Contents(hsm.admin().store()).tokens(hsm.tokens()));
+            hsm.tokens().forEach(token -> findings.addAll(NameFindings.policy(hsm, token)));
             if (keys) {
                 findings.addAll(keys(hsm, choice.in(hsm)));
             } else if (!hsm.tokens().isEmpty()) {
-                findings.add(new Finding("keys", Finding.Status.OK, "not checked: add --keys, which needs a PIN", ""));
+                findings.add(new Finding(
+                        "keys",
+                        Finding.Status.OK,
+                        "not checked: add --keys, which needs a PIN, to find names for `ferrohsm key repair`",
+                        ""));
             }
         } catch (HsmException e) {
             findings.add(problem("store", e));
@@ -87,7 +92,10 @@ public final class Doctor extends Verb {
     private List<Finding> keys(Hsm hsm, Token token) {
         try {
             Session session = pin.login(invocation, hsm, token);
-            return KeyFindings.of(token, hsm.admin().keys().review(session.handle()));
+            List<Finding> findings =
+                    new ArrayList<>(KeyFindings.of(token, hsm.admin().keys().review(session.handle())));
+            findings.addAll(NameFindings.clashes(hsm, session, token));
+            return findings;
         } catch (HsmException e) {
             return List.of(problem("slot:" + token.slot() + " keys", e));
         }

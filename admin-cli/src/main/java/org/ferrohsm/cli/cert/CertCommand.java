@@ -23,6 +23,7 @@ public final class CertCommand implements Noun {
                 new CertImport(run),
                 new CertExport(run),
                 new CertList(run),
-                new CertShow(run));
+                new CertShow(run),
+                new CertDestroy(run));
     }
 }

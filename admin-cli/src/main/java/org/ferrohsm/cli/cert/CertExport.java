@@ -3,11 +3,11 @@
 package org.ferrohsm.cli.cert;
 
 import java.nio.file.Path;
-import org.ferrohsm.cli.command.CertificateShelf;
 import org.ferrohsm.cli.command.DataFiles;
 import org.ferrohsm.cli.command.Hsm;
 import org.ferrohsm.cli.command.Invocation;
 import org.ferrohsm.cli.command.KeyName;
+import org.ferrohsm.cli.command.StoredKey;
 import org.ferrohsm.cli.command.TokenOption;
 import org.ferrohsm.cli.command.Verb;
 import org.ferrohsm.cli.output.ExitCode;
@@ -38,8 +38,8 @@ public final class CertExport extends Verb {
     protected ExitCode run() {
         try (Hsm hsm = invocation.open()) {
             Session session = hsm.session(choice.in(hsm));
-            byte[] certificate = new CertificateShelf(session)
-                    .read(key.oneCertificate(session).get(0));
+            byte[] certificate =
+                    StoredKey.certificate(session, key.oneCertificate(session).handle());
             DataFiles.writePem(invocation, out, "CERTIFICATE", certificate);
         }
         return ExitCode.OK;

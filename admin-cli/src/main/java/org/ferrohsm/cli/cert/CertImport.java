@@ -3,24 +3,17 @@
 package org.ferrohsm.cli.cert;
 
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import org.ferrohsm.cli.command.CertificateShelf;
 import org.ferrohsm.cli.command.Hsm;
 import org.ferrohsm.cli.command.Invocation;
-import org.ferrohsm.cli.command.KeyChoice;
 import org.ferrohsm.cli.command.PinOption;
-import org.ferrohsm.cli.command.StoredKey;
 import org.ferrohsm.cli.command.TextFile;
 import org.ferrohsm.cli.command.TokenOption;
 import org.ferrohsm.cli.command.Verb;
 import org.ferrohsm.cli.output.CliException;
 import org.ferrohsm.cli.output.ExitCode;
 import org.ferrohsm.cli.pki.PemText;
-import org.ferrohsm.cli.pki.X509Text;
 import org.ferrohsm.client.Session;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -29,7 +22,9 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code cert import}. */
-@Command(name = "import", description = "stores certificates, each beside its key if the token has that key")
+@Command(
+        name = "import",
+        description = "stores certificates, and replaces the certificate of each key that they are for")
 public final class CertImport extends Verb {
     @Mixin
     TokenOption choice = new TokenOption();
@@ -43,7 +38,8 @@ public final class CertImport extends Verb {
     @Option(
             names = "--label",
             paramLabel = "LABEL",
-            description = "the name of a certificate whose key is elsewhere (default: its subject)")
+            description =
+                    "the name of a certificate whose key is elsewhere (default: its subject), or the key that it is for")
     @Nullable
     String label;
 
@@ -57,25 +53,15 @@ public final class CertImport extends Verb {
         if (certificates.isEmpty()) {
             throw new CliException(ExitCode.INVALID, file + " has no certificate");
         }
+        CertificateBundle bundle = new CertificateBundle(certificates);
         try (Hsm hsm = invocation.open()) {
             Session session = pin.login(invocation, hsm, choice.in(hsm));
-            List<StoredKey> keys = new KeyChoice().all(session);
-            CertificateShelf shelf = new CertificateShelf(session);
-            List<String> said = new ArrayList<>();
-            for (byte[] certificate : certificates) {
-                Optional<StoredKey> key = keys.stream()
-                        .filter(one -> CertificateShelf.isOf(certificate, one))
-                        .findFirst();
-                String subject =
-                        X509Text.read(certificate).getSubjectX500Principal().getName();
-                shelf.store(
-                        certificate,
-                        key.map(one -> HexFormat.of().parseHex(one.id())).orElse(new byte[0]),
-                        key.map(StoredKey::label).orElse(label == null ? subject : label));
-                said.add("Stored the certificate of " + subject
-                        + key.map(one -> " with " + one.described()).orElse("") + ".");
-            }
-            invocation.output().statement(said, Map.of("certificates", certificates.size()));
+            CertificateImport work = new CertificateImport(invocation, hsm, session, bundle);
+            work.plan(label);
+            List<String> statements = work.apply();
+            invocation
+                    .output()
+                    .statement(statements, Map.of("certificates", certificates.size(), "stored", work.stored()));
         }
         return ExitCode.OK;
     }

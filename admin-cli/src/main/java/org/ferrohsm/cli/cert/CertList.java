@@ -4,10 +4,10 @@ package org.ferrohsm.cli.cert;
 
 import java.util.List;
 import java.util.Map;
-import org.ferrohsm.cli.command.CertificateShelf;
 import org.ferrohsm.cli.command.Hsm;
 import org.ferrohsm.cli.command.Invocation;
 import org.ferrohsm.cli.command.KeyName;
+import org.ferrohsm.cli.command.StoredKey;
 import org.ferrohsm.cli.command.TokenOption;
 import org.ferrohsm.cli.command.Verb;
 import org.ferrohsm.cli.output.ExitCode;
@@ -34,12 +34,13 @@ public final class CertList extends Verb {
     protected ExitCode run() {
         try (Hsm hsm = invocation.open()) {
             Session session = hsm.session(choice.in(hsm));
-            CertificateShelf shelf = new CertificateShelf(session);
             List<Map<String, Object>> rows = key.all(session, Cko.CKO_CERTIFICATE).stream()
                     .map(certificate -> {
-                        Map<String, Object> fields = X509Text.fields(X509Text.read(shelf.read(certificate)));
+                        Map<String, Object> fields =
+                                X509Text.fields(X509Text.read(StoredKey.certificate(session, certificate.handle())));
                         fields.put("label", certificate.label());
                         fields.put("id", certificate.id());
+                        fields.put("uniqueId", certificate.uniqueId());
                         return fields;
                     })
                     .toList();

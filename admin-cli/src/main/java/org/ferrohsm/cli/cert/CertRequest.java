@@ -14,7 +14,6 @@ import org.ferrohsm.cli.command.TokenOption;
 import org.ferrohsm.cli.command.Verb;
 import org.ferrohsm.cli.output.ExitCode;
 import org.ferrohsm.client.Session;
-import org.ferrohsm.core.ck.Cko;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -50,7 +49,7 @@ public final class CertRequest extends Verb {
     protected ExitCode run() {
         try (Hsm hsm = invocation.open()) {
             Session session = pin.login(invocation, hsm, choice.in(hsm));
-            StoredKey signer = key.half(session, Cko.CKO_PRIVATE_KEY);
+            StoredKey signer = key.one(hsm, session).privateKey();
             byte[] request = signing.certificates(session, signer).request(owner.owner(false));
             DataFiles.writePem(invocation, out, "CERTIFICATE REQUEST", request);
         }

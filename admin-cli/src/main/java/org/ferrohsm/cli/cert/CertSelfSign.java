@@ -3,11 +3,12 @@
 package org.ferrohsm.cli.cert;
 
 import java.security.SecureRandom;
-import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
-import org.ferrohsm.cli.command.CertificateShelf;
+import org.ferrohsm.cli.command.ChosenKey;
 import org.ferrohsm.cli.command.Hsm;
 import org.ferrohsm.cli.command.Invocation;
+import org.ferrohsm.cli.command.KeyChanges;
 import org.ferrohsm.cli.command.KeyName;
 import org.ferrohsm.cli.command.PinOption;
 import org.ferrohsm.cli.command.SigningOptions;
@@ -17,8 +18,9 @@ import org.ferrohsm.cli.command.Verb;
 import org.ferrohsm.cli.output.ExitCode;
 import org.ferrohsm.cli.pki.X509Text;
 import org.ferrohsm.client.Session;
+import org.ferrohsm.core.admin.NamedChange;
+import org.ferrohsm.core.admin.NamedKeyOperations.Plan;
 import org.ferrohsm.core.boot.Machine;
-import org.ferrohsm.core.ck.Cko;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -61,17 +63,19 @@ public final class CertSelfSign extends Verb {
     protected ExitCode run() {
         try (Hsm hsm = invocation.open()) {
             Session session = pin.login(invocation, hsm, choice.in(hsm));
-            StoredKey signer = key.half(session, Cko.CKO_PRIVATE_KEY);
+            ChosenKey chosen = key.one(hsm, session);
+            StoredKey signer = chosen.privateKey();
             byte[] certificate = signing.certificates(session, signer)
                     .selfSigned(owner.owner(authority), Machine.clock().instant(), days, new SecureRandom());
-            new CertificateShelf(session).store(certificate, HexFormat.of().parseHex(signer.id()), signer.label());
+            KeyChanges changes = new KeyChanges(invocation, hsm, session);
+            Plan done = changes.apply(NamedChange.certify(chosen.target(), List.of(certificate)))
+                    .plan();
             Map<String, Object> fields = X509Text.allFields(X509Text.read(certificate));
-            invocation
-                    .output()
-                    .statement(
-                            "Created a certificate for " + signer.described() + ", valid until "
-                                    + fields.get("notAfter") + ". `ferrohsm cert export` writes it.",
-                            fields);
+            changes.report(
+                    done,
+                    List.of("The certificate is valid until " + fields.get("notAfter")
+                            + ". `ferrohsm cert export` writes it."),
+                    fields);
         }
         return ExitCode.OK;
     }

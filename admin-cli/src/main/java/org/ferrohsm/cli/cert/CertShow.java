@@ -3,7 +3,6 @@
 package org.ferrohsm.cli.cert;
 
 import java.util.Map;
-import org.ferrohsm.cli.command.CertificateShelf;
 import org.ferrohsm.cli.command.Hsm;
 import org.ferrohsm.cli.command.Invocation;
 import org.ferrohsm.cli.command.KeyName;
@@ -33,9 +32,9 @@ public final class CertShow extends Verb {
     protected ExitCode run() {
         try (Hsm hsm = invocation.open()) {
             Session session = hsm.session(choice.in(hsm));
-            StoredKey certificate = key.oneCertificate(session).get(0);
+            StoredKey certificate = key.oneCertificate(session);
             Map<String, Object> fields =
-                    X509Text.allFields(X509Text.read(new CertificateShelf(session).read(certificate)));
+                    X509Text.allFields(X509Text.read(StoredKey.certificate(session, certificate.handle())));
             fields.put("label", certificate.label());
             fields.put("id", certificate.id());
             invocation.output().details(fields);

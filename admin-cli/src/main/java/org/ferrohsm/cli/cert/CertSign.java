@@ -4,11 +4,10 @@ package org.ferrohsm.cli.cert;
 
 import java.nio.file.Path;
 import java.security.SecureRandom;
-import org.ferrohsm.cli.command.CertificateShelf;
+import org.ferrohsm.cli.command.ChosenKey;
 import org.ferrohsm.cli.command.DataFiles;
 import org.ferrohsm.cli.command.Hsm;
 import org.ferrohsm.cli.command.Invocation;
-import org.ferrohsm.cli.command.KeyChoice;
 import org.ferrohsm.cli.command.KeyName;
 import org.ferrohsm.cli.command.PinOption;
 import org.ferrohsm.cli.command.SigningOptions;
@@ -21,6 +20,9 @@ import org.ferrohsm.cli.output.ExitCode;
 import org.ferrohsm.cli.pki.CertificateRequest;
 import org.ferrohsm.cli.pki.PemText;
 import org.ferrohsm.client.Session;
+import org.ferrohsm.core.admin.NamedKeyOperations.Found;
+import org.ferrohsm.core.admin.NamedKeyOperations.Part;
+import org.ferrohsm.core.admin.NamedKeyOperations.Version;
 import org.ferrohsm.core.boot.Machine;
 import org.ferrohsm.core.ck.Cko;
 import org.jspecify.annotations.Nullable;
@@ -75,10 +77,11 @@ public final class CertSign extends Verb {
                 request.toString());
         try (Hsm hsm = invocation.open()) {
             Session session = pin.login(invocation, hsm, choice.in(hsm));
-            StoredKey signer = key.half(session, Cko.CKO_PRIVATE_KEY);
+            ChosenKey chosen = key.one(hsm, session);
+            StoredKey signer = chosen.privateKey();
             byte[] certificate = signing.certificates(session, signer)
                     .issued(
-                            own(session, signer),
+                            own(hsm, session, chosen),
                             asked,
                             authority,
                             Machine.clock().instant(),
@@ -93,17 +96,25 @@ public final class CertSign extends Verb {
     }
 
     /** The authority's own certificate. */
-    private byte[] own(Session session, StoredKey signer) {
-        CertificateShelf shelf = new CertificateShelf(session);
-        return new KeyChoice()
-                .all(session, Cko.CKO_CERTIFICATE).stream()
-                        .map(shelf::read)
-                        .filter(certificate -> CertificateShelf.isOf(certificate, signer))
-                        .findFirst()
-                        .orElseThrow(() -> new CliException(
-                                ExitCode.NOT_FOUND,
-                                signer.described()
-                                        + " has no certificate of its own yet: create one with `ferrohsm cert self-sign --ca`, or"
-                                        + " import the one that its authority issued with `ferrohsm cert import`"));
+    private static byte[] own(Hsm hsm, Session session, ChosenKey signer) {
+        // A program may have stored it without the key's CKA_ID.
+        long handle = signer.version()
+                .flatMap(Version::certificate)
+                .map(Part::handle)
+                .or(() -> hsm
+                        .admin()
+                        .named()
+                        .withPublicKey(session.handle(), signer.key().publicKeyInfo())
+                        .stream()
+                        .filter(found -> found.objectClass() == Cko.CKO_CERTIFICATE
+                                && found.state().isEmpty())
+                        .map(Found::handle)
+                        .reduce((older, newer) -> newer))
+                .orElseThrow(() -> new CliException(
+                        ExitCode.NOT_FOUND,
+                        signer.key().described()
+                                + " has no certificate of its own yet: create one with `ferrohsm cert self-sign --ca`, or"
+                                + " import the one that its authority issued with `ferrohsm cert import`"));
+        return StoredKey.certificate(session, handle);
     }
 }

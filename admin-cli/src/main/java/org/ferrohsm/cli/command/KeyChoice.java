@@ -5,11 +5,21 @@ package org.ferrohsm.cli.command;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.ferrohsm.cli.input.KeyId;
 import org.ferrohsm.cli.output.CliException;
 import org.ferrohsm.cli.output.ExitCode;
+import org.ferrohsm.cli.output.PlainText;
 import org.ferrohsm.client.Session;
+import org.ferrohsm.core.admin.NamedChange.Target;
+import org.ferrohsm.core.admin.NamedKeyOperations;
+import org.ferrohsm.core.admin.NamedKeyOperations.NamedKey;
+import org.ferrohsm.core.admin.NamedKeyOperations.Part;
+import org.ferrohsm.core.admin.NamedKeyOperations.Version;
 import org.ferrohsm.core.attribute.Template;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Cko;
@@ -18,7 +28,7 @@ import org.ferrohsm.crypto.object.KeyStatus;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The options that say which keys. */
+/** The options that say which keys. What belongs to a key is the token's decision. */
 public class KeyChoice {
     private static final long[] CLASSES = {Cko.CKO_PRIVATE_KEY, Cko.CKO_PUBLIC_KEY, Cko.CKO_SECRET_KEY};
 
@@ -45,16 +55,146 @@ public class KeyChoice {
         return this;
     }
 
+    /** The label, if nothing else narrows the choice. */
+    public final Optional<String> name() {
+        return id == null && uniqueId == null
+                ? Optional.ofNullable(label).filter(text -> !text.isEmpty())
+                : Optional.empty();
+    }
+
     /** The stored keys that fit and that the session may see: private and secret ones first, then by label. */
     public final List<StoredKey> all(Session session) {
         return all(session, CLASSES);
     }
 
+    /** Objects with the same label and id come oldest first. */
     public final List<StoredKey> all(Session session, long... classes) {
+        return search(session, label, classes);
+    }
+
+    /** What a change is about. The token decides which versions a name stands for. */
+    public final Target target(Hsm hsm, Session session) {
+        return name().map(Target::named).orElseGet(() -> one(hsm, session).target());
+    }
+
+    /** The one version that fits: for a name, the current one. */
+    public final ChosenKey one(Hsm hsm, Session session) {
+        NamedKeyOperations named = hsm.admin().named();
+        Optional<NamedKey> key = name().map(name -> named.read(session.handle(), name));
+        Optional<Version> current =
+                key.flatMap(NamedKey::current).filter(version -> version.label().equals(label));
+        if (current.isPresent()) {
+            return ChosenKey.of(session, current.get());
+        }
+        List<ChosenKey> found = fitting(hsm, session);
+        if (found.isEmpty()) {
+            throw key.filter(each ->
+                            each.name().equals(label) && !each.versions().isEmpty())
+                    .map(KeyChoice::noCurrentVersion)
+                    .orElseGet(this::notFound);
+        }
+        if (found.size() > 1) {
+            throw ambiguous("key", found.stream().map(ChosenKey::key).toList());
+        }
+        return found.get(0);
+    }
+
+    /** The versions that fit, each once. With an id, a name also stands for its older versions. */
+    private List<ChosenKey> fitting(Hsm hsm, Session session) {
+        requireChoice();
+        List<ChosenKey> labelled = versions(hsm, session, all(session), key -> true);
+        return !labelled.isEmpty() || label == null || (id == null && uniqueId == null)
+                ? labelled
+                : versions(
+                        hsm,
+                        session,
+                        search(session, null, CLASSES),
+                        key -> key.name().equals(label));
+    }
+
+    /** The one certificate that fits. Of several for one key, which a raw import can leave, it is the newest. */
+    public final StoredKey oneCertificate(Session session) {
+        requireChoice();
+        List<StoredKey> found = all(session, Cko.CKO_CERTIFICATE);
+        if (found.isEmpty()) {
+            throw new CliException(
+                    ExitCode.NOT_FOUND,
+                    "the token has no such certificate; `ferrohsm cert list` shows its certificates");
+        }
+        if (found.size() > 1 && (!haveOneName(found) || found.get(0).id().isEmpty())) {
+            throw ambiguous("certificate", found);
+        }
+        return found.get(found.size() - 1);
+    }
+
+    /** A public key counts for itself only if its private key is not among the objects. */
+    private static List<ChosenKey> versions(
+            Hsm hsm, Session session, List<StoredKey> objects, Predicate<NamedKey> wanted) {
+        List<ChosenKey> found = new ArrayList<>();
+        for (StoredKey object : objects) {
+            NamedKey key = hsm.admin().named().readOf(session.handle(), object.uuid());
+            if (wanted.test(key)) {
+                found.add(ChosenKey.of(key, object));
+            }
+        }
+        Set<UUID> halves = found.stream()
+                .flatMap(each -> each.version().flatMap(Version::publicKey).stream())
+                .map(Part::id)
+                .collect(Collectors.toSet());
+        return found.stream()
+                .filter(each -> !halves.contains(each.key().uuid()))
+                .toList();
+    }
+
+    private void requireChoice() {
+        if (label == null && id == null && uniqueId == null) {
+            throw new CliException(ExitCode.USAGE, "choose a key with --label or --id; `ferrohsm key list` shows them");
+        }
+    }
+
+    private CliException notFound() {
+        KeyState place = places.get(0);
+        return new CliException(
+                ExitCode.NOT_FOUND,
+                place.isHidden()
+                        ? "no such key is " + place + "; see `ferrohsm key list --state " + place + "`"
+                        : "the token has no such key; `ferrohsm key list` shows its keys");
+    }
+
+    private static CliException noCurrentVersion(NamedKey key) {
+        Version newest = key.versions().get(key.versions().size() - 1);
+        return new CliException(
+                ExitCode.NOT_FOUND,
+                PlainText.quoted(key.name()) + " has no current version. Its newest is "
+                        + PlainText.quoted(newest.label()) + ", which is " + newest.state()
+                        + "; `ferrohsm key generate` adds the next");
+    }
+
+    /** Names the option that tells these objects apart, and what they have for it. */
+    public static CliException ambiguous(String noun, List<StoredKey> objects) {
+        boolean sameId = objects.stream().map(KeyChoice::idAndLabel).distinct().count() < objects.size();
+        return new CliException(
+                ExitCode.AMBIGUOUS,
+                "more than one " + noun + " matches; choose one with "
+                        + (sameId ? "--unique-id: " : "--id (and --label): ")
+                        + objects.stream()
+                                .map(each -> each.described() + (sameId ? ", unique id " + each.uniqueId() : ""))
+                                .collect(Collectors.joining("; ")));
+    }
+
+    private static boolean haveOneName(List<StoredKey> objects) {
+        return objects.stream().map(KeyChoice::idAndLabel).distinct().count() == 1;
+    }
+
+    private static String idAndLabel(StoredKey object) {
+        return object.id() + " " + object.label();
+    }
+
+    private List<StoredKey> search(Session session, @Nullable String wantedLabel, long... classes) {
         List<StoredKey> keys = new ArrayList<>();
         for (long keyClass : classes) {
             for (KeyState place : places) {
-                for (long handle : session.search(template(keyClass, place))) {
+                for (long handle : session.search(template(wantedLabel, keyClass, place))) {
                     keys.add(StoredKey.read(session, handle));
                 }
             }
@@ -63,72 +203,11 @@ public class KeyChoice {
         return keys;
     }
 
-    /** The one key, or the two halves of the one pair, that fits. */
-    public final List<StoredKey> one(Session session) {
-        return one(session, CLASSES);
-    }
-
-    /** The half of the one pair, or the one secret key, that fits and is of one of these classes. */
-    public final StoredKey half(Session session, Long... classes) {
-        return one(session).stream()
-                .filter(half -> List.of(classes).contains(half.keyClass()))
-                .findFirst()
-                .orElseThrow(() -> new CliException(
-                        ExitCode.NOT_FOUND,
-                        "the token has only the other half of this key pair; `ferrohsm key list` shows what it has"));
-    }
-
-    /** The one certificate that fits. */
-    public final List<StoredKey> oneCertificate(Session session) {
-        return one(session, Cko.CKO_CERTIFICATE);
-    }
-
-    private List<StoredKey> one(Session session, long... classes) {
-        if (label == null && id == null && uniqueId == null) {
-            throw new CliException(ExitCode.USAGE, "choose a key with --label or --id; `ferrohsm key list` shows them");
-        }
-        List<StoredKey> keys = all(session, classes);
-        if (keys.isEmpty()) {
-            throw new CliException(
-                    ExitCode.NOT_FOUND,
-                    places.get(0).isHidden()
-                            ? "no such key is " + places.get(0) + "; see `ferrohsm key list --state " + places.get(0)
-                                    + "`"
-                            : "the token has no such key; `ferrohsm key list` shows its keys");
-        }
-        if (!isOne(keys)) {
-            throw new CliException(
-                    ExitCode.AMBIGUOUS, "more than one key matches; choose one with " + difference(keys));
-        }
-        return keys;
-    }
-
-    /** The option that tells these keys apart, and what they have for it. */
-    private static String difference(List<StoredKey> keys) {
-        return haveOneName(keys)
-                ? "--unique-id: "
-                        + keys.stream()
-                                .map(key -> key.described() + ", unique id " + key.uniqueId())
-                                .collect(Collectors.joining("; "))
-                : "--id (and --label): "
-                        + keys.stream().map(StoredKey::described).collect(Collectors.joining("; "));
-    }
-
-    private static boolean haveOneName(List<StoredKey> keys) {
-        return keys.stream().map(key -> key.id() + " " + key.label()).distinct().count() == 1;
-    }
-
-    /** A pair has one id and label, and one key of each class. */
-    private static boolean isOne(List<StoredKey> keys) {
-        return haveOneName(keys)
-                && keys.stream().map(StoredKey::keyClass).distinct().count() == keys.size();
-    }
-
-    private Template template(long keyClass, KeyState place) {
+    private Template template(@Nullable String wantedLabel, long keyClass, KeyState place) {
         Template.Builder template =
                 Template.builder().put(Cka.CKA_CLASS, keyClass).put(Cka.CKA_TOKEN, true);
-        if (label != null) {
-            template.put(Cka.CKA_LABEL, label);
+        if (wantedLabel != null) {
+            template.put(Cka.CKA_LABEL, wantedLabel);
         }
         if (id != null) {
             template.put(Cka.CKA_ID, KeyId.parse(id));

@@ -28,6 +28,8 @@ public final class PinOption {
     /** A session without a login if the keys that are meant can be seen by anybody, else with one. */
     public Session loginFor(KeyChoice keys, Invocation invocation, Hsm hsm, Token token) {
         Session open = hsm.session(token);
-        return keys.all(open).isEmpty() ? login(invocation, hsm, token) : open;
+        int seen = keys.all(open).size();
+        // With a PIN, the token can tell which of several public keys is the current one.
+        return seen == 0 || (seen > 1 && pin != null) ? login(invocation, hsm, token) : open;
     }
 }

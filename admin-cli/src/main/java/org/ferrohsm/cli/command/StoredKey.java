@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import org.ferrohsm.cli.input.KeyType;
 import org.ferrohsm.cli.input.KeyUsage;
 import org.ferrohsm.cli.output.PlainText;
@@ -21,6 +22,7 @@ import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Ckc;
 import org.ferrohsm.core.ck.Ckk;
 import org.ferrohsm.core.ck.Cko;
+import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.crypto.object.KeyState;
 import org.ferrohsm.crypto.object.PolicyTags;
 
@@ -77,6 +79,24 @@ public record StoredKey(long handle, Template attributes) {
         return new StoredKey(-1, attributes);
     }
 
+    /** A stored certificate in DER. */
+    public static byte[] certificate(Session session, long handle) {
+        AttributeValue value = session.read(handle, Cka.CKA_VALUE).get(Cka.CKA_VALUE);
+        if (value == null) {
+            throw Fault.DATA_INVALID.because("the token stores only the certificate's URL");
+        }
+        return value.asBytes();
+    }
+
+    /** Whether this state's name is that of the archive or the trash. */
+    public static boolean isHidden(String state) {
+        return state.equals(KeyState.ARCHIVED.toString()) || state.equals(KeyState.TRASHED.toString());
+    }
+
+    public UUID uuid() {
+        return UUID.fromString(uniqueId());
+    }
+
     /** CKA_UNIQUE_ID. */
     public String uniqueId() {
         return value(Cka.CKA_UNIQUE_ID).map(AttributeValue::asText).orElse("");
@@ -121,7 +141,7 @@ public record StoredKey(long handle, Template attributes) {
     }
 
     /** The kind by the name that `key generate` takes, or PKCS#11's name where it takes none. */
-    String type() {
+    public String type() {
         if (isCertificate()) {
             return Ckc.name(number(Cka.CKA_CERTIFICATE_TYPE));
         }

@@ -68,7 +68,7 @@ public final class PolicyExplain extends Verb {
         try (Hsm hsm = invocation.open()) {
             Token token = choice.in(hsm);
             Session session = pin.login(invocation, hsm, token);
-            StoredKey chosen = key.one(session).get(0);
+            StoredKey chosen = key.one(hsm, session).key();
             Explanation decision = hsm.admin()
                     .governance()
                     .explain(

@@ -10,14 +10,16 @@ import org.ferrohsm.cli.command.PinOption;
 import org.ferrohsm.cli.command.TokenOption;
 import org.ferrohsm.cli.command.Verb;
 import org.ferrohsm.cli.output.ExitCode;
+import org.ferrohsm.cli.output.PlainText;
 import org.ferrohsm.cli.pki.EncryptedFile;
 import org.ferrohsm.client.Session;
-import org.ferrohsm.core.ck.Cko;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /** {@code key decrypt}. */
-@Command(name = "decrypt", description = "decrypts files written by `ferrohsm key encrypt`")
+@Command(
+        name = "decrypt",
+        description = "decrypts files written by `ferrohsm key encrypt`, with whichever version of the key fits")
 public final class KeyDecrypt extends Verb {
     @Mixin
     TokenOption choice = new TokenOption();
@@ -39,15 +41,26 @@ public final class KeyDecrypt extends Verb {
     protected ExitCode run() {
         try (Hsm hsm = invocation.open()) {
             Session session = pin.login(invocation, hsm, choice.in(hsm));
-            FileKeys keys = new FileKeys(session, key.half(session, Cko.CKO_PRIVATE_KEY, Cko.CKO_SECRET_KEY));
+            VersionSearch versions = new VersionSearch(invocation, hsm, session, key);
             files.read(in -> {
                 EncryptedFile.Header header = EncryptedFile.header(in);
                 files.write(
                         invocation,
-                        out -> EncryptedFile.decrypt(header, in, out, guarded -> keys.open(header.method(), guarded)));
+                        out -> EncryptedFile.decrypt(
+                                header, in, out, guarded -> fileKey(session, versions, header.method(), guarded)));
                 return true;
             });
         }
         return ExitCode.OK;
+    }
+
+    private byte[] fileKey(Session session, VersionSearch versions, String method, byte[] guarded) {
+        VersionSearch.Match<byte[]> match =
+                versions.find(version -> new FileKeys(session, version.secretHalf()).open(method, guarded));
+        if (match.isOlder()) {
+            invocation.remark("The file was encrypted with the older version "
+                    + PlainText.quoted(match.key().label()) + ".");
+        }
+        return match.result();
     }
 }

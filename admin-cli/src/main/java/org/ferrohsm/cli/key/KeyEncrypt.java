@@ -13,7 +13,6 @@ import org.ferrohsm.cli.command.Verb;
 import org.ferrohsm.cli.output.ExitCode;
 import org.ferrohsm.cli.pki.EncryptedFile;
 import org.ferrohsm.client.Session;
-import org.ferrohsm.core.ck.Cko;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -42,7 +41,7 @@ public final class KeyEncrypt extends Verb {
     protected ExitCode run() {
         try (Hsm hsm = invocation.open()) {
             Session session = pin.loginFor(key, invocation, hsm, choice.in(hsm));
-            FileKeys keys = new FileKeys(session, key.half(session, Cko.CKO_PUBLIC_KEY, Cko.CKO_SECRET_KEY));
+            FileKeys keys = new FileKeys(session, key.one(hsm, session).openHalf(session));
             String method = keys.method();
             files.write(
                     invocation,

@@ -3,7 +3,6 @@
 package org.ferrohsm.cli.key;
 
 import java.nio.file.Path;
-import java.util.List;
 import org.ferrohsm.cli.command.DataFiles;
 import org.ferrohsm.cli.command.Hsm;
 import org.ferrohsm.cli.command.Invocation;
@@ -52,8 +51,7 @@ public final class KeyExport extends Verb {
     protected ExitCode run() {
         try (Hsm hsm = invocation.open()) {
             Session session = pin.loginFor(key, invocation, hsm, choice.in(hsm));
-            List<StoredKey> halves = key.one(session);
-            StoredKey pair = halves.get(0);
+            StoredKey pair = key.one(hsm, session).key();
             if (pair.publicKeyInfo().length == 0) {
                 throw new CliException(
                         ExitCode.REFUSED, pair.described() + " has no public key, and other keys cannot be exported");

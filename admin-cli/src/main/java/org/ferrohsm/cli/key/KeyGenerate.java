@@ -3,14 +3,19 @@
 package org.ferrohsm.cli.key;
 
 import java.security.SecureRandom;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.ferrohsm.cli.command.Hsm;
 import org.ferrohsm.cli.command.Invocation;
+import org.ferrohsm.cli.command.KeyChanges;
 import org.ferrohsm.cli.command.PinOption;
 import org.ferrohsm.cli.command.StoredKey;
 import org.ferrohsm.cli.command.TokenOption;
 import org.ferrohsm.cli.command.Verb;
+import org.ferrohsm.cli.input.Confirmation;
 import org.ferrohsm.cli.input.KeyId;
 import org.ferrohsm.cli.input.KeyType;
 import org.ferrohsm.cli.input.KeyUsage;
@@ -18,9 +23,10 @@ import org.ferrohsm.cli.input.Token;
 import org.ferrohsm.cli.input.Unreadable;
 import org.ferrohsm.cli.output.ExitCode;
 import org.ferrohsm.client.Session;
+import org.ferrohsm.core.admin.NamedChange;
+import org.ferrohsm.core.admin.NamedKeyOperations.Outcome;
 import org.ferrohsm.core.attribute.AttributeValue;
 import org.ferrohsm.core.attribute.Template;
-import org.ferrohsm.core.call.MechanismCall;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.crypto.object.PolicyTags;
 import org.jspecify.annotations.Nullable;
@@ -72,6 +78,9 @@ public final class KeyGenerate extends Verb {
     @Mixin
     TemplateOptions templates = new TemplateOptions();
 
+    @Mixin
+    Confirmation confirmation = new Confirmation();
+
     KeyGenerate(Invocation invocation) {
         super(invocation);
     }
@@ -81,46 +90,46 @@ public final class KeyGenerate extends Verb {
         Unreadable.refuse(label, "--label");
         KeyType kind = KeyType.of(type);
         Set<KeyUsage> uses = usage == null ? Set.of(kind.usualUse()) : KeyUsage.of(usage);
-        byte[] keyId = id == null ? randomId() : KeyId.parse(id);
+        Template.Builder secret = Template.builder().put(Cka.CKA_SENSITIVE, true);
+        if (id != null) {
+            secret.put(Cka.CKA_ID, KeyId.parse(id));
+        }
+        if (tags != null) {
+            secret.put(PolicyTags.ATTRIBUTE, tags);
+        }
         try (Hsm hsm = invocation.open()) {
             Token token = choice.in(hsm);
             Session session = pin.login(invocation, hsm, token);
-            long made = generate(session, kind, uses, keyId, templates.in(hsm, token));
-            StoredKey key = StoredKey.read(session, made);
+            templates
+                    .in(hsm, token)
+                    .forEach((attribute, template) -> secret.put(attribute, AttributeValue.of(template)));
+            Outcome outcome = new KeyChanges(invocation, hsm, session).add(change(kind, uses, secret), confirmation);
+            StoredKey key =
+                    StoredKey.read(session, outcome.version().orElseThrow().handle());
             Map<String, Object> fields = key.fields();
             fields.put("token", token.info().serial());
-            invocation
-                    .output()
-                    .statement("Created " + key.described() + " in the token with " + token.described() + ".", fields);
+            List<String> lines = new ArrayList<>(
+                    List.of("Created " + key.described() + " in the token with " + token.described() + "."));
+            if (outcome.key().versions().size() > 1) {
+                lines.add(KeyChanges.done(outcome.plan()));
+            }
+            invocation.output().statement(lines, KeyChanges.withEffects(outcome.plan(), fields));
         }
         return ExitCode.OK;
     }
 
-    private long generate(
-            Session session, KeyType kind, Set<KeyUsage> uses, byte[] keyId, Map<Long, Template> imposed) {
-        MechanismCall mechanism = MechanismCall.of(kind.mechanism());
-        Template.Builder secret = half(keyId).put(Cka.CKA_SENSITIVE, true);
-        imposed.forEach((attribute, template) -> secret.put(attribute, AttributeValue.of(template)));
-        if (tags != null) {
-            secret.put(PolicyTags.ATTRIBUTE, tags);
-        }
+    private NamedChange change(KeyType kind, Set<KeyUsage> uses, Template.Builder secret) {
+        KeyUsage.permit(secret, uses, KeyUsage::secretHalf);
         if (!kind.isPair()) {
-            KeyUsage.permit(secret, uses, KeyUsage::secretHalf);
             KeyUsage.permit(secret, uses, KeyUsage::openHalf);
             kind.describe(secret);
-            return session.generate(mechanism, secret.build());
+            return NamedChange.generate(label, kind.mechanism(), secret.build(), Optional.empty());
         }
-        Template.Builder open = half(keyId);
-        KeyUsage.permit(open, secret, uses);
+        Template.Builder open = Template.builder();
+        KeyUsage.permit(
+                open, uses.stream().filter(use -> use != KeyUsage.DERIVE).toList(), KeyUsage::openHalf);
         kind.describe(open);
-        return session.generatePair(mechanism, open.build(), secret.build()).privateKey();
-    }
-
-    private Template.Builder half(byte[] keyId) {
-        return Template.builder()
-                .put(Cka.CKA_TOKEN, true)
-                .put(Cka.CKA_LABEL, label)
-                .put(Cka.CKA_ID, keyId);
+        return NamedChange.generate(label, kind.mechanism(), secret.build(), Optional.of(open.build()));
     }
 
     static byte[] randomId() {

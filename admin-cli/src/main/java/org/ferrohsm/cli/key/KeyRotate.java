@@ -3,11 +3,14 @@
 package org.ferrohsm.cli.key;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
+import java.util.function.Predicate;
 import org.ferrohsm.cli.command.Hsm;
 import org.ferrohsm.cli.command.Invocation;
-import org.ferrohsm.cli.command.KeyName;
+import org.ferrohsm.cli.command.KeyChanges;
 import org.ferrohsm.cli.command.PinOption;
 import org.ferrohsm.cli.command.StoredKey;
 import org.ferrohsm.cli.command.TokenOption;
@@ -16,8 +19,11 @@ import org.ferrohsm.cli.input.Confirmation;
 import org.ferrohsm.cli.output.ExitCode;
 import org.ferrohsm.cli.output.PlainText;
 import org.ferrohsm.client.Session;
+import org.ferrohsm.core.admin.NamedChange;
+import org.ferrohsm.core.admin.NamedKeyOperations.Action;
+import org.ferrohsm.core.admin.NamedKeyOperations.Outcome;
+import org.ferrohsm.core.admin.NamedKeyOperations.Plan;
 import org.ferrohsm.core.ck.Cka;
-import org.ferrohsm.core.ck.Cko;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -49,31 +55,51 @@ public final class KeyRotate extends Verb {
     protected ExitCode run() {
         try (Hsm hsm = invocation.open()) {
             Session session = pin.login(invocation, hsm, choice.in(hsm));
-            KeyName named = new KeyName();
-            named.setName(label);
-            List<StoredKey> old = named.all(session, Cko.CKO_PRIVATE_KEY, Cko.CKO_SECRET_KEY);
-            if (old.stream().anyMatch(key -> key.flag(Cka.CKA_DERIVE))) {
-                confirmation.require(
-                        invocation.terminal(),
-                        "retire " + PlainText.quoted(label)
-                                + ", which then cannot derive the keys that old data may need");
-            }
-            boolean certified = !named.all(session, Cko.CKO_CERTIFICATE).isEmpty();
-            StoredKey made = StoredKey.read(session, hsm.admin().keys().rotate(session.handle(), label, reason));
-            List<StoredKey> replaced = old.stream()
-                    .map(key -> StoredKey.read(session, key.handle()))
-                    .toList();
+            KeyChanges changes = new KeyChanges(invocation, hsm, session);
+            NamedChange change = NamedChange.rotate(label).because(reason);
+            Plan plan = changes.plan(change);
+            confirm(changes, plan);
+            Outcome outcome = changes.apply(change, plan);
+            StoredKey made =
+                    StoredKey.read(session, outcome.version().orElseThrow().handle());
+            List<StoredKey> replaced = changed(changes, outcome.plan(), label::equals);
+            List<StoredKey> copies = changed(changes, outcome.plan(), name -> !name.equals(label));
             List<String> lines = new ArrayList<>(List.of("Created " + made.described() + "."));
             replaced.forEach(key ->
                     lines.add("The old key is now " + PlainText.quoted(key.label()) + ", and " + key.state() + "."));
-            if (certified) {
+            copies.forEach(key -> lines.add("Its copy " + PlainText.quoted(key.label()) + " is " + key.state()
+                    + " too, and has no successor."));
+            if (outcome.key().versions().stream()
+                    .anyMatch(version -> version.certificate().isPresent())) {
                 lines.add(
                         "The new key has no certificate yet: use `ferrohsm cert request` or `ferrohsm cert self-sign`.");
             }
             Map<String, Object> fields = made.fields();
             fields.put("replaced", replaced.stream().map(StoredKey::fields).toList());
-            invocation.output().statement(lines, fields);
+            fields.put("copies", copies.stream().map(StoredKey::fields).toList());
+            changes.report(outcome.plan(), lines, fields);
         }
         return ExitCode.OK;
+    }
+
+    private void confirm(KeyChanges changes, Plan plan) {
+        if (changed(changes, plan, label::equals).stream().anyMatch(key -> key.flag(Cka.CKA_DERIVE))) {
+            confirmation.require(
+                    invocation.terminal(),
+                    plan.text() + ". A retired key cannot derive the keys that old data may need");
+        } else if (confirmation.wouldAsk(invocation.terminal())
+                && !changed(changes, plan, name -> !name.equals(label)).isEmpty()) {
+            confirmation.require(invocation.terminal(), plan.text());
+        }
+    }
+
+    /** The private and secret keys with these names that the rotation retires or relabels. */
+    private static List<StoredKey> changed(KeyChanges changes, Plan plan, Predicate<String> names) {
+        Map<UUID, StoredKey> keys = new LinkedHashMap<>();
+        plan.effects().stream()
+                .filter(effect -> effect.action() != Action.ADD && effect.number() > 0 && names.test(effect.name()))
+                .flatMap(effect -> changes.keysOf(effect).stream().limit(1))
+                .forEach(key -> keys.putIfAbsent(key.uuid(), key));
+        return List.copyOf(keys.values());
     }
 }

@@ -3,6 +3,7 @@
 package org.ferrohsm.cli.key;
 
 import java.util.Map;
+import org.ferrohsm.cli.command.ChosenKey;
 import org.ferrohsm.cli.command.Hsm;
 import org.ferrohsm.cli.command.Invocation;
 import org.ferrohsm.cli.command.KeyName;
@@ -38,7 +39,9 @@ public final class KeyShow extends Verb {
         try (Hsm hsm = invocation.open()) {
             Token token = choice.in(hsm);
             Session session = pin.login(invocation, hsm, token);
-            Map<String, Object> fields = key.one(session).get(0).allFields();
+            ChosenKey chosen = key.one(hsm, session);
+            Map<String, Object> fields = chosen.key().allFields();
+            chosen.version().ifPresent(version -> fields.put("version", version.number()));
             fields.put("token", token.info().serial());
             invocation.output().details(fields);
         }

@@ -14,7 +14,6 @@ import org.ferrohsm.cli.command.TokenOption;
 import org.ferrohsm.cli.command.Verb;
 import org.ferrohsm.cli.output.ExitCode;
 import org.ferrohsm.client.Session;
-import org.ferrohsm.core.ck.Cko;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -44,7 +43,7 @@ public final class KeySign extends Verb {
     protected ExitCode run() {
         try (Hsm hsm = invocation.open()) {
             Session session = pin.login(invocation, hsm, choice.in(hsm));
-            StoredKey signer = key.half(session, Cko.CKO_PRIVATE_KEY, Cko.CKO_SECRET_KEY);
+            StoredKey signer = key.one(hsm, session).secretHalf();
             byte[] signature = files.read(new DataSigner(session, signer, signing.of(signer))::sign);
             files.write(invocation, out -> out.write(signature));
         }

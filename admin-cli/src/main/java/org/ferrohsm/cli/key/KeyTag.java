@@ -6,15 +6,15 @@ import java.util.List;
 import java.util.Map;
 import org.ferrohsm.cli.command.Hsm;
 import org.ferrohsm.cli.command.Invocation;
+import org.ferrohsm.cli.command.KeyChanges;
 import org.ferrohsm.cli.command.KeyName;
 import org.ferrohsm.cli.command.PinOption;
-import org.ferrohsm.cli.command.StoredKey;
 import org.ferrohsm.cli.command.TokenOption;
 import org.ferrohsm.cli.command.Verb;
-import org.ferrohsm.cli.input.Token;
 import org.ferrohsm.cli.output.ExitCode;
 import org.ferrohsm.client.Session;
-import org.ferrohsm.core.ck.Cko;
+import org.ferrohsm.core.admin.NamedChange;
+import org.ferrohsm.core.admin.NamedKeyOperations.Plan;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -22,7 +22,7 @@ import picocli.CommandLine.Option;
 /** {@code key tag}. */
 @Command(
         name = "tag",
-        description = "changes the policy tags of a private or secret key; the policy's own quorum must approve")
+        description = "changes the policy tags of all versions of a key; the policy's own quorum must approve")
 public final class KeyTag extends Verb {
     @Mixin
     TokenOption choice = new TokenOption();
@@ -43,19 +43,11 @@ public final class KeyTag extends Verb {
     @Override
     protected ExitCode run() {
         try (Hsm hsm = invocation.open()) {
-            Token token = choice.in(hsm);
-            Session session = pin.login(invocation, hsm, token);
-            List<StoredKey> halves = key.one(session);
-            for (StoredKey half : halves) {
-                if (half.keyClass() != Cko.CKO_PUBLIC_KEY) {
-                    hsm.admin().keys().tag(session.handle(), half.handle(), tags);
-                    invocation
-                            .output()
-                            .statement(
-                                    half.described() + " has the policy tags " + tags + ".",
-                                    Map.of("policyTags", tags));
-                }
-            }
+            Session session = pin.login(invocation, hsm, choice.in(hsm));
+            KeyChanges changes = new KeyChanges(invocation, hsm, session);
+            Plan done = changes.apply(NamedChange.retag(key.target(hsm, session), tags))
+                    .plan();
+            changes.report(done, List.of(), Map.of("policyTags", tags));
         }
         return ExitCode.OK;
     }

@@ -2,9 +2,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.cli.key;
 
+import java.util.List;
 import java.util.Map;
 import org.ferrohsm.cli.command.Hsm;
 import org.ferrohsm.cli.command.Invocation;
+import org.ferrohsm.cli.command.KeyChanges;
 import org.ferrohsm.cli.command.KeyName;
 import org.ferrohsm.cli.command.PinOption;
 import org.ferrohsm.cli.command.StoredKey;
@@ -14,6 +16,10 @@ import org.ferrohsm.cli.input.Confirmation;
 import org.ferrohsm.cli.output.ExitCode;
 import org.ferrohsm.client.Session;
 import org.ferrohsm.core.admin.KeyOperations.Transition;
+import org.ferrohsm.core.admin.NamedChange;
+import org.ferrohsm.core.admin.NamedKeyOperations.Outcome;
+import org.ferrohsm.core.admin.NamedKeyOperations.Plan;
+import org.ferrohsm.core.admin.NamedKeyOperations.Version;
 import org.ferrohsm.crypto.object.KeyState;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -41,24 +47,29 @@ abstract class KeyTransition extends Verb {
         key.among(places);
     }
 
-    void confirm(StoredKey chosen) {}
+    void confirm(Plan plan) {}
 
     @Override
     protected final ExitCode run() {
         try (Hsm hsm = invocation.open()) {
             Session session = pin.login(invocation, hsm, choice.in(hsm));
-            StoredKey before = key.one(session).get(0);
-            confirm(before);
-            hsm.admin().keys().changeState(session.handle(), before.handle(), transition, reason);
-            String state = transition == Transition.PURGE
-                    ? "destroyed"
-                    : StoredKey.read(session, before.handle()).state();
-            Map<String, Object> fields = before.fields();
-            fields.put("state", state);
-            invocation
-                    .output()
-                    .statement(
-                            "Changed " + before.described() + " from " + before.state() + " to " + state + ".", fields);
+            KeyChanges changes = new KeyChanges(invocation, hsm, session);
+            NamedChange change =
+                    NamedChange.move(key.target(hsm, session), transition).because(reason);
+            Plan plan = changes.plan(change);
+            confirm(plan);
+            StoredKey first = changes.keysOf(plan.effects().get(0)).get(0);
+            Outcome outcome = changes.apply(change, plan);
+            Map<String, Object> fields;
+            if (transition == Transition.PURGE) {
+                fields = first.fields();
+                fields.put("state", "destroyed");
+            } else {
+                fields = StoredKey.read(
+                                session, outcome.version().map(Version::handle).orElse(first.handle()))
+                        .fields();
+            }
+            changes.report(outcome.plan(), List.of(), fields);
         }
         return ExitCode.OK;
     }
@@ -68,20 +79,17 @@ abstract class KeyTransition extends Verb {
         @Mixin
         Confirmation confirmation = new Confirmation();
 
-        private final String action;
-
-        Permanent(Invocation invocation, Transition transition, KeyState place, String action) {
+        Permanent(Invocation invocation, Transition transition, KeyState place) {
             super(invocation, transition, place);
-            this.action = action;
         }
 
         @Override
-        final void confirm(StoredKey chosen) {
-            confirmation.require(invocation.terminal(), action + " " + chosen.described());
+        final void confirm(Plan plan) {
+            confirmation.require(invocation.terminal(), plan.text() + ". That cannot be undone");
         }
     }
 
-    @Command(name = "suspend", description = "takes a key out of use until it is resumed")
+    @Command(name = "suspend", description = "takes all active versions of a key out of use until they are resumed")
     static final class Suspend extends KeyTransition {
         Suspend(Invocation invocation) {
             super(invocation, Transition.SUSPEND, KeyState.ACTIVE);
@@ -98,14 +106,14 @@ abstract class KeyTransition extends Verb {
     @Command(name = "retire", description = "permanently limits a key to verifying, decrypting and unwrapping")
     static final class Retire extends Permanent {
         Retire(Invocation invocation) {
-            super(invocation, Transition.RETIRE, KeyState.ACTIVE, "permanently retire");
+            super(invocation, Transition.RETIRE, KeyState.ACTIVE);
         }
     }
 
     @Command(name = "compromise", description = "permanently takes a key out of use because others may know it")
     static final class Compromise extends Permanent {
         Compromise(Invocation invocation) {
-            super(invocation, Transition.COMPROMISE, KeyState.ACTIVE, "permanently mark as compromised");
+            super(invocation, Transition.COMPROMISE, KeyState.ACTIVE);
         }
     }
 
@@ -137,10 +145,12 @@ abstract class KeyTransition extends Verb {
         }
     }
 
-    @Command(name = "purge", description = "permanently destroys a key in the trash")
+    @Command(
+            name = "purge",
+            description = "permanently destroys a key in the trash, with its public key and certificate")
     static final class Purge extends Permanent {
         Purge(Invocation invocation) {
-            super(invocation, Transition.PURGE, KeyState.TRASHED, "permanently destroy");
+            super(invocation, Transition.PURGE, KeyState.TRASHED);
         }
     }
 }

@@ -4,7 +4,6 @@ package org.ferrohsm.cli.key;
 
 import java.nio.file.Path;
 import java.util.Map;
-import org.ferrohsm.cli.command.DataFiles;
 import org.ferrohsm.cli.command.DataSigner;
 import org.ferrohsm.cli.command.Hsm;
 import org.ferrohsm.cli.command.Invocation;
@@ -17,14 +16,16 @@ import org.ferrohsm.cli.command.TokenOption;
 import org.ferrohsm.cli.command.Verb;
 import org.ferrohsm.cli.output.ExitCode;
 import org.ferrohsm.client.Session;
-import org.ferrohsm.core.ck.Cko;
+import org.ferrohsm.crypto.object.KeyState;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code key verify}. */
-@Command(name = "verify", description = "verifies a signature; public keys need no PIN")
+@Command(
+        name = "verify",
+        description = "verifies a signature, and names the version of the key that made it; public keys need no PIN")
 public final class KeyVerify extends Verb {
     @Mixin
     TokenOption choice = new TokenOption();
@@ -54,16 +55,23 @@ public final class KeyVerify extends Verb {
         byte[] signed = TextFile.bytes(signature);
         try (Hsm hsm = invocation.open()) {
             Session session = pin.loginFor(key, invocation, hsm, choice.in(hsm));
-            StoredKey verifier = key.half(session, Cko.CKO_PUBLIC_KEY, Cko.CKO_SECRET_KEY);
-            DataSigner signer = new DataSigner(session, verifier, signing.of(verifier));
-            DataFiles.read(data, in -> {
-                signer.verify(in, signed);
-                return true;
-            });
+            RepeatedInput input = new RepeatedInput(data);
+            StoredKey signer = new VersionSearch(invocation, hsm, session, key)
+                    .find(version -> {
+                        StoredKey verifier = version.verifier(hsm, session);
+                        DataSigner check = new DataSigner(session, verifier, signing.of(verifier));
+                        return input.read(in -> {
+                            check.verify(in, signed);
+                            return true;
+                        });
+                    })
+                    .key();
+            String state = signer.state().equals(KeyState.ACTIVE.toString()) ? "" : ", which is " + signer.state();
             invocation
                     .output()
                     .statement(
-                            "The signature is valid: signed by " + verifier.described() + ".", Map.of("valid", true));
+                            "The signature is valid: signed by " + signer.described() + state + ".",
+                            Map.of("valid", true, "label", signer.label(), "id", signer.id(), "state", signer.state()));
         }
         return ExitCode.OK;
     }

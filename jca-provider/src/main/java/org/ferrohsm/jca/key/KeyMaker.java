@@ -84,7 +84,7 @@ public final class KeyMaker {
             Template template = protectedTemplate(parts, kind, id, Usages.OF_PRIVATE_KEYS);
             long handle = session.create(template);
             if (spec.isTokenKey()) {
-                createPublic(session, KeyReader.publicKey(session, handle), kind, id);
+                session.create(publicTemplate(parts(KeyReader.publicKey(session, handle)), kind, id));
             }
             return (OpaquePrivateKey) KeyReader.read(token, session, handle);
         }));
@@ -133,19 +133,22 @@ public final class KeyMaker {
                 objectClass == Cko.CKO_SECRET_KEY ? Usages.OF_SECRET_KEYS : Usages.OF_PRIVATE_KEYS);
     }
 
-    /** Makes the public key object beside a private key that has come to stay. */
-    public void createPublicOf(Session session, long privateKey) {
+    /** The template of the public key that goes with a private key. It has neither label nor id. */
+    public Template publicTemplateOf(Session session, long privateKey) {
         ObjectAttributes read =
-                ObjectAttributes.read(session, privateKey, Cka.CKA_KEY_TYPE, Cka.CKA_ALLOWED_MECHANISMS, Cka.CKA_ID);
+                ObjectAttributes.read(session, privateKey, Cka.CKA_KEY_TYPE, Cka.CKA_ALLOWED_MECHANISMS);
         KeyKind kind = KeyReader.kind(read)
                 .orElseThrow(
                         () -> Fault.KEY_TYPE_INCONSISTENT.because("the provider does not support this type of key"));
-        createPublic(session, KeyReader.publicKey(session, privateKey), kind, read.bytes(Cka.CKA_ID));
+        Template.Builder template =
+                parts(KeyReader.publicKey(session, privateKey)).put(Cka.CKA_PRIVATE, false);
+        Usages.put(template, Usages.OF_PUBLIC_KEYS, usages(kind));
+        return template.build();
     }
 
-    private void createPublic(Session session, PublicKey key, KeyKind kind, byte[] id) {
+    private static Template.Builder parts(PublicKey key) {
         try {
-            session.create(publicTemplate(PublicKeys.template(key), kind, id));
+            return PublicKeys.template(key);
         } catch (InvalidKeyException e) {
             throw new IllegalStateException("the token returned a public key of an unsupported type", e);
         }

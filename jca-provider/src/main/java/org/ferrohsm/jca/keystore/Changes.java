@@ -2,22 +2,22 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.jca.keystore;
 
-import java.security.InvalidKeyException;
-import java.security.KeyStoreException;
-import java.security.cert.CertificateEncodingException;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import org.ferrohsm.jca.key.OpaqueKey;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the next {@code store} will do to the objects of a token: frameworks take a loaded key store for a copy, and delete
+ * What the next {@code store} will do to the entries of a token: frameworks take a loaded key store for a copy, and delete
  * from it what they do not want to see.
  */
 final class Changes {
     private final Map<String, NewEntry> entries = new ConcurrentHashMap<>();
-    private final Set<Item> doomed = ConcurrentHashMap.newKeySet();
+
+    /** The token's entries that were deleted or replaced, by alias. One whose key has a new alias is only renamed. */
+    private final Map<String, StoredEntry> removed = new ConcurrentHashMap<>();
 
     /** What will stand under an alias instead of what the token has there; null if nothing new will. */
     @Nullable
@@ -31,24 +31,16 @@ final class Changes {
 
     /** Whether an entry of the token will be gone, or stand under another alias. */
     boolean hide(StoredEntry stored) {
-        return (!doomed.isEmpty() && doomed.contains(stored.named()))
-                || (!entries.isEmpty() && entries.values().stream().anyMatch(entry -> isSame(entry.newKey(), stored)));
+        return isKept(stored)
+                || (!removed.isEmpty() && removed.values().stream().anyMatch(stored::isSame));
     }
 
     /** Puts an entry in the place of one of the token's, or of none. */
     void put(String alias, NewEntry entry, @Nullable StoredEntry before) {
         entries.put(alias, entry);
-        if (before != null) {
-            boolean sameKey = isSame(entry.newKey(), before);
-            if (before.keyItem() != null && !sameKey) {
-                doomed.add(before.keyItem());
-            }
-            if (before.certificateItem() != null
-                    && !(sameKey && entry.certificates().isEmpty())) {
-                doomed.add(before.certificateItem());
-            }
+        if (before != null && !entry.hasKeyOf(before)) {
+            removed.put(alias, before);
         }
-        doomed.removeIf(item -> isSame(entry.newKey(), item));
     }
 
     /** Takes back what was to stand under an alias. */
@@ -56,34 +48,50 @@ final class Changes {
         entries.remove(alias);
     }
 
-    void delete(StoredEntry stored) {
-        if (stored.keyItem() != null) {
-            doomed.add(stored.keyItem());
+    void delete(String alias, StoredEntry stored) {
+        removed.put(alias, stored);
+    }
+
+    /** Does it all, one entry at a time. What is done is not done again if the rest fails. */
+    void apply(EntryWriter writer) {
+        while (!entries.isEmpty()) {
+            Optional<String> ready =
+                    entries.keySet().stream().filter(this::isReady).findFirst();
+            if (ready.isPresent()) {
+                write(writer, ready.get());
+            } else {
+                // Keys exchange their aliases, so one has to step aside.
+                String alias = entries.keySet().iterator().next();
+                writer.moveAside(Objects.requireNonNull(removed.get(alias)));
+                removed.remove(alias);
+            }
         }
-        if (stored.certificateItem() != null) {
-            doomed.add(stored.certificateItem());
+        for (Map.Entry<String, StoredEntry> gone : Map.copyOf(removed).entrySet()) {
+            writer.destroy(gone.getValue());
+            removed.remove(gone.getKey());
         }
     }
 
-    /** Does it all: the new objects are there before the old ones go. What is done is not done again if the rest fails. */
-    void apply(EntryWriter writer) throws KeyStoreException, InvalidKeyException, CertificateEncodingException {
-        for (Map.Entry<String, NewEntry> entry : Map.copyOf(entries).entrySet()) {
-            writer.put(entry.getKey(), entry.getValue());
-            entries.remove(entry.getKey(), entry.getValue());
-        }
-        for (Item item : Set.copyOf(doomed)) {
-            writer.destroy(item);
-            doomed.remove(item);
-        }
+    /** Whether the alias is not held by a key that has yet to move to another. */
+    private boolean isReady(String alias) {
+        StoredEntry holder = removed.get(alias);
+        NewEntry entry = entries.get(alias);
+        return holder == null || !isKept(holder) || (entry != null && entry.hasKeyOf(holder));
     }
 
-    private static boolean isSame(@Nullable OpaqueKey key, StoredEntry stored) {
-        return stored.keyItem() != null && isSame(key, stored.keyItem());
+    private void write(EntryWriter writer, String alias) {
+        NewEntry entry = Objects.requireNonNull(entries.get(alias));
+        StoredEntry holder = removed.get(alias);
+        boolean replaces = holder != null && !entry.hasKeyOf(holder) && holder.hasName(alias);
+        writer.put(alias, entry, replaces ? holder : null);
+        entries.remove(alias, entry);
+        if (replaces) {
+            removed.remove(alias);
+        }
+        removed.values().removeIf(entry::hasKeyOf);
     }
 
-    private static boolean isSame(@Nullable OpaqueKey key, Item item) {
-        return key != null
-                && key.reference().isLasting()
-                && key.reference().uniqueId().equals(item.uniqueId());
+    private boolean isKept(StoredEntry stored) {
+        return !entries.isEmpty() && entries.values().stream().anyMatch(entry -> entry.hasKeyOf(stored));
     }
 }

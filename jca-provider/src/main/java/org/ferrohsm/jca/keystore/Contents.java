@@ -14,6 +14,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import org.ferrohsm.core.attribute.Template;
+import org.ferrohsm.core.ck.Cka;
+import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.jca.key.OpaqueKey;
@@ -71,40 +74,51 @@ final class Contents {
             }
         }
         refresh();
-        return login.token().call(session -> {
-            try {
-                return directory.aliasOfCertificate(new CertificateShelf().find(session, certificate), changes::hide);
-            } catch (CertificateEncodingException e) {
-                return Optional.empty();
-            }
-        });
-    }
-
-    /** A new entry is stored at once, and so is the first certificate of a key; what replaces or renames waits. */
-    void putKey(String alias, Key key, List<X509Certificate> chain)
-            throws KeyStoreException, InvalidKeyException, CertificateEncodingException {
-        EntryWriter writer = new EntryWriter(login.token());
-        StoredEntry before = stored(alias);
-        if (changes.get(alias) == null && (before == null ? !isLasting(key) : isWithoutCertificate(before, key))) {
-            writer.putKey(alias, key, chain);
-            refresh();
-        } else {
-            changes.put(alias, new NewEntry(writer.opaque(key), chain), before);
+        try {
+            Template wanted = Template.builder()
+                    .put(Cka.CKA_CLASS, Cko.CKO_CERTIFICATE)
+                    .put(Cka.CKA_TOKEN, true)
+                    .put(Cka.CKA_VALUE, certificate.getEncoded())
+                    .build();
+            return directory.aliasOfCertificate(login.token().call(session -> session.search(wanted)), changes::hide);
+        } catch (CertificateEncodingException e) {
+            return Optional.empty();
         }
     }
 
-    void putCertificate(String alias, X509Certificate certificate)
-            throws KeyStoreException, CertificateEncodingException {
+    /** A new entry is stored at once, and so is the first certificate of a key; what replaces or renames waits. */
+    void putKey(String alias, Key key, List<X509Certificate> chain) throws KeyStoreException, InvalidKeyException {
+        EntryWriter writer = new EntryWriter(login.token());
+        StoredEntry before = stored(alias);
+        OpaqueKey opaque = writer.opaque(key);
+        NewEntry entry = new NewEntry(opaque, chain);
+        if (changes.get(alias) != null
+                || (before == null ? opaque.reference().isLasting() : !isWithoutCertificate(before, entry))) {
+            changes.put(alias, entry, before);
+            return;
+        }
+        try {
+            writer.put(alias, entry, null);
+        } finally {
+            if (!(key instanceof OpaqueKey)) {
+                opaque.destroy();
+            }
+        }
+        refresh();
+    }
+
+    void putCertificate(String alias, X509Certificate certificate) throws KeyStoreException {
         Entry present = entry(alias);
         if (present != null && present.isKey()) {
             throw new KeyStoreException("this alias already belongs to a key");
         }
         StoredEntry before = stored(alias);
+        NewEntry entry = new NewEntry(null, List.of(certificate));
         if (before == null && present == null) {
-            new EntryWriter(login.token()).putCertificate(alias, certificate);
+            new EntryWriter(login.token()).put(alias, entry, null);
             refresh();
         } else {
-            changes.put(alias, new NewEntry(null, List.of(certificate)), before);
+            changes.put(alias, entry, before);
         }
     }
 
@@ -112,12 +126,12 @@ final class Contents {
         changes.takeBack(alias);
         StoredEntry stored = stored(alias);
         if (stored != null && !changes.hide(stored)) {
-            changes.delete(stored);
+            changes.delete(alias, stored);
         }
     }
 
     /** Carries the changes out. */
-    void store() throws KeyStoreException, InvalidKeyException, CertificateEncodingException {
+    void store() {
         try {
             changes.apply(new EntryWriter(login.token()));
         } finally {
@@ -143,15 +157,7 @@ final class Contents {
         return known;
     }
 
-    private static boolean isLasting(Key key) {
-        return key instanceof OpaqueKey opaque && opaque.reference().isLasting();
-    }
-
-    private boolean isWithoutCertificate(StoredEntry stored, Key key) {
-        return stored.certificateItem() == null
-                && stored.keyItem() != null
-                && !changes.hide(stored)
-                && key instanceof OpaqueKey opaque
-                && opaque.reference().uniqueId().equals(stored.keyItem().uniqueId());
+    private boolean isWithoutCertificate(StoredEntry stored, NewEntry entry) {
+        return entry.hasKeyOf(stored) && !changes.hide(stored) && stored.certificate(login.token()) == null;
     }
 }

@@ -4,24 +4,27 @@ package org.ferrohsm.jca.keystore;
 
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.ferrohsm.client.Session;
+import org.ferrohsm.core.admin.NamedKeyOperations;
+import org.ferrohsm.core.admin.NamedKeyOperations.NamedKey;
+import org.ferrohsm.core.admin.NamedKeyOperations.Page;
 import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.jca.token.Token;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A token's entries by alias, as they were at one moment. Keys are listed whether or not they have a certificate; a
- * certificate belongs to the private key of its CKA_ID, and is an entry for itself if there is none and it has a label.
- * (Those without are members of chains.)
+ * A token's entries by alias, as they were at one moment. Each version of a key is an entry, with or without a certificate.
+ * So is each certificate that has a label and belongs to no key; those without a label are members of chains.
  */
 final class Directory {
     /** The directory of an empty token. */
@@ -35,10 +38,7 @@ final class Directory {
 
     /** Reads the token, as far as its login shows it. */
     static Directory read(Token token) {
-        return token.call(session -> new Directory(named(paired(
-                Item.all(session, Cko.CKO_PRIVATE_KEY),
-                Item.all(session, Cko.CKO_SECRET_KEY),
-                Item.all(session, Cko.CKO_CERTIFICATE)))));
+        return token.call(session -> new Directory(named(session, list(token.named(), session))));
     }
 
     /** By alias. */
@@ -64,31 +64,36 @@ final class Directory {
         return Optional.empty();
     }
 
-    private static List<StoredEntry> paired(List<Item> privateKeys, List<Item> secretKeys, List<Item> certificates) {
-        Map<String, Item> byId = new HashMap<>();
-        certificates.forEach(certificate -> byId.putIfAbsent(certificate.id(), certificate));
-        byId.remove("");
-        Set<String> ofKeys = privateKeys.stream().map(Item::id).collect(Collectors.toSet());
-        List<StoredEntry> entries = new ArrayList<>();
-        privateKeys.forEach(key -> entries.add(new StoredEntry(key, byId.get(key.id()))));
-        secretKeys.forEach(key -> entries.add(new StoredEntry(key, null)));
-        for (Item certificate : certificates) {
-            boolean taken = !certificate.id().isEmpty() && ofKeys.contains(certificate.id());
-            if (!taken && !certificate.label().isEmpty()) {
-                entries.add(new StoredEntry(null, certificate));
+    /** Keys come before certificates. An entry that is renamed between two pages is listed once. */
+    private static List<StoredEntry> list(NamedKeyOperations named, Session session) {
+        Map<UUID, StoredEntry> keys = new LinkedHashMap<>();
+        Map<UUID, StoredEntry> certificates = new LinkedHashMap<>();
+        for (Optional<Long> from = Optional.of(0L); from.isPresent(); ) {
+            Page page = named.list(session.handle(), from.get());
+            for (NamedKey key : page.keys()) {
+                key.versions().stream()
+                        .filter(version -> !version.isHidden())
+                        .forEach(version -> keys.put(version.id(), StoredEntry.of(key, version)));
+                key.loose().stream()
+                        .filter(part -> part.objectClass() == Cko.CKO_CERTIFICATE
+                                && !part.hidden()
+                                && !part.label().isEmpty())
+                        .forEach(part -> certificates.put(part.id(), StoredEntry.of(part)));
             }
+            from = page.next();
         }
-        return entries;
+        return Stream.concat(keys.values().stream(), certificates.values().stream())
+                .toList();
     }
 
     /** Labels first; where they repeat CKA_ID is added, and where that repeats too CKA_UNIQUE_ID. */
-    private static Map<String, StoredEntry> named(List<StoredEntry> entries) {
+    private static Map<String, StoredEntry> named(Session session, List<StoredEntry> entries) {
         Map<String, StoredEntry> named = new LinkedHashMap<>();
         List<StoredEntry> left = entries;
         for (Function<StoredEntry, String> name : List.<Function<StoredEntry, String>>of(
-                Directory::label,
-                entry -> label(entry) + "/" + entry.named().id(),
-                entry -> label(entry) + "/" + entry.named().uniqueId())) {
+                entry -> label(session, entry),
+                entry -> label(session, entry) + "/" + entry.named().hexId(session),
+                entry -> label(session, entry) + "/" + entry.named().id())) {
             Map<String, List<StoredEntry>> groups =
                     left.stream().collect(Collectors.groupingBy(name, LinkedHashMap::new, Collectors.toList()));
             List<StoredEntry> ambiguous = new ArrayList<>();
@@ -104,7 +109,7 @@ final class Directory {
         return Collections.unmodifiableMap(named);
     }
 
-    private static String label(StoredEntry entry) {
+    private static String label(Session session, StoredEntry entry) {
         Item certificate = entry.certificateItem();
         if (!entry.named().label().isEmpty()) {
             return entry.named().label();
@@ -112,8 +117,7 @@ final class Directory {
         if (certificate != null && !certificate.label().isEmpty()) {
             return certificate.label();
         }
-        return entry.named().id().isEmpty()
-                ? entry.named().uniqueId()
-                : entry.named().id();
+        String id = entry.named().hexId(session);
+        return id.isEmpty() ? entry.named().id().toString() : id;
     }
 }

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 interface Entry {
     boolean isKey();
 
-    boolean isPrivateKey();
+    boolean isPrivateKey(Token token);
 
     /** The key; null for a certificate, and for a key of a kind that the provider does not know. */
     @Nullable

@@ -89,8 +89,6 @@ public final class FerroKeyStore extends KeyStoreSpi {
                 throw unchecked;
             }
             throw failure;
-        } catch (GeneralSecurityException e) {
-            throw new IOException(e.getMessage(), e);
         }
         if (stream != null) {
             stream.write(login.configuration());
@@ -276,13 +274,12 @@ public final class FerroKeyStore extends KeyStoreSpi {
 
     @Override
     public boolean engineEntryInstanceOf(String alias, Class<? extends KeyStore.Entry> kind) {
-        Entry entry = entry(alias);
-        if (entry == null) {
-            return false;
-        }
-        if (!entry.isKey()) {
-            return kind == KeyStore.TrustedCertificateEntry.class;
-        }
-        return kind == (entry.isPrivateKey() ? KeyStore.PrivateKeyEntry.class : KeyStore.SecretKeyEntry.class);
+        Class<?> actual = plainly(alias, entry -> {
+            if (!entry.isKey()) {
+                return KeyStore.TrustedCertificateEntry.class;
+            }
+            return entry.isPrivateKey(login.token()) ? KeyStore.PrivateKeyEntry.class : KeyStore.SecretKeyEntry.class;
+        });
+        return actual != null && actual == kind;
     }
 }

@@ -16,13 +16,19 @@ import org.jspecify.annotations.Nullable;
  * @param certificates the key's chain, or that one certificate
  */
 record NewEntry(@Nullable OpaqueKey newKey, List<X509Certificate> certificates) implements Entry {
+    /** Whether this is the stored entry's own key, under its old alias or a new one. */
+    boolean hasKeyOf(StoredEntry stored) {
+        return newKey != null
+                && newKey.reference().uniqueId().equals(stored.named().id().toString());
+    }
+
     @Override
     public boolean isKey() {
         return newKey != null;
     }
 
     @Override
-    public boolean isPrivateKey() {
+    public boolean isPrivateKey(Token token) {
         return newKey instanceof PrivateKey;
     }
 

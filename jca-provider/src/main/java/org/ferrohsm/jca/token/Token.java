@@ -10,6 +10,7 @@ import java.util.function.Supplier;
 import javax.security.auth.callback.CallbackHandler;
 import org.ferrohsm.client.Cryptoki;
 import org.ferrohsm.client.Session;
+import org.ferrohsm.core.admin.NamedKeyOperations;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.secret.ClosedSecretException;
@@ -67,6 +68,11 @@ public final class Token {
             profile = known;
         }
         return known;
+    }
+
+    /** The token's keys by name, for this person's sessions. */
+    public NamedKeyOperations named() {
+        return application.administration().named();
     }
 
     public Cleanups cleanups() {

@@ -1,0 +1,49 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.cli.app;
+
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.ferrohsm.cli.command.Hsm;
+import org.ferrohsm.cli.doctor.Finding;
+import org.ferrohsm.cli.doctor.Finding.Status;
+import org.ferrohsm.cli.input.Token;
+import org.ferrohsm.client.Session;
+import org.ferrohsm.core.admin.NamedKeyOperations.NamedKey;
+import org.ferrohsm.core.admin.NamedKeyOperations.Page;
+import org.ferrohsm.core.governance.policy.PolicyReader;
+
+/** What the doctor says of keys whose names clash, and of a policy that leaves keys open to one person. */
+final class NameFindings {
+    private NameFindings() {}
+
+    /** Needs the user's login. Each clash says what mends it. */
+    static List<Finding> clashes(Hsm hsm, Session session, Token token) {
+        String check = "slot:" + token.slot() + " names";
+        Set<Finding> findings = new LinkedHashSet<>();
+        for (Optional<Long> from = Optional.of(0L); from.isPresent(); ) {
+            Page page = hsm.admin().named().list(session.handle(), from.get());
+            for (NamedKey key : page.keys()) {
+                key.clashes().forEach(clash -> findings.add(new Finding(check, Status.WARNING, clash, "")));
+            }
+            from = page.next();
+        }
+        return findings.isEmpty()
+                ? List.of(new Finding(check, Status.OK, "each name means one key", ""))
+                : List.copyOf(findings);
+    }
+
+    static List<Finding> policy(Hsm hsm, Token token) {
+        return hsm.admin().governance().policy(hsm.session(token).handle()).stream()
+                .flatMap(inForce -> PolicyReader.read(inForce.text()).warnings().stream())
+                .map(
+                        warning -> new Finding(
+                                "slot:" + token.slot() + " policy",
+                                Status.WARNING,
+                                warning,
+                                "edit the text from `ferrohsm policy show`, raise its version, and run `ferrohsm policy apply`"))
+                .toList();
+    }
+}

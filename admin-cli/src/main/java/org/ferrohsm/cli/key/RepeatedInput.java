@@ -1,0 +1,54 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.cli.key;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.SequenceInputStream;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.ferrohsm.cli.command.DataFiles;
+import org.ferrohsm.cli.output.CliException;
+import org.ferrohsm.cli.output.ExitCode;
+import org.jspecify.annotations.Nullable;
+
+/** Data that may have to be read several times. A file is opened again; the beginning of a pipe is kept in memory. */
+final class RepeatedInput {
+    private static final int KEPT_MIB = 16;
+    private static final int KEPT = KEPT_MIB << 20;
+
+    private final @Nullable Path file;
+    private byte @Nullable [] kept;
+
+    /** {@code file} is null for the standard input. */
+    RepeatedInput(@Nullable Path file) {
+        this.file = file;
+    }
+
+    <T> T read(DataFiles.Reader<T> reader) {
+        if (file != null && Files.isRegularFile(file)) {
+            return DataFiles.read(file, reader);
+        }
+        byte[] whole = kept;
+        if (whole == null) {
+            return DataFiles.read(file, in -> {
+                byte[] start = in.readNBytes(KEPT + 1);
+                kept = start;
+                return reader.read(new SequenceInputStream(new ByteArrayInputStream(start), in));
+            });
+        }
+        if (whole.length > KEPT) {
+            throw new CliException(
+                    ExitCode.USAGE,
+                    "the newest version of the key does not fit, and more than " + KEPT_MIB
+                            + " MiB from a pipe cannot be read again: save the data and use --in FILE, or name the"
+                            + " version as NAME@NUMBER");
+        }
+        try {
+            return reader.read(new ByteArrayInputStream(whole));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

@@ -1,0 +1,31 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.jca.keystore;
+
+import java.io.ByteArrayInputStream;
+import java.security.cert.CertificateEncodingException;
+import java.security.cert.CertificateException;
+import java.security.cert.X509Certificate;
+import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.jca.key.Platform;
+
+/** X.509 certificates to and from DER. */
+final class Certificates {
+    private Certificates() {}
+
+    static X509Certificate parse(byte[] encoded) {
+        try {
+            return (X509Certificate) Platform.certificates().generateCertificate(new ByteArrayInputStream(encoded));
+        } catch (CertificateException e) {
+            throw Fault.DATA_INVALID.because("the token's certificate cannot be read", e);
+        }
+    }
+
+    static byte[] encoded(X509Certificate certificate) {
+        try {
+            return certificate.getEncoded();
+        } catch (CertificateEncodingException e) {
+            throw Fault.DATA_INVALID.because("the certificate cannot be encoded", e);
+        }
+    }
+}
