@@ -52,6 +52,37 @@ class AuditorTest extends CliTest {
     }
 
     @Test
+    void an_anchor_that_is_configured_after_the_newest_checkpoint_still_gets_it() throws IOException {
+        Files.writeString(
+                folder.resolve("keys"),
+                operator.succeeds("audit", "checkpoint", "--keys").out());
+        Files.writeString(operator.configuration(), "audit.anchors = file:" + file("late"), StandardOpenOption.APPEND);
+
+        finds(0, "late agrees", export("today"), "--anchor", file("late"));
+    }
+
+    @Test
+    void a_search_for_signatures_finds_the_lease_that_counts_them() {
+        operator.hasToken("signing");
+        operator.makesKey("ec:P-256", "signer");
+        operator.succeeds(
+                "key",
+                "sign",
+                "signer",
+                "--token",
+                "signing",
+                "--in",
+                operator.configuration().toString(),
+                "--out",
+                file("signature"),
+                "--pin",
+                "env:PIN");
+
+        assertEquals(List.of("KEY_USE_OPEN", "KEY_USE_CLOSE"), operator.recorded("operation", "--operation", "sign"));
+        assertEquals(List.of(), operator.recorded("operation", "--operation", "DECRYPT"));
+    }
+
+    @Test
     void a_cut_end_a_missing_checkpoint_an_old_store_and_an_empty_anchor_are_all_found() throws IOException {
         Files.writeString(operator.configuration(), "audit.anchors = file:" + file("notes"), StandardOpenOption.APPEND);
         Files.writeString(

@@ -47,7 +47,7 @@ public final class AuditAnchor extends Verb {
                     row.put("problem", status.problem().get());
                     invocation.remark(status.name() + ": " + status.problem().get());
                 }
-                complete &= status.pending() == 0;
+                complete &= status.pending() == 0 && status.problem().isEmpty();
                 rows.add(row);
             }
         }

@@ -62,7 +62,7 @@ final class RecordFilter {
     @Option(
             names = "--operation",
             paramLabel = "NAME",
-            description = "only records of this operation, e.g. SIGN or LOGIN")
+            description = "only records of this operation, e.g. SIGN or LOGIN, including the leases that count it")
     @Nullable
     String operation;
 
@@ -148,10 +148,7 @@ final class RecordFilter {
         List<Predicate<AuditRecord>> all = new ArrayList<>();
         add(all, tokenId, (record, id) -> id.equals(record.event().token()));
         add(all, object, (record, id) -> id.equals(record.event().object()));
-        add(
-                all,
-                operation,
-                (record, name) -> name.equalsIgnoreCase(record.event().operation()));
+        add(all, operation, (record, name) -> isAbout(record.event(), name));
         add(all, actor, (record, text) -> hasActor(record.event(), text.toLowerCase(Locale.ROOT)));
         add(all, account, (record, id) -> hasCaller(record, Actor::account, id.contains(":") ? id : "uid:" + id));
         add(all, pid, (record, id) -> hasCaller(record, Actor::pid, id));
@@ -174,6 +171,16 @@ final class RecordFilter {
     }
 
     /** A search for an account, a process or a login does not look at the name that a program gave itself. */
+    /** By default, uses of a key have no record of their own, but are counted in a lease. */
+    private static boolean isAbout(AuditEvent event, String operation) {
+        boolean isLease = event.is(AuditAction.KEY_USE_OPEN) || event.is(AuditAction.KEY_USE_CLOSE);
+        return operation.equalsIgnoreCase(event.operation())
+                || (isLease
+                        && event.text("operation")
+                                .filter(operation::equalsIgnoreCase)
+                                .isPresent());
+    }
+
     private static boolean hasActor(AuditEvent event, String text) {
         Actor caller = event.caller();
         String searched = caller != null && VERIFIED_FACT.matcher(text).find()

@@ -168,6 +168,36 @@ public final class Anchoring implements Checkpoints.Listener, AutoCloseable {
         senders.forEach(AnchorSender::startIfDue);
     }
 
+    /**
+     * Makes sure that every anchor gets {@code newest}, even one that was configured after it was made, and returns the status of each. An
+     * anchor that does not have it afterwards has a problem or pending checkpoints.
+     */
+    public List<Status> deliver(SignedNote newest) {
+        long size = newest.claimedSize(tree.origin());
+        try {
+            tree.store().write(tx -> {
+                spools.stream()
+                        .filter(spool -> spool.state(tx).pending() == 0
+                                && spool.state(tx).kept().size() < size)
+                        .forEach(spool -> spool.add(tx, newest));
+                return true;
+            });
+        } catch (StoreException e) {
+            throw AuditFaults.of(e);
+        }
+        return deliver().stream()
+                .map(status -> status.problem == null && status.pending == 0 && status.keptSize < size
+                        ? new Status(
+                                status.name,
+                                0,
+                                status.dropped,
+                                status.keptSize,
+                                status.awaySince,
+                                "the newest checkpoint was not sent, because it is not valid: run `ferrohsm audit verify`")
+                        : status)
+                .toList();
+    }
+
     /** Sends pending checkpoints to all anchors at once, waits for them, and returns the status of each. */
     public List<Status> deliver() {
         List<CompletableFuture<Optional<String>>> rounds =

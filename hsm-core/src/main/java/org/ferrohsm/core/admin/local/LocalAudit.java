@@ -84,8 +84,7 @@ record LocalAudit(LocalAdministration hsm) implements AuditOperations {
         if (runtime.config().anchors().isBlank()) {
             return List.of();
         }
-        runtime.checkpoints().make();
-        return runtime.anchoring().deliver().stream()
+        return runtime.anchoring().deliver(runtime.checkpoints().make()).stream()
                 .map(one -> new AnchorStatus(
                         one.name(),
                         one.keptSize(),
