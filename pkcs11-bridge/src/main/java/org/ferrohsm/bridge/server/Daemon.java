@@ -96,8 +96,13 @@ public final class Daemon {
                                 default -> "Stopped " + ended + " private daemons.";
                             });
                 }
-                case "--status" ->
-                    new StatusReport(environment, new PrivateDaemons()).lines().forEach(System.out::println);
+                case "--status" -> {
+                    StatusReport report = new StatusReport(environment, new PrivateDaemons());
+                    report.lines().forEach(System.out::println);
+                    if (report.isBroken()) {
+                        System.exit(FAILED);
+                    }
+                }
                 default -> new Daemon(environment, privateSocket).run();
             }
         } catch (IOException | HsmException e) {

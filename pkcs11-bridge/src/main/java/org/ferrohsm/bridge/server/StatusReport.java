@@ -3,6 +3,10 @@
 package org.ferrohsm.bridge.server;
 
 import java.io.IOException;
+import java.net.ConnectException;
+import java.net.StandardProtocolFamily;
+import java.net.UnixDomainSocketAddress;
+import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -47,12 +51,40 @@ final class StatusReport {
         return lines;
     }
 
+    /** Whether programs would fail to connect. */
+    boolean isBroken() {
+        return usesMachineDaemon() && socket().map(StatusReport::isDead).orElse(true);
+    }
+
+    private boolean usesMachineDaemon() {
+        String mode = config.value(ConfigKey.MODE);
+        return mode.equals("daemon") || (!mode.equals("embedded") && socket().isPresent() && !storeNamed);
+    }
+
+    private Optional<Path> socket() {
+        return config.daemonSockets().stream().filter(Files::exists).findFirst();
+    }
+
+    /** A daemon that was killed leaves its socket behind. */
+    private static boolean isDead(Path socket) {
+        try (SocketChannel channel = SocketChannel.open(StandardProtocolFamily.UNIX)) {
+            channel.configureBlocking(false);
+            channel.connect(UnixDomainSocketAddress.of(socket));
+            return false;
+        } catch (IOException e) {
+            // Any other failure comes from a daemon that is busy, or serves other users.
+            return e instanceof ConnectException;
+        }
+    }
+
     private String place() {
         String mode = config.value(ConfigKey.MODE);
-        Optional<Path> socket =
-                config.daemonSockets().stream().filter(Files::exists).findFirst();
+        Optional<Path> socket = socket();
         if (mode.equals("embedded")) {
             return "in their own process: mode = embedded";
+        }
+        if (socket.isPresent() && isBroken()) {
+            return "nowhere: no daemon listens at " + socket.get() + "; start it again, or delete that socket";
         }
         if (mode.equals("daemon")) {
             return socket.map(path -> "in the daemon at " + path + ": mode = daemon")
