@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 final class RunbookReader {
     private static final Path RUNBOOKS = Path.of("../docs/runbooks");
     private static final Pattern COMMAND = Pattern.compile("`ferrohsm ((?!daemon)[^`]+)`");
-    private static final Pattern FOLLOW = Pattern.compile("Follow \\[[^]]+]\\(([\\w.-]*)#([\\w-]+)\\)");
+    private static final Pattern FOLLOW = Pattern.compile("[Ff]ollow (?:the )?\\[[^]]+]\\(([\\w.-]*)#([\\w-]+)\\)");
     private static final Pattern NAMED_FILE = Pattern.compile("/\\S+\\.(key|conf)\\b");
 
     private final Operator operator;
@@ -52,6 +52,11 @@ final class RunbookReader {
         RunbookReader other = new RunbookReader(elsewhere, safe);
         other.shares = shares;
         return other;
+    }
+
+    /** Fills in a placeholder of the pages. */
+    void means(String placeholder, String word) {
+        words.put(placeholder, word);
     }
 
     void losesShares() {

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
+import org.ferrohsm.store.fixture.PostgresServer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -69,6 +70,29 @@ class RunbookTest {
         reader.follow("lost-seal.md", "replacing-the-seal");
 
         reader.losesShares();
+        assertHasTheChanges(restoredElsewhere());
+    }
+
+    @Test
+    void a_database_that_has_lost_commits_is_salvaged_with_nothing_but_shares() throws IOException {
+        sealWithShares();
+        changeEverything();
+        String earlier = PostgresServer.shared().newStore();
+        operator.succeeds("store", "copy", earlier);
+        String configuration = Files.readString(operator.configuration());
+        Path salvage = Files.writeString(
+                folder.resolve("salvage.conf"),
+                configuration.replaceFirst("store = .*", "store = " + earlier + "&accept-loss=true"));
+        Files.writeString(
+                operator.configuration(),
+                configuration.replaceFirst(
+                        "store = .*", "store = " + PostgresServer.shared().newStore()));
+        reader.means("salvage.conf", salvage.toString());
+        reader.means("ROLE", "owner");
+
+        reader.follow("lost-database.md", "only-an-earlier-state-is-left");
+
+        assertHasTheChanges(reader);
         assertHasTheChanges(restoredElsewhere());
     }
 
