@@ -44,7 +44,7 @@ public final class GlobalOptions {
     final SecretOption secrets = new SecretOption();
 
     /** How results are written. */
-    OutputFormat format() {
+    public OutputFormat format() {
         return json ? OutputFormat.json : output;
     }
 

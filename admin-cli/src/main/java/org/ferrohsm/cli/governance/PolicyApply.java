@@ -11,6 +11,7 @@ import org.ferrohsm.cli.command.Verb;
 import org.ferrohsm.cli.input.Token;
 import org.ferrohsm.cli.output.ExitCode;
 import org.ferrohsm.client.Session;
+import org.ferrohsm.core.governance.policy.PolicyDocument;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -40,7 +41,9 @@ public final class PolicyApply extends Verb {
     protected ExitCode run() {
         byte[] text = policy.text();
         try (Hsm hsm = invocation.open()) {
-            long version = hsm.checkPolicy(text).version();
+            PolicyDocument read = hsm.checkPolicy(text);
+            PolicyCheck.warn(invocation, read);
+            long version = read.version();
             Token token = choice.in(hsm);
             Session session = pin.login(invocation, hsm, token);
             hsm.admin().governance().applyPolicy(session.handle(), text);

@@ -8,6 +8,7 @@ import org.ferrohsm.cli.command.Invocation;
 import org.ferrohsm.cli.command.Plural;
 import org.ferrohsm.cli.command.Verb;
 import org.ferrohsm.cli.output.ExitCode;
+import org.ferrohsm.cli.output.OutputFormat;
 import org.ferrohsm.core.governance.policy.PolicyDocument;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -26,6 +27,7 @@ public final class PolicyCheck extends Verb {
     protected ExitCode run() {
         try (Hsm hsm = invocation.open()) {
             PolicyDocument read = hsm.checkPolicy(policy.text());
+            warn(invocation, read);
             invocation
                     .output()
                     .statement(
@@ -39,5 +41,12 @@ public final class PolicyCheck extends Verb {
                                     read.rules().size()));
         }
         return ExitCode.OK;
+    }
+
+    /** Not with --json, where a program may read an error from the same stream. */
+    static void warn(Invocation invocation, PolicyDocument policy) {
+        if (invocation.options().format() != OutputFormat.json) {
+            policy.warnings().forEach(warning -> invocation.remark("Warning: " + warning + "."));
+        }
     }
 }

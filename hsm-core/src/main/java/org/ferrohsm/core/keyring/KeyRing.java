@@ -58,9 +58,7 @@ record KeyRing(List<RingKey> versions, List<RingKey> claimants, boolean ambiguou
             seen = new Seen(
                     revision,
                     state,
-                    seen != null && Arrays.equals(seen.state, state)
-                            ? seen.ring
-                            : of(access, NamedKey.read(access, label)));
+                    seen != null && Arrays.equals(seen.state, state) ? seen.ring : read(access, label));
             if (cache.size() >= MAX_CACHED) {
                 cache.clear();
             }
@@ -73,7 +71,9 @@ record KeyRing(List<RingKey> versions, List<RingKey> claimants, boolean ambiguou
         return seen.ring;
     }
 
-    private static Optional<KeyRing> of(TokenAccess access, NamedKey key) {
+    /** Without the cache, and without checking that the client may see the key. */
+    static Optional<KeyRing> read(TokenAccess access, String label) {
+        NamedKey key = NamedKey.read(access, label);
         if (key.damage().isPresent()) {
             throw key.damage().get();
         }

@@ -145,17 +145,18 @@ public final class KeySearch {
         }
     }
 
-    /** A key is listed where its newest version is. {@code newest} saves reading it again for each older one. */
+    /**
+     * A key is listed where its newest version is. {@code newest} saves reading it again for each older one. The client's cache is
+     * for the keys that it uses, and a long list would only empty it.
+     */
     private Optional<KeyInfo> listed(ClientCall caller, Map<String, Optional<UUID>> newest, UUID id, String label) {
+        if (!newest.getOrDefault(label, Optional.of(id)).equals(Optional.of(id))) {
+            return Optional.empty();
+        }
         try {
-            return newest.computeIfAbsent(
-                            label,
-                            same -> KeyRing.find(caller, label)
-                                    .map(ring -> ring.newest().id()))
-                    .filter(id::equals)
-                    .flatMap(same -> KeyRing.find(caller, label))
-                    .filter(ring -> ring.newest().id().equals(id))
-                    .map(ring -> ring.info(caller, objects));
+            Optional<KeyRing> ring = KeyRing.read(caller.session().access(), label);
+            newest.put(label, ring.map(each -> each.newest().id()));
+            return ring.filter(each -> each.newest().id().equals(id)).map(each -> each.info(caller, objects));
         } catch (HsmException e) {
             return skipped(e);
         }

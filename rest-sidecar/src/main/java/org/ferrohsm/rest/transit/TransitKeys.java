@@ -35,6 +35,7 @@ import org.ferrohsm.rest.tls.Pem;
 /** Transit's key management. The credential selects the token, so the mount can have any name. */
 public record TransitKeys(ServiceOperations service, String url) {
     private static final int PAGE = 1000;
+    private static final long BYTES_PER_NAME = 200;
     private static final int ED25519_BYTES = 32;
     private static final Map<String, String> TYPES = Map.of(
             "aes256-gcm96",
@@ -113,6 +114,7 @@ public record TransitKeys(ServiceOperations service, String url) {
         Optional<Long> next = Optional.of(0L);
         while (next.isPresent()) {
             KeyPage page = service.keys(call.credential(), new KeyFilter("", "", "", ""), next.get(), PAGE);
+            call.hold(BYTES_PER_NAME * page.keys().size());
             page.keys().forEach(key -> names.add(key.label()));
             next = page.next();
         }

@@ -61,12 +61,12 @@ async function lastActivity(key) {
 
 function destroyForm(key) {
   const outcome = h('div');
-  const { version } = key.versions[0];
+  const { version, id } = key.versions[0];
   const isLast = key.versions.length === 1;
   const typed = h('input', { required: true, autocomplete: 'off' });
   const onsubmit = action(outcome, async () => {
     if (typed.value !== key.label) throw new Error('That is not the label of this key. Nothing was changed.');
-    const { request } = await api(`${pathOf(key.label)}?version=${version}`, 'DELETE', undefined, { 'If-Match': key.etag });
+    const { request } = await api(`${pathOf(key.label)}?version=${version}&id=${id}`, 'DELETE', undefined, { 'If-Match': key.etag });
     if (request) fill(outcome, waiting(request, 'Destroy'));
     else go(isLast ? '#/keys' : location.hash);
   });
@@ -92,7 +92,11 @@ async function detail(me, item) {
   const pem = /^(ec|ed|rsa)/.test(key.type) && await api(`${pathOf(label)}/public`);
   const outcome = h('div');
   const copy = action(outcome, () => navigator.clipboard.writeText(pem).then(() => fill(outcome, note('done', 'Copied.'))));
-  const rotate = action(outcome, () => api(`${pathOf(label)}/rotate`, 'POST', undefined, { 'If-Match': key.etag }).then(() => go(location.hash)));
+  const rotate = action(outcome, async () => {
+    const { request } = await api(`${pathOf(label)}/rotate`, 'POST', undefined, { 'If-Match': key.etag });
+    if (request) fill(outcome, waiting(request, 'Rotate'));
+    else go(location.hash);
+  });
   const id = text => [h('code', text), me.rights.includes('audit') && h('div', h('a', { href: `#/audit?search=${text}` }, 'Who has used it'))];
   return [
     h('h1', 'The key ', quoted(key.label)),

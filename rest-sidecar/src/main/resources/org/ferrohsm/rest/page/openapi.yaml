@@ -85,17 +85,20 @@ paths:
     delete:
       operationId: destroyKey
       summary: Destroy one version of a key
-      description: Needs the right `destroy`. The newest version must be the last to go.
+      description: Needs the right `destroy`. The version's public key and certificate go with it. The newest version must be the last to go.
       parameters:
         - $ref: '#/components/parameters/RequiredIfMatch'
         - $ref: '#/components/parameters/IdempotencyKey'
         - $ref: '#/components/parameters/Label'
         - $ref: '#/components/parameters/DestroyedVersion'
+        - {name: id, in: query, schema: {type: string, format: uuid}, description: Needed if several keys have that version number.}
         - $ref: '#/components/parameters/Purpose'
         - $ref: '#/components/parameters/Prefer'
       responses:
         '204':
-          description: Destroyed.
+          description: Destroyed, or moved to the trash.
+          headers:
+            FerroHSM-Effects: {schema: {type: string}, description: 'What was done, in words.'}
         '202': {$ref: '#/components/responses/Waiting'}
         default: {$ref: '#/components/responses/Problem'}
     patch:
@@ -116,6 +119,8 @@ paths:
       responses:
         '204':
           description: Changed.
+          headers:
+            FerroHSM-Effects: {schema: {type: string}, description: 'What was done, in words.'}
         '202': {$ref: '#/components/responses/Waiting'}
         default: {$ref: '#/components/responses/Problem'}
   /api/v1/keys/{label}/csr:
@@ -142,7 +147,7 @@ paths:
     get:
       operationId: getCertificate
       summary: Get a key's certificate
-      description: Its issuers follow, as far as the token has them.
+      description: The issuers that were stored with it follow.
       parameters:
         - $ref: '#/components/parameters/Label'
         - $ref: '#/components/parameters/Version'
@@ -201,11 +206,13 @@ paths:
     post:
       operationId: rotateKey
       summary: Add a new version, and retire the older ones
-      description: Needs the right `rotate`.
+      description: Needs the right `rotate` and, if the policy's administration names `rotate`, its approval.
       parameters:
         - $ref: '#/components/parameters/IfMatch'
         - $ref: '#/components/parameters/IdempotencyKey'
         - $ref: '#/components/parameters/Label'
+        - $ref: '#/components/parameters/Purpose'
+        - $ref: '#/components/parameters/Prefer'
       responses:
         '200':
           description: The key.
@@ -214,6 +221,7 @@ paths:
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Key'}
+        '202': {$ref: '#/components/responses/Waiting'}
         default: {$ref: '#/components/responses/Problem'}
   /api/v1/keys/{label}/sign:
     post:
@@ -1052,7 +1060,7 @@ components:
       required: [key]
       properties:
         key: {type: string}
-        operation: {type: string, enum: [sign, verify, encrypt, decrypt, wrap, unwrap, destroy], default: sign}
+        operation: {type: string, enum: [sign, verify, encrypt, decrypt, wrap, unwrap, rotate, destroy], default: sign}
         algorithm: {type: string}
     Explanation:
       type: object

@@ -1,0 +1,53 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.rest.boot;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.sun.management.ThreadMXBean;
+import java.lang.management.ManagementFactory;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.ferrohsm.core.admin.ClientOperations.Right;
+import org.ferrohsm.core.admin.ServiceOperations;
+import org.ferrohsm.core.admin.ServiceOperations.KeyCall;
+import org.ferrohsm.core.admin.ServiceOperations.KeyFilter;
+import org.junit.jupiter.api.Test;
+
+/** Compares allocated bytes, which grow with every row that is read and do not depend on the machine's load. */
+class ManyVersionsTest extends SiteTest {
+    private static final int USUAL = 15;
+
+    private static long allocatedBy(Runnable work) {
+        ThreadMXBean thread = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+        long before = thread.getCurrentThreadAllocatedBytes();
+        work.run();
+        return thread.getCurrentThreadAllocatedBytes() - before;
+    }
+
+    /** What it costs to add one more version, to list the key, to retire the older versions, and to destroy them. */
+    private List<Long> costs(String name, int versions) {
+        ServiceOperations service = site.admin.service();
+        KeyOwner owner = new KeyOwner(site, site.user(name));
+        IntStream.rangeClosed(1, versions).forEach(number -> owner.rawKey(name, number));
+        service.addVersion(all.token(), name);
+        return Stream.<Runnable>of(
+                        () -> service.addVersion(all.token(), name),
+                        () -> service.keys(all.token(), new KeyFilter("", name, "", ""), 0, 100),
+                        () -> service.retireBelow(all.token(), name, versions),
+                        () -> service.perform(all.token(), KeyCall.below(Right.DESTROY, name, versions), true, ""))
+                .map(ManyVersionsTest::allocatedBy)
+                .toList();
+    }
+
+    @Test
+    void ten_times_the_versions_cost_about_ten_times_as_much() {
+        costs("warm-up", USUAL);
+        List<Long> usual = costs("usual", USUAL);
+        List<Long> many = costs("many", 10 * USUAL);
+        for (int i = 0; i < usual.size(); i++) {
+            assertTrue(many.get(i) < 15 * usual.get(i), usual + " and " + many);
+        }
+    }
+}
