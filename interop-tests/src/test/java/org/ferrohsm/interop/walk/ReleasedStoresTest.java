@@ -1,0 +1,259 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.interop.walk;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.Base64;
+import java.util.List;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.zip.GZIPInputStream;
+import org.ferrohsm.client.Cryptoki;
+import org.ferrohsm.core.admin.GovernanceOperations;
+import org.ferrohsm.core.boot.TestTokens;
+import org.ferrohsm.core.governance.approval.Dossier;
+import org.ferrohsm.core.governance.approval.Verdict;
+import org.ferrohsm.core.governance.approval.Vote;
+import org.ferrohsm.core.governance.people.ApproverKey;
+import org.ferrohsm.crypto.engine.Engines;
+import org.ferrohsm.rest.boot.ServiceInThisJvm;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Stores and backups that the release b9c3ed2 wrote, with {@code released/write.sh}. The clock is set back to that time. */
+@Tag("slow")
+@SuppressWarnings("NullAway.Init") // Each test begins with open.
+class ReleasedStoresTest {
+    private static final Path STORES = Path.of("src/test/resources/released/b9c3ed2");
+    private static final String MESSAGE = Web.base64("an order".getBytes(UTF_8));
+
+    @TempDir
+    Path folder;
+
+    private Node node;
+    private ServiceInThisJvm service;
+    private JsonNode facts;
+    private Web web;
+
+    private void open(String store, boolean fromBackup) throws IOException {
+        Path files = STORES.resolve(store);
+        facts = new ObjectMapper().readTree(files.resolve("facts.json").toFile());
+        node = new Node(folder, "sqlite:" + folder.resolve("store.db"));
+        node.write(".config/ferrohsm/seal.key", Files.readAllBytes(files.resolve("seal.key")));
+        if (fromBackup) {
+            node.run("backup restore {}", files.resolve("store.backup")).succeeded();
+        } else {
+            try (InputStream packed = new GZIPInputStream(Files.newInputStream(files.resolve("store.db.gz")))) {
+                node.write("store.db", packed.readAllBytes());
+            }
+        }
+        Clock clock = Clock.fixed(Instant.parse(fact("time")).plusSeconds(1), ZoneOffset.UTC);
+        node.start(clock, UnaryOperator.identity());
+        service = new ServiceInThisJvm(node.environment(), clock);
+        web = new Web(service.url(), fact("token"));
+    }
+
+    @AfterEach
+    void stop() throws IOException {
+        service.close();
+        node.close();
+    }
+
+    @Test
+    void versions_under_one_label_open_before_and_after_their_repair() throws IOException {
+        open("transit", false);
+        assertUnchanged();
+        assertDataOpens();
+
+        repair("orders", "images");
+
+        assertEquals(List.of("images", "images@1", "orders", "orders@1", "orders@2"), labels());
+        assertDataOpens();
+        assertEquals(
+                4,
+                web.post("/v1/transit/keys/orders/rotate", "{}")
+                        .succeeded()
+                        .json()
+                        .at("/data/latest_version")
+                        .asInt());
+        node.run("cert export images@1").succeeded();
+        assertFalse(node.run("cert export images").done(), "the certificate is that of version 1");
+    }
+
+    @Test
+    void two_keys_with_one_number_both_open_before_and_after_their_repair() throws IOException {
+        open("twice", false);
+        assertUnchanged();
+        assertDataOpens();
+        assertEquals(
+                2, web.get("keys/orders").succeeded().json().path("versions").size());
+        assertFalse(
+                web.send("DELETE", "keys/orders?version=1", "", "If-Match", "*").done(), "that could mean either key");
+
+        repair("orders", "images");
+
+        assertEquals(4, Set.copyOf(labels()).size());
+        assertDataOpens();
+        node.asUser("key rotate orders").succeeded();
+        assertEquals(
+                2,
+                web.post("keys/orders/encrypt", "{'plaintext': '" + MESSAGE + "'}")
+                        .succeeded()
+                        .json()
+                        .path("version")
+                        .asInt());
+        assertDataOpens();
+    }
+
+    @Test
+    void the_clients_the_issuer_the_policy_and_an_approval_still_apply() throws IOException {
+        open("governed", false);
+        assertUnchanged();
+
+        assertEquals(401, new Web(service.url(), fact("revoked")).get("whoami").code());
+        assertTrue(web.post("issuers/login/verify", "{'token': '" + fact("jwt") + "', 'audience': 'shop'}")
+                .succeeded()
+                .json()
+                .path("valid")
+                .asBoolean());
+        web.post("issuers/login/tokens", "{}").succeeded();
+        String signature =
+                web.get(fact("result")).succeeded().json().path("signature").asText();
+        assertTrue(verifies("release", "vault:v1:" + signature));
+        assertEquals(
+                202,
+                web.post("keys/release/sign", "{'data': '" + MESSAGE + "'}").code());
+        assertTrue(node.asUser("key destroy release").text().contains("ask the release managers"));
+    }
+
+    @Test
+    void hidden_versions_come_back_from_a_backup_with_the_old_approvers_key() throws IOException {
+        open("governed", true);
+        assertUnchanged();
+        ApproverKey ann = ApproverKey.open(
+                new Engines(),
+                Files.readString(STORES.resolve("governed/ann.key")),
+                TestTokens.pin("correct horse battery staple"));
+
+        List<String> changes = List.of("key recall ledger@1", "key restore ledger@2", "key recall web@1");
+        changes.forEach(change -> assertEquals(17, node.asUser(change).code(), change));
+        approveAll(ann);
+        changes.forEach(change -> node.asUser(change).succeeded());
+
+        assertDataOpens();
+        node.run("cert export web@1").succeeded();
+    }
+
+    private void approveAll(ApproverKey key) {
+        try (Cryptoki daemon = node.connect()) {
+            GovernanceOperations governance = daemon.administration().governance();
+            long session = daemon.open(0).handle();
+            governance.requests(session).stream()
+                    .map(Dossier::decode)
+                    .map(Dossier::request)
+                    .forEach(request -> governance.vote(
+                            session,
+                            request.id(),
+                            Vote.cast(request.digest(), Verdict.APPROVE, key, request.decideBy() - 1)
+                                    .encode()));
+        }
+    }
+
+    private String fact(String name) {
+        return facts.required(name).asText();
+    }
+
+    /** Keys and jobs are listed as the release listed them, every object is intact, and the log verifies. */
+    private void assertUnchanged() {
+        facts.required("listings").properties().forEach(listing -> {
+            JsonNode now = node.asUser(listing.getKey() + " --json").succeeded().json();
+            assertEquals(listing.getValue().size(), now.size(), listing.getKey());
+            for (JsonNode then : listing.getValue()) {
+                assertTrue(
+                        now.valueStream()
+                                .anyMatch(row -> then.propertyStream()
+                                        .allMatch(field -> field.getValue().equals(row.get(field.getKey())))),
+                        () -> then + " is not in " + now);
+            }
+        });
+        node.asUser("job start verify").succeeded();
+        node.run("audit verify").succeeded();
+    }
+
+    private void assertDataOpens() {
+        for (JsonNode data : facts.required("data")) {
+            String name = data.path("name").asText();
+            if (data.has("signature")) {
+                String signature = data.path("signature").asText();
+                assertTrue(verifies(name, signature), data.toString());
+                node.asUser(
+                                "key verify {} --in {} --signature {}",
+                                name,
+                                node.write("message", Base64.getDecoder().decode(MESSAGE)),
+                                node.write("signature", Web.bytes(data.path("signature"))))
+                        .succeeded();
+            } else {
+                String ciphertext = "{'ciphertext': '" + data.path("ciphertext").asText() + "'}";
+                assertEquals(
+                        MESSAGE,
+                        web.post("/v1/transit/decrypt/" + name, ciphertext)
+                                .succeeded()
+                                .json()
+                                .at("/data/plaintext")
+                                .asText());
+                assertEquals(
+                        MESSAGE,
+                        web.post("keys/" + name + "/decrypt", ciphertext.replace("vault:", "fhsm:"))
+                                .succeeded()
+                                .json()
+                                .path("plaintext")
+                                .asText());
+            }
+        }
+    }
+
+    private boolean verifies(String name, String signature) {
+        return web.post("/v1/transit/verify/" + name, "{'input': '" + MESSAGE + "', 'signature': '" + signature + "'}")
+                .succeeded()
+                .json()
+                .at("/data/valid")
+                .asBoolean();
+    }
+
+    /** Does what the doctor says, after which it has no more to say about repairs. */
+    private void repair(String... names) {
+        String advice = node.asUser("doctor --keys --json").text();
+        for (String name : names) {
+            assertTrue(advice.contains("key repair " + name), advice);
+            node.asUser("key repair {}", name).succeeded();
+        }
+        String after = node.asUser("doctor --keys --json").text();
+        assertFalse(after.contains("key repair"), after);
+    }
+
+    private List<String> labels() {
+        return node.asUser("key list --json")
+                .succeeded()
+                .json()
+                .valueStream()
+                .filter(key -> !key.path("class").asText().contains("public"))
+                .map(key -> key.path("label").asText())
+                .sorted()
+                .toList();
+    }
+}
