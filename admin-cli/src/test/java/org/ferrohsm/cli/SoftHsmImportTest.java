@@ -69,9 +69,13 @@ class SoftHsmImportTest extends CliTest {
     void keys_that_were_not_extractable_sign_as_before_and_are_imported_once() throws IOException {
         Operator.Outcome first = imports("--profile", "compat");
         assertEquals(OBJECTS, count(first, "imported"));
+        String twin = "another key has this label too: `ferrohsm key repair` gives each its own";
         assertEquals(
-                1,
-                Collections.frequency(first.json().findValuesAsText("note"), "SoftHSM2 stored this key unencrypted"));
+                List.of(twin, twin + "; SoftHSM2 stored this key unencrypted"),
+                first.json().findValuesAsText("note").stream()
+                        .filter(note -> !note.isEmpty())
+                        .sorted()
+                        .toList());
         for (String key : List.of("rsa", "ed")) {
             Path signature = folder.resolve(key);
             operator.succeeds(

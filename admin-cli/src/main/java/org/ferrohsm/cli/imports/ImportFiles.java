@@ -52,7 +52,7 @@ abstract class ImportFiles extends ImportVerb {
     abstract void add(FileObjects objects, byte[] content, Path file, Supplier<SecretBytes> secret);
 
     @Override
-    final boolean hasLabels() {
+    final boolean keepsLabels() {
         return false;
     }
 

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.ferrohsm.cli.command.Hsm;
 import org.ferrohsm.cli.command.Invocation;
+import org.ferrohsm.cli.command.Safekeeping;
 import org.ferrohsm.cli.input.Token;
 import org.ferrohsm.cli.input.TokenChoice;
 import org.ferrohsm.cli.output.CliException;
@@ -114,6 +115,7 @@ abstract class ImportToken extends ImportVerb {
         try (SecretBytes officer = officerPin(true)) {
             Token created = hsm.createToken(hsm.freeSlot(), label, Optional.of(rules), officer, userPin);
             invocation.remark("Created the token with " + created.described() + ".");
+            Safekeeping.afterNewToken(invocation, hsm);
             return hsm.login(created, Cku.CKU_USER, userPin);
         }
     }

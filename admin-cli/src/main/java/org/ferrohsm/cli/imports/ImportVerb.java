@@ -4,10 +4,8 @@ package org.ferrohsm.cli.imports;
 
 import java.io.IOException;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.ferrohsm.cli.command.Hsm;
@@ -63,8 +61,8 @@ abstract class ImportVerb extends Verb {
         return invocation.pins().current(pin, "user PIN", "--pin");
     }
 
-    /** Whether labels come from the source, and so tell its objects apart. */
-    boolean hasLabels() {
+    /** Whether keys keep their labels even if other keys have them. Otherwise they become those keys' next versions. */
+    boolean keepsLabels() {
         return true;
     }
 
@@ -80,25 +78,26 @@ abstract class ImportVerb extends Verb {
 
     final ExitCode copy(Hsm hsm, List<SourceObject> source, Destination destination) {
         List<ObjectImport> objects = tryOut(source, destination);
-        Optional<Session> existing = destination.existing;
-        Set<Long> matched = new HashSet<>();
-        existing.ifPresent(target -> objects.forEach(object -> object.findIn(target, matched)));
-        noteSharedLabels(objects);
+        Optional<NamedImports> named = destination.existing.map(
+                target -> new NamedImports(hsm.admin().named(), target, objects, keepsLabels()));
+        List<ObjectImport> plain = objects.stream()
+                .filter(object -> object.isReady()
+                        && named.filter(changes -> changes.covers(object)).isEmpty())
+                .toList();
+        noteSharedLabels(plain);
         boolean blocked = !partial && objects.stream().anyMatch(ObjectImport::isRefused);
-        if (!dryRun && !blocked) {
-            store(
-                    objects.stream().filter(ObjectImport::isReady).toList(),
-                    hsm.admin().keys(),
-                    existing.orElseGet(destination.create));
+        if (dryRun || blocked) {
+            named.ifPresent(NamedImports::describe);
+        } else {
+            store(plain, hsm.admin().keys(), destination.existing.orElseGet(destination.create));
+            named.ifPresent(NamedImports::apply);
         }
         return report(objects, blocked);
     }
 
     private static void noteSharedLabels(List<ObjectImport> objects) {
         objects.stream()
-                .filter(object -> object.isReady()
-                        && object.holdsSecret()
-                        && !object.label().isEmpty())
+                .filter(object -> object.holdsSecret() && !object.label().isEmpty())
                 .collect(Collectors.groupingBy(ObjectImport::label))
                 .values()
                 .stream()
@@ -109,7 +108,7 @@ abstract class ImportVerb extends Verb {
     private List<ObjectImport> tryOut(List<SourceObject> source, Destination destination) {
         try (TrialToken trial = new TrialToken(destination.label, destination.profile)) {
             return source.stream()
-                    .map(object -> new ObjectImport(object, trial, hasLabels()))
+                    .map(object -> new ObjectImport(object, trial))
                     .toList();
         } catch (IOException e) {
             throw new CliException(ExitCode.FAILED, "cannot use a temporary folder: " + e.getMessage());

@@ -2,20 +2,21 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.cli.imports;
 
-import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
+import java.util.Optional;
 import org.ferrohsm.cli.command.StoredKey;
 import org.ferrohsm.cli.output.ExitCode;
 import org.ferrohsm.cli.source.SourceObject;
 import org.ferrohsm.cli.source.SourceObject.Result;
 import org.ferrohsm.client.Session;
 import org.ferrohsm.core.admin.KeyOperations;
+import org.ferrohsm.core.attribute.AttributeValue;
 import org.ferrohsm.core.attribute.Template;
 import org.ferrohsm.core.ck.Cka;
+import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.fault.HsmException;
 
 /** The import of one object, and its row in the report. */
@@ -24,10 +25,10 @@ final class ObjectImport {
 
     private final Map<String, Object> names = new LinkedHashMap<>();
     private SourceObject object;
-    private Template identity = Template.EMPTY;
+    private Template tried = Template.EMPTY;
 
-    /** Tries the object out. {@code byLabel} says whether an object with another label is another object. */
-    ObjectImport(SourceObject source, TrialToken trial, boolean byLabel) {
+    /** Tries the object out. */
+    ObjectImport(SourceObject source, TrialToken trial) {
         object = source;
         names.put("file", source.origin());
         try {
@@ -37,18 +38,11 @@ final class ObjectImport {
                 names.put("label", named.label());
                 names.put("id", named.id());
             }
-            if (is(Result.READY)) {
-                identity = trial.identify(source.template(), byLabel);
+            if (isReady()) {
+                tried = trial.tryOut(source.template());
             }
         } catch (HsmException e) {
-            object = object.refused(String.valueOf(e.getMessage()));
-        }
-    }
-
-    /** Each object of the token stands for one object of the source at most, so keys that look alike are all imported. */
-    void findIn(Session token, Set<Long> matched) {
-        if (is(Result.READY) && Arrays.stream(token.search(identity)).anyMatch(matched::add)) {
-            object = object.with(Result.PRESENT);
+            refuse(String.valueOf(e.getMessage()));
         }
     }
 
@@ -57,57 +51,82 @@ final class ObjectImport {
         try {
             keys.importObjects(
                     token.handle(), batch.stream().map(ObjectImport::template).toList());
-            batch.forEach(each -> each.object = each.object.with(Result.IMPORTED));
+            batch.forEach(each -> each.mark(Result.IMPORTED));
         } catch (HsmException e) {
             rethrowStoreFailure(e);
-            batch.forEach(each -> each.storeIn(token));
-        }
-    }
-
-    private void storeIn(Session token) {
-        try {
-            token.create(template());
-            object = object.with(Result.IMPORTED);
-        } catch (HsmException e) {
-            rethrowStoreFailure(e);
-            object = object.refused(String.valueOf(e.getMessage()));
+            if (batch.size() == 1) {
+                batch.get(0).refuse(String.valueOf(e.getMessage()));
+            } else {
+                batch.forEach(each -> storeAll(List.of(each), keys, token));
+            }
         }
     }
 
     /** The store's failure says nothing about an object, and would repeat for all the others. */
-    private static void rethrowStoreFailure(HsmException e) {
+    static void rethrowStoreFailure(HsmException e) {
         ExitCode exit = ExitCode.of(e.fault());
         if (exit == ExitCode.DAMAGED || exit == ExitCode.STORE_FULL) {
             throw e.fault().because(e.getMessage() + ". Then repeat the import: it adds only what is missing", e);
         }
     }
 
-    private Template template() {
+    /** For C_CreateObject. */
+    Template template() {
         return object.template().toBuilder().put(Cka.CKA_TOKEN, true).build();
     }
 
-    String label() {
-        return String.valueOf(names.get("label"));
+    /** What {@link TrialToken#tryOut} has found. */
+    Template tried() {
+        return tried;
     }
 
+    /** An attribute of the source, or one that a token gives the object; empty if there is none. */
+    AttributeValue get(long type) {
+        return Optional.ofNullable(tried.get(type))
+                .or(() -> Optional.ofNullable(object.template().get(type)))
+                .orElse(AttributeValue.empty());
+    }
+
+    String label() {
+        return get(Cka.CKA_LABEL).asText();
+    }
+
+    boolean isA(long objectClass) {
+        return AttributeValue.of(objectClass).equals(get(Cka.CKA_CLASS));
+    }
+
+    /** Whether it is a private or secret key. */
     boolean holdsSecret() {
-        return List.of("private", "secret").contains(String.valueOf(names.get("class")));
+        return isA(Cko.CKO_PRIVATE_KEY) || isA(Cko.CKO_SECRET_KEY);
+    }
+
+    /** Whether it is a public key or a certificate. */
+    boolean isPart() {
+        return isA(Cko.CKO_PUBLIC_KEY) || isA(Cko.CKO_CERTIFICATE);
+    }
+
+    boolean isReady() {
+        return object.result() == Result.READY;
+    }
+
+    boolean isRefused() {
+        return object.result() == Result.REFUSED;
+    }
+
+    void mark(Result result) {
+        object = object.with(result);
     }
 
     void note(String note) {
         object = object.noting(note);
     }
 
-    boolean isReady() {
-        return is(Result.READY);
+    void refuse(String reason) {
+        object = object.refused(reason);
     }
 
-    private boolean is(Result result) {
-        return object.result() == result;
-    }
-
-    boolean isRefused() {
-        return is(Result.REFUSED);
+    void skip(String reason) {
+        object = object.skipped(reason);
     }
 
     Map<String, Object> row() {

@@ -7,13 +7,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.LongStream;
 import org.ferrohsm.cli.command.Hsm;
 import org.ferrohsm.client.Session;
-import org.ferrohsm.core.attribute.AttributeValue;
 import org.ferrohsm.core.attribute.Template;
 import org.ferrohsm.core.boot.HsmConfig;
 import org.ferrohsm.core.ck.Cka;
@@ -22,16 +21,9 @@ import org.ferrohsm.core.secret.SecretBytes;
 
 /** A token in memory that shows whether the real one would accept its label and objects, without leaving a trace in the real store. */
 final class TrialToken implements AutoCloseable {
-    private static final long[] NAMES = {
-        Cka.CKA_CLASS,
-        Cka.CKA_KEY_TYPE,
-        Cka.CKA_LABEL,
-        Cka.CKA_ID,
-        Cka.CKA_APPLICATION,
-        Cka.CKA_PUBLIC_KEY_INFO,
-        Cka.CKA_CHECK_VALUE,
-        Cka.CKA_PRIME
-    };
+    private static final long[] READ = LongStream.concat(
+                    LongStream.of(Cka.CKA_LABEL, Cka.CKA_APPLICATION, Cka.CKA_PUBLIC_KEY_INFO), Restrictions.types())
+            .toArray();
 
     private final Path folder;
     private final Hsm hsm;
@@ -61,21 +53,9 @@ final class TrialToken implements AutoCloseable {
         }
     }
 
-    /**
-     * Creates the object, and returns a template that finds it in any token. A key's value is represented by its public key
-     * or its check value.
-     */
-    Template identify(Template object, boolean byLabel) {
-        long[] names = Arrays.stream(NAMES)
-                .filter(type -> byLabel || type != Cka.CKA_LABEL)
-                .toArray();
-        Template.Builder identity =
-                session.read(session.create(object), names).toBuilder().put(Cka.CKA_TOKEN, true);
-        AttributeValue value = object.get(Cka.CKA_VALUE);
-        if (value != null && !object.contains(Cka.CKA_KEY_TYPE)) {
-            identity.put(Cka.CKA_VALUE, value);
-        }
-        return identity.build();
+    /** Creates the object, and returns the attributes that a token fills in: its public key, and the defaults of its restrictions. */
+    Template tryOut(Template object) {
+        return session.read(session.create(object), READ);
     }
 
     @Override

@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.cli.key;
 
-import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -37,8 +36,6 @@ import picocli.CommandLine.Option;
 /** {@code key generate}. */
 @Command(name = "generate", description = "creates a key or a key pair that never leaves the token in the clear")
 public final class KeyGenerate extends Verb {
-    private static final int ID_LENGTH = 8;
-
     @Mixin
     TokenOption choice = new TokenOption();
 
@@ -130,11 +127,5 @@ public final class KeyGenerate extends Verb {
                 open, uses.stream().filter(use -> use != KeyUsage.DERIVE).toList(), KeyUsage::openHalf);
         kind.describe(open);
         return NamedChange.generate(label, kind.mechanism(), secret.build(), Optional.of(open.build()));
-    }
-
-    static byte[] randomId() {
-        byte[] bytes = new byte[ID_LENGTH];
-        new SecureRandom().nextBytes(bytes);
-        return bytes;
     }
 }

@@ -3,31 +3,43 @@
 package org.ferrohsm.cli.key;
 
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import org.ferrohsm.cli.command.CertificateShelf;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.ferrohsm.cli.command.DataFiles;
 import org.ferrohsm.cli.command.Hsm;
 import org.ferrohsm.cli.command.Invocation;
+import org.ferrohsm.cli.command.KeyChanges;
 import org.ferrohsm.cli.command.PinOption;
 import org.ferrohsm.cli.command.Plural;
 import org.ferrohsm.cli.command.StoredKey;
 import org.ferrohsm.cli.command.TextFile;
 import org.ferrohsm.cli.command.TokenOption;
 import org.ferrohsm.cli.command.Verb;
+import org.ferrohsm.cli.input.Confirmation;
 import org.ferrohsm.cli.input.KeyId;
 import org.ferrohsm.cli.input.KeyUsage;
 import org.ferrohsm.cli.input.Token;
 import org.ferrohsm.cli.input.Unreadable;
 import org.ferrohsm.cli.output.ExitCode;
+import org.ferrohsm.cli.output.PlainText;
 import org.ferrohsm.cli.pki.CertificateChains;
 import org.ferrohsm.cli.pki.KeyFile;
 import org.ferrohsm.client.Session;
+import org.ferrohsm.core.admin.NamedChange;
+import org.ferrohsm.core.admin.NamedKeyOperations;
+import org.ferrohsm.core.admin.NamedKeyOperations.Action;
+import org.ferrohsm.core.admin.NamedKeyOperations.Found;
+import org.ferrohsm.core.admin.NamedKeyOperations.Outcome;
+import org.ferrohsm.core.admin.NamedKeyOperations.Plan;
+import org.ferrohsm.core.attribute.AttributeValue;
 import org.ferrohsm.core.attribute.Template;
-import org.ferrohsm.core.call.KeyPairHandles;
 import org.ferrohsm.core.ck.Cka;
+import org.ferrohsm.core.ck.Cko;
+import org.ferrohsm.core.service.KeyImport.Halves;
 import org.ferrohsm.crypto.object.PolicyTags;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -45,6 +57,9 @@ public final class KeyImport extends Verb {
 
     @Mixin
     PinOption pin = new PinOption();
+
+    @Mixin
+    Confirmation confirmation = new Confirmation();
 
     @Parameters(paramLabel = "FILE", description = "the key, e.g. server.key or server.p12")
     Path file = Path.of("");
@@ -86,54 +101,85 @@ public final class KeyImport extends Verb {
     protected ExitCode run() {
         String name = label == null ? DataFiles.nameOf(file) : label;
         Unreadable.refuse(name, "--label");
-        Set<KeyUsage> uses = KeyUsage.of(usage);
-        byte[] keyId = id == null ? KeyGenerate.randomId() : KeyId.parse(id);
-        byte[] content = TextFile.bytes(file);
+        Template.Builder secret =
+                Template.builder().put(Cka.CKA_SENSITIVE, true).put(Cka.CKA_EXTRACTABLE, false);
+        Template.Builder open = Template.builder();
+        KeyUsage.permit(open, secret, KeyUsage.of(usage));
+        if (id != null) {
+            secret.put(Cka.CKA_ID, KeyId.parse(id));
+        }
+        if (tags != null) {
+            secret.put(PolicyTags.ATTRIBUTE, tags);
+        }
         try (KeyFile found = KeyFile.read(
-                        content,
+                        TextFile.bytes(file),
                         file.toString(),
                         () -> invocation.pins().current(passphrase, "passphrase of " + file, "--passphrase"),
                         entry);
                 Hsm hsm = invocation.open()) {
-            CertificateChains chains = new CertificateChains(found.certificates());
+            Halves halves = found.halves(open.build(), secret.build());
+            List<byte[]> inFile = found.certificatesFor(halves.publicKeyInfo());
             Token token = choice.in(hsm);
             Session session = pin.login(invocation, hsm, token);
-            Template.Builder secret =
-                    half(name, keyId).put(Cka.CKA_SENSITIVE, true).put(Cka.CKA_EXTRACTABLE, false);
-            Template.Builder open = half(name, keyId);
-            KeyUsage.permit(open, secret, uses);
-            if (tags != null) {
-                secret.put(PolicyTags.ATTRIBUTE, tags);
-            }
-            KeyPairHandles pair =
-                    hsm.admin().keys().importPair(session.handle(), found.pkcs8(), open.build(), secret.build());
-            StoredKey key = StoredKey.read(session, pair.privateKey());
-            List<byte[]> chain = chains.of(key.publicKeyInfo());
-            int certificates = new CertificateShelf(session).storeChain(key, chain);
-            Map<String, Object> fields = new LinkedHashMap<>(key.fields());
-            fields.put("certificates", certificates);
-            fields.put("token", token.info().serial());
-            String beside = certificates == 0 ? "" : " with " + Plural.of(certificates, "certificate");
-            invocation
-                    .output()
-                    .statement(
-                            List.of("Imported " + key.described() + beside + ".", aboutFile(found.besides(chain))),
-                            fields);
+            NamedKeyOperations named = hsm.admin().named();
+            List<Found> related = named.withPublicKey(session.handle(), halves.publicKeyInfo());
+            Outcome outcome = new KeyChanges(invocation, hsm, session)
+                    .add(
+                            NamedChange.create(name, halves.privateKey(), Optional.of(halves.publicKey()))
+                                    .withChain(inFile.isEmpty() ? waiting(session, related, halves) : inFile),
+                            confirmation);
+            report(outcome, session, token, copies(related, outcome), found.besides(inFile));
         }
         return ExitCode.OK;
     }
 
-    private static String aboutFile(List<String> rest) {
-        return rest.isEmpty()
-                ? "The file still contains the key: delete it and all its copies unless something else needs them."
-                : "The file still contains the key, and what was not imported: " + String.join("; ", rest)
-                        + ". `ferrohsm import` takes whole files.";
+    /** The newest certificate that was stored for this key before the key itself, if there is one. */
+    private static List<byte[]> waiting(Session session, List<Found> related, Halves halves) {
+        List<byte[]> keyless = related.stream()
+                .filter(each -> each.objectClass() == Cko.CKO_CERTIFICATE)
+                .map(each -> session.read(each.handle(), Cka.CKA_ID, Cka.CKA_VALUE))
+                .filter(certificate -> AttributeValue.empty().equals(certificate.get(Cka.CKA_ID)))
+                .flatMap(certificate -> Stream.ofNullable(certificate.get(Cka.CKA_VALUE)))
+                .map(AttributeValue::asBytes)
+                .toList();
+        return new CertificateChains(keyless).of(halves.publicKeyInfo());
     }
 
-    private static Template.Builder half(String label, byte[] id) {
-        return Template.builder()
-                .put(Cka.CKA_TOKEN, true)
-                .put(Cka.CKA_LABEL, label)
-                .put(Cka.CKA_ID, id);
+    private static List<String> copies(List<Found> related, Outcome outcome) {
+        return related.stream()
+                .filter(each -> each.objectClass() == Cko.CKO_PRIVATE_KEY
+                        && !each.name().equals(outcome.key().name()))
+                .map(each -> "The token also has this key as " + PlainText.quoted(each.label()) + ", which is "
+                        + each.state() + ".")
+                .toList();
+    }
+
+    private void report(Outcome outcome, Session session, Token token, List<String> copies, List<String> rest) {
+        Plan done = outcome.plan();
+        StoredKey key = StoredKey.read(session, outcome.version().orElseThrow().handle());
+        int certificates = done.effects().stream()
+                        .filter(effect -> effect.action() != Action.RELABEL)
+                        .mapToInt(effect -> effect.parts().size())
+                        .sum()
+                - (done.has(Action.ADD) ? 1 : 0);
+        List<String> lines = new ArrayList<>();
+        if (done.has(Action.ADD)) {
+            lines.add("Imported " + key.described()
+                    + (certificates == 0 ? "" : " with " + Plural.of(certificates, "certificate")) + ".");
+        }
+        if (!done.has(Action.ADD) || done.has(Action.RELABEL)) {
+            lines.add(KeyChanges.done(done));
+        }
+        lines.addAll(copies);
+        lines.add(
+                rest.isEmpty()
+                        ? "The file still contains the key: delete it and all its copies unless something else needs them."
+                        : "The file still contains the key, and what was not imported: " + String.join("; ", rest)
+                                + ". `ferrohsm import` takes whole files.");
+        Map<String, Object> fields = new LinkedHashMap<>(key.fields());
+        fields.put("certificates", certificates);
+        fields.put("notImported", rest);
+        fields.put("token", token.info().serial());
+        invocation.output().statement(lines, KeyChanges.withEffects(done, fields));
     }
 }

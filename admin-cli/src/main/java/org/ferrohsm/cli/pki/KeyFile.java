@@ -4,6 +4,7 @@ package org.ferrohsm.cli.pki;
 
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -12,22 +13,32 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.bouncycastle.asn1.ASN1Integer;
 import org.bouncycastle.asn1.ASN1Sequence;
 import org.ferrohsm.cli.output.CliException;
 import org.ferrohsm.cli.output.ExitCode;
 import org.ferrohsm.cli.pki.FileEntry.Kind;
+import org.ferrohsm.core.attribute.Template;
 import org.ferrohsm.core.secret.SecretBytes;
+import org.ferrohsm.core.service.KeyImport;
+import org.ferrohsm.crypto.engine.Engines;
+import org.ferrohsm.crypto.mechanism.family.Families;
 import org.jspecify.annotations.Nullable;
 
 /**
  * One private key as people have it in a file: PKCS#8, PKCS#1, SEC 1 or OpenSSH in PEM or DER, or in a key store.
  *
  * @param certificates all that the file has, in DER
+ * @param hasOtherKeys whether some of them may belong to other private keys
  * @param others a few words for each other thing in the file
  */
-public record KeyFile(SecretBytes pkcs8, List<byte[]> certificates, List<String> others) implements AutoCloseable {
+public record KeyFile(SecretBytes pkcs8, List<byte[]> certificates, boolean hasOtherKeys, List<String> others)
+        implements AutoCloseable {
     private static final ASN1Integer PKCS12_VERSION = new ASN1Integer(3);
+
+    /** As many certificates as the token takes with one key. */
+    private static final int MOST_STORED = 16;
 
     /**
      * Reads a file, and fails unless everything but the keys that were not chosen can be read.
@@ -63,7 +74,7 @@ public record KeyFile(SecretBytes pkcs8, List<byte[]> certificates, List<String>
             IntStream.range(0, keys.size())
                     .filter(index -> index != chosen)
                     .forEach(index -> others.add("the private key " + names.get(index)));
-            return new KeyFile(keys.get(chosen).secret(), certificates, others);
+            return new KeyFile(keys.get(chosen).secret(), certificates, keys.size() > 1, others);
         } finally {
             entries.forEach(FileEntry::wipe);
         }
@@ -126,10 +137,28 @@ public record KeyFile(SecretBytes pkcs8, List<byte[]> certificates, List<String>
                                 + " with --entry, or import all with `ferrohsm import`"));
     }
 
-    /** A few words for each thing in the file other than the key and this chain. */
-    public List<String> besides(List<byte[]> chain) {
+    /** The templates that create the key pair. Those given have the attributes that files do not record. */
+    public KeyImport.Halves halves(Template open, Template secret) {
+        return KeyImport.halves(Families.table(new Engines()), pkcs8, open, secret);
+    }
+
+    /** The certificates to store with the key: its chain and, if the file has no other key, those that are not for this one. */
+    public List<byte[]> certificatesFor(byte[] publicKeyInfo) {
+        List<byte[]> chain = new CertificateChains(certificates).of(publicKeyInfo);
+        Stream<byte[]> foreign = certificates.stream()
+                .filter(each -> !hasOtherKeys
+                        && !Arrays.equals(X509Text.read(each).getPublicKey().getEncoded(), publicKeyInfo));
+        Set<ByteBuffer> seen = new HashSet<>();
+        return Stream.concat(chain.stream(), foreign)
+                .filter(each -> seen.add(ByteBuffer.wrap(each)))
+                .limit(MOST_STORED)
+                .toList();
+    }
+
+    /** A few words for each thing in the file other than the key and these certificates. */
+    public List<String> besides(List<byte[]> stored) {
         Set<ByteBuffer> seen =
-                new HashSet<>(chain.stream().map(ByteBuffer::wrap).toList());
+                new HashSet<>(stored.stream().map(ByteBuffer::wrap).toList());
         List<String> rest = new ArrayList<>(others);
         for (byte[] certificate : certificates) {
             if (seen.add(ByteBuffer.wrap(certificate))) {
