@@ -104,8 +104,8 @@ public final class Throttle implements RunningCall.Scheduler, AutoCloseable {
     public void actFor(UUID token, String client) {
         if (user.quota().isLimited()) {
             user.requireRoom(token, client);
-            clientQueue = user.slowQueue(token, client);
         }
+        clientQueue = user.slowQueue(token, client);
     }
 
     private void awaitTurn() {

@@ -51,7 +51,7 @@ public final class User {
     private final RecordBudget records;
     private final Map<Client, RecordBudget> clientRecords = new ConcurrentHashMap<>();
     private final Map<Client, Semaphore> clientQueues = new ConcurrentHashMap<>();
-    private final int generators;
+    private final int slowCallsOfClient;
     private final AtomicInteger connections = new AtomicInteger();
     private final Semaphore generating;
     private final Semaphore hashingPins;
@@ -63,8 +63,8 @@ public final class User {
         this.share = share;
         this.nanoTime = nanoTime;
         this.records = new RecordBudget(limits.recordsPerDay(), nanoTime);
-        this.generators = Math.max(1, cores / 2);
-        this.generating = new Semaphore(generators, true);
+        this.generating = new Semaphore(Math.max(1, cores / 2), true);
+        this.slowCallsOfClient = quota.isLimited() ? generating.availablePermits() : Math.max(2, cores);
         // A try counts as wrong until it is finished, so many at once would lock the PIN.
         this.hashingPins = new Semaphore(cores < 4 ? 1 : 2, true);
         this.other = new Semaphore(2 * cores, true);
@@ -117,9 +117,10 @@ public final class User {
         }
     }
 
-    /** A client's slow calls queue here first, so that another client of the service waits for one round of them at most. */
+    /** A client's slow calls queue here first, so that they leave room for the service's other clients, even if that runs as the owner. */
     Semaphore slowQueue(UUID token, String client) {
-        return clientQueues.computeIfAbsent(new Client(token, client), absent -> new Semaphore(generators, true));
+        return clientQueues.computeIfAbsent(
+                new Client(token, client), absent -> new Semaphore(slowCallsOfClient, true));
     }
 
     /** Most calls cannot be paused once they run, so only a few run at once. Slow kinds queue apart, so that they do not hold up signatures. */
