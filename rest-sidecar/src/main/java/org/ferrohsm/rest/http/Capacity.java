@@ -45,7 +45,7 @@ public final class Capacity {
         return account(CALL_BYTES);
     }
 
-    /** For all callers who have not been identified. Their calls need no working memory except to parse what they send. */
+    /** For all callers of a server who have not been identified. Their calls need no working memory except to parse what they send. */
     Account newAnonymous() {
         return account(0);
     }

@@ -7,6 +7,9 @@ final class RequestMemory {
     /** Counts as part of the connection, so that small calls are never refused because of others' large ones. */
     static final int FREE_BYTES = 8 * 1024;
 
+    /** Lets Kubernetes' small calls pass the queue, so that they never wait for callers from the network. */
+    private static final int FREE_WORK = 32 * 1024;
+
     /** Only a read can answer with a page of a list, whose size the request does not tell. */
     private static final int READ_FACTOR = 4;
 
@@ -32,7 +35,7 @@ final class RequestMemory {
     /** Waits until the request has the working memory for a call, or {@code bytes} if that is more. */
     void work(long bytes) {
         long needed = Math.max(bytes, account.callBytes * (isRead ? READ_FACTOR : 1));
-        if (needed > working) {
+        if (needed > Math.max(working, FREE_WORK)) {
             rest();
             if (!account.work.acquire(needed)) {
                 throw new Problem(

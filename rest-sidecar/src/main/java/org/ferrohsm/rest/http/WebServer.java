@@ -68,9 +68,9 @@ public final class WebServer implements AutoCloseable {
         this(connections, connections, capacity.newAnonymous());
     }
 
-    /** For {@link #startGrpc}. All its callers count as one client. */
+    /** For {@link #startGrpc}. Its callers share an account of their own. */
     public static WebServer forGrpc(Capacity capacity) {
-        return new WebServer(GRPC_CONNECTIONS, GRPC_CONNECTIONS * GRPC_STREAMS, capacity.newClient());
+        return new WebServer(GRPC_CONNECTIONS, GRPC_CONNECTIONS * GRPC_STREAMS, capacity.newAnonymous());
     }
 
     /** Each request can have a thread, so slow callers cannot starve the others. */

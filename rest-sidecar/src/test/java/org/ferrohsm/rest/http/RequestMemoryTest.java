@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.rest.http;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
@@ -23,6 +24,12 @@ class RequestMemoryTest {
             assertEquals(
                     429, assertThrows(Problem.class, () -> memory.hold(MIB)).status());
         }
+    }
+
+    @Test
+    void a_small_call_without_a_client_passes_while_all_working_memory_is_taken() {
+        new RequestMemory(capacity.newClient(), false).work(40 * MIB);
+        assertDoesNotThrow(() -> new RequestMemory(capacity.newAnonymous(), false).work(Json.memoryFor(300)));
     }
 
     @Test
