@@ -65,6 +65,18 @@ class ClientTest extends CliTest {
     }
 
     @Test
+    void a_jwt_credential_says_whether_its_issuer_is_in_this_store() throws Exception {
+        asOfficer("issuer create login --url https://own.example --audience hsm");
+        for (String name : new String[] {"own", "other"}) {
+            asOfficer("client add " + name + " --owner ann");
+            asOfficer("client jwt %1$s --issuer https://%1$s.example --subject %1$s --audience hsm --out %2$s"
+                    .formatted(name, operator.folder()));
+            assertTrue(Files.readString(operator.folder().resolve(name + ".jwt"))
+                    .contains("\"ownIssuer\" : " + name.equals("own")));
+        }
+    }
+
+    @Test
     void a_check_names_a_stale_key_set_and_a_cache_that_lasts_too_long() throws Exception {
         HttpServer proxy = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         String url = "http://localhost:" + proxy.getAddress().getPort();
