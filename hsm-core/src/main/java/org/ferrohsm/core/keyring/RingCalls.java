@@ -40,7 +40,6 @@ public final class RingCalls {
     private static final int LONGEST_PURPOSE = 200;
     private static final int MAX_ATTEMPTS = 8;
     private static final Set<Right> CHANGES = Set.of(Right.DESTROY, Right.EDIT, Right.ROTATE, Right.UNWRAP);
-
     private static final Set<Right> OPENING = Set.of(Right.VERIFY, Right.DECRYPT, Right.REWRAP, Right.UNWRAP);
 
     private final KeyUses uses;
@@ -71,9 +70,15 @@ public final class RingCalls {
             throw Fault.ARGUMENTS_BAD.because("the purpose can have at most " + LONGEST_PURPOSE + " characters");
         }
         caller.statePurpose(purpose);
-        if (call.operation() == Right.ROTATE) {
-            RunningCall.slow();
+        if (!RingChanges.isChange(call.operation())) {
+            return once(caller, call, mayAsk, conditions);
         }
+        RunningCall.slow();
+        // Changes to one key would only make each other start again.
+        return locks.with("key " + caller.token() + call.key(), () -> once(caller, call, mayAsk, conditions));
+    }
+
+    private CallResult once(ClientCall caller, KeyCall call, boolean mayAsk, Conditions conditions) {
         if (conditions.idempotencyKey().isEmpty()) {
             return withCurrentVersion(
                     caller,
@@ -119,10 +124,10 @@ public final class RingCalls {
         }
     }
 
-    /** A call with a condition is repeated to fail on that. Vault's rotate adds to whichever version is the newest. */
+    /** A rotation that retires would undo the winner's, so it is repeated only to fail on its condition. */
     private static boolean isOvertaken(HsmException failure, KeyCall call, Conditions conditions) {
-        return NamedKeys.isConflict(failure)
-                && (!conditions.etags().isEmpty() || call.algorithm().equals(KeyCall.ADD));
+        boolean retires = call.operation() == Right.ROTATE && call.algorithm().isEmpty();
+        return NamedKeys.isConflict(failure) && (!retires || !conditions.etags().isEmpty());
     }
 
     /** If several keys have the number, data is opened by whichever fits, each under its own rules. */

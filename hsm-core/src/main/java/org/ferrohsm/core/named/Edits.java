@@ -23,12 +23,10 @@ final class Edits {
     static void edit(Draft draft, NamedChange edit) {
         Targets targets = new Targets(draft, edit.target());
         List<HsmObject> all = draft.key.versions().stream().map(Version::key).toList();
-        List<HsmObject> named = targets.isWholeKey() ? all : List.of(targets.visible());
+        // Unrelated keys under one label are not versions of each other, so the caller must choose.
+        List<HsmObject> named = (targets.isWholeKey() && !draft.key.isAmbiguous()) ? all : List.of(targets.visible());
         HsmObject newest = named.get(named.size() - 1);
         draft.subject = Optional.of(newest.id());
-        if (targets.isWholeKey() && draft.key.isAmbiguous()) {
-            newest = targets.visible();
-        }
         boolean isCurrent = draft.key.current().map(Version::id).equals(Optional.of(newest.id()));
         boolean whole = targets.isWholeKey() || isCurrent;
         // Java names an older version by its label, which is no new name.

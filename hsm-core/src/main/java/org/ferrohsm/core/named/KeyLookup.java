@@ -12,6 +12,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.ferrohsm.core.admin.NamedKeyOperations;
+import org.ferrohsm.core.attribute.AttributeValue;
 import org.ferrohsm.core.attribute.Template;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Cko;
@@ -19,10 +20,14 @@ import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.profile.StateRules;
 import org.ferrohsm.core.session.Session;
+import org.ferrohsm.core.token.BlindIndex;
 import org.ferrohsm.core.token.TokenAccess;
 import org.ferrohsm.crypto.mechanism.family.PrivateKeyFile;
 import org.ferrohsm.crypto.object.HsmObject;
 import org.ferrohsm.crypto.object.KeyState;
+import org.ferrohsm.crypto.object.KeyStatus;
+import org.ferrohsm.crypto.object.VersionId;
+import org.ferrohsm.store.api.IndexColumn;
 import org.ferrohsm.store.api.ObjectPosition;
 
 /** Finds keys without their names, and says what state they are in. */
@@ -40,14 +45,13 @@ public record KeyLookup(NamedKeys named, Session session) {
         Set<String> seen = new HashSet<>();
         List<NamedKey> keys = new ArrayList<>();
         for (ObjectPosition row : page) {
-            HsmObject object = row.isPrivate() && !access.seesPrivate()
-                    ? null
-                    : ValueIndex.open(access, row.id()).orElse(null);
-            if (object == null || !(object.holdsSecret() || NamedKey.isPart(object))) {
+            HsmObject object =
+                    visible(row).filter(KeyLookup::isKeyOrCertificate).orElse(null);
+            if (object == null) {
                 continue;
             }
             String name = NamedKey.nameOf(object);
-            if (name.isEmpty() ? object.isKey() : seen.add(name)) {
+            if (name.isEmpty() ? object.isKey() : (seen.add(name) && !wasListed(object, from))) {
                 NamedKey key = NamedKey.of(access, object);
                 if (key.objects().get(0).id().equals(object.id())) {
                     keys.add(key);
@@ -59,6 +63,26 @@ public record KeyLookup(NamedKeys named, Session session) {
                 page.size() < PAGE
                         ? Optional.empty()
                         : Optional.of(page.get(PAGE - 1).position()));
+    }
+
+    /** Spares reading a key with many versions again for every page that has some. */
+    private boolean wasListed(HsmObject object, long from) {
+        if (!object.attributes().contains(VersionId.FAMILY)) {
+            return false;
+        }
+        TokenAccess access = session.access();
+        Template.Builder family = Rows.having(VersionId.FAMILY, NamedKey.nameOf(object)).toBuilder();
+        if (Version.isHidden(object)) {
+            family.put(KeyStatus.HIDDEN, AttributeValue.empty());
+        }
+        Map<IndexColumn, byte[]> columns = BlindIndex.columns(access.keys(), family.build()::get);
+        return access.store().read(tx -> tx.findObjects(access.token(), columns, 0, 1)).stream()
+                .anyMatch(first -> first.position() <= from && visible(first).isPresent());
+    }
+
+    private Optional<HsmObject> visible(ObjectPosition row) {
+        TokenAccess access = session.access();
+        return (row.isPrivate() && !access.seesPrivate()) ? Optional.empty() : ValueIndex.open(access, row.id());
     }
 
     /** For each template of C_CreateObject, the stored keys or certificates with the same value. */

@@ -199,34 +199,32 @@ final class Consent {
     }
 
     /**
-     * Changes a stored key: {@code work} alone, or where the policy has something to say with the key's approval in one
-     * transaction.
+     * Destroys a stored object: by {@code ungoverned} or, where the policy has something to say, by {@code work} and with its
+     * approval.
      *
-     * @param what what is done, for approvers; null where the operation tells it
-     * @param data digest of what becomes of the key
      * @throws HsmException FUNCTION_REJECTED if that is not allowed or not approved yet
      */
-    void administer(
-            Session session,
-            AuditAction action,
-            GovernedOperation operation,
-            HsmObject key,
-            @Nullable String what,
-            byte[] data,
-            Governance.Work work,
-            Runnable ungoverned) {
+    void destroy(Session session, HsmObject key, Governance.Work work, Runnable ungoverned) {
         InForce inForce = inForce(session);
-        if (inForce == null && !PolicyTags.has(key.attributes())) {
-            ungoverned.run();
-            return;
-        }
-        Deed deed =
-                new Deed(session.access().token(), Gate.asker(session), action, operation, key, null, null, null, what);
-        if (isFree(session, inForce, deed, key)) {
+        if ((inForce == null && !PolicyTags.has(key.attributes()))
+                || isFree(session, inForce, destruction(session, key), key)) {
             ungoverned.run();
         } else {
-            governance.perform(deed, data, work);
+            destroyUnderPolicy(session, key, work);
         }
+    }
+
+    private static Deed destruction(Session session, HsmObject key) {
+        return new Deed(
+                session.access().token(),
+                Gate.asker(session),
+                AuditAction.OBJECT_DESTROY,
+                GovernedOperation.DESTROY,
+                key,
+                null,
+                null,
+                null,
+                null);
     }
 
     /**
@@ -253,19 +251,7 @@ final class Consent {
 
     /** Does {@code work} if the policy in force lets the key be destroyed. */
     void destroyUnderPolicy(Session session, HsmObject key, Governance.Work work) {
-        governance.perform(
-                new Deed(
-                        session.access().token(),
-                        Gate.asker(session),
-                        AuditAction.OBJECT_DESTROY,
-                        GovernedOperation.DESTROY,
-                        key,
-                        null,
-                        null,
-                        null,
-                        null),
-                CallBytes.digest(CallBytes.key(key)),
-                work);
+        governance.perform(destruction(session, key), CallBytes.digest(CallBytes.key(key)), work);
     }
 
     /** Refuses a change or a copy that would take a key away from a rule of the policy. */

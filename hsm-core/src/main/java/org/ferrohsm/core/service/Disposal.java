@@ -8,9 +8,7 @@ import java.util.Optional;
 import org.ferrohsm.audit.record.AuditAction;
 import org.ferrohsm.audit.record.AuditEvent;
 import org.ferrohsm.core.fault.Fault;
-import org.ferrohsm.core.governance.CallBytes;
 import org.ferrohsm.core.governance.InForce;
-import org.ferrohsm.core.governance.policy.GovernedOperation;
 import org.ferrohsm.core.governance.policy.LifecycleRule;
 import org.ferrohsm.core.session.Session;
 import org.ferrohsm.core.token.KeyStates;
@@ -52,13 +50,9 @@ final class Disposal {
         AuditEvent.Builder event =
                 gate.event(session, AuditAction.OBJECT_DESTROY).object(object.id(), 0);
         gate.consent()
-                .administer(
+                .destroy(
                         session,
-                        AuditAction.OBJECT_DESTROY,
-                        GovernedOperation.DESTROY,
                         object,
-                        null,
-                        CallBytes.digest(CallBytes.key(object)),
                         tx -> List.of(access.writer().delete(tx, access.keys(), event, ref)),
                         () -> access.writer().delete(access.keys(), event, ref));
     }

@@ -139,13 +139,13 @@ public record OperationRoutes(ServiceOperations service, String url, Waits waits
     }
 
     private Reply unwrap(Exchange call) {
-        Fields body = call.fields("wrapped", "label", "type");
+        Fields body = call.fields("wrapped", "label", "type", "version");
         return perform(
                 call,
                 new KeyCall(
                         Right.UNWRAP,
                         call.label(),
-                        0,
+                        body.number("version").orElse(0L),
                         body.text("type"),
                         body.bytes("wrapped"),
                         body.text("label").getBytes(StandardCharsets.UTF_8),

@@ -1052,6 +1052,7 @@ components:
       required: [wrapped, label, type]
       properties:
         wrapped: {type: string, format: byte}
+        version: {type: integer, minimum: 1, maximum: 2147483647, description: "The version that wrapped it. The default is the newest."}
         label: {type: string, pattern: '^[A-Za-z0-9][A-Za-z0-9._-]{0,127}$'}
         type: {type: string, enum: [aes, hmac, rsa, ec, ed25519], description: "An AES key will encrypt, and the others sign."}
     ExplainInput:

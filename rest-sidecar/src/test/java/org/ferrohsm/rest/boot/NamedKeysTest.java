@@ -8,13 +8,17 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.ferrohsm.core.admin.KeyOperations.Transition;
 import org.ferrohsm.core.admin.NamedChange;
 import org.ferrohsm.core.admin.NamedChange.Target;
+import org.ferrohsm.core.admin.NamedKeyOperations.Page;
 import org.ferrohsm.core.admin.NamedKeyOperations.Plan;
 import org.ferrohsm.core.attribute.Template;
 import org.ferrohsm.core.ck.Cka;
@@ -282,5 +286,43 @@ class NamedKeysTest extends SiteTest {
         addVersion("family");
         Site.assertFault(Fault.OPERATION_ACTIVE, () -> owner.apply(KeyOwner.aes("family@1", Template.builder())));
         assertEquals(1, owner.count("family@1"));
+    }
+
+    @Test
+    void simultaneous_rotations_through_vaults_api_each_add_a_version() {
+        all.create("crowded", "aes:256");
+        Stream.generate(() -> CompletableFuture.runAsync(() -> addVersion("crowded"), task -> new Thread(task).start()))
+                .limit(12)
+                .toList()
+                .forEach(CompletableFuture::join);
+        assertTrue(encrypt("crowded").startsWith("fhsm:v13:"));
+        assertEquals(1, owner.count("crowded"));
+    }
+
+    @Test
+    void a_key_that_an_older_version_wrapped_is_unwrapped_by_that_version() {
+        site.aesKey(owner.session(), "carrier", Cka.CKA_WRAP, Cka.CKA_UNWRAP);
+        site.aesKey(owner.session(), "load", Cka.CKA_ENCRYPT, Cka.CKA_DECRYPT, Cka.CKA_EXTRACTABLE);
+        String ciphertext = encrypt("load");
+        String wrapped = all.post("keys/carrier/wrap", "{'key':'load'}").text("wrapped");
+        owner.apply(NamedChange.rotate("carrier"));
+        all.post("keys/carrier/unwrap", "{'wrapped':'%s','label':'back','type':'aes','version':1}", wrapped)
+                .expect(204);
+        assertOpens("back", ciphertext);
+    }
+
+    @Test
+    void a_key_whose_versions_fill_several_pages_is_listed_once() {
+        IntStream.rangeClosed(1, 300).forEach(number -> owner.rawKey("paged", number));
+        owner.apply(NamedChange.repair("paged"));
+        List<Integer> listed = new ArrayList<>();
+        for (Optional<Long> from = Optional.of(0L); from.isPresent(); ) {
+            Page page = owner.named().list(owner.session().handle(), from.get());
+            page.keys().stream()
+                    .filter(key -> key.name().equals("paged"))
+                    .forEach(key -> listed.add(key.versions().size()));
+            from = page.next();
+        }
+        assertEquals(List.of(300), listed);
     }
 }
