@@ -37,12 +37,16 @@ public record Safekeeping(List<SealOperations.Recovery> seals) {
             return List.of("The store and its backups only open with the seal key " + files().get(0)
                     + ": keep a copy of that key in another place.");
         }
+        if (seals.isEmpty()) {
+            // The daemon is of an earlier release.
+            return List.of(
+                    "Keep a copy of the seals' files in another place: `ferrohsm seal status` shows where they are.");
+        }
         List<String> lines = new ArrayList<>();
         seals.forEach(seal -> lines.add("The seal " + seal.name() + " " + seal.needs() + "."));
         if (!files().isEmpty()) {
             lines.add("Copy " + (files().size() == 1 ? "that file" : "those files")
-                    + " to a safe place, apart from the backups, which do not contain "
-                    + (files().size() == 1 ? "it." : "them."));
+                    + " to a safe place, apart from the backups.");
         }
         return lines;
     }

@@ -52,12 +52,12 @@ public final class BackupCreate extends Verb {
         fields.put("keep", backup.keep().files());
         List<String> lines =
                 new ArrayList<>(List.of("Wrote " + BackupText.contents(backup.manifest()) + " to " + file + "."));
-        List<String> advice = backup.keep().lines();
-        if (seals.size() > 1 || advice.isEmpty()) {
+
+        if (backup.keep().seals().size() != 1) {
             lines.add("It can only be restored with one of these seals, as they are now: " + String.join(", ", seals)
                     + ".");
         }
-        lines.addAll(advice);
+        lines.addAll(backup.keep().lines());
         invocation.output().statement(lines, fields);
         backup.keep().warn(invocation, List.of());
         return ExitCode.OK;
