@@ -34,6 +34,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Stores and backups that the release b9c3ed2 wrote, with {@code released/write.sh}. The clock is set back to that time. */
 @Tag("slow")
@@ -117,6 +119,14 @@ class ReleasedStoresTest {
                         .json()
                         .path("version")
                         .asInt());
+        assertDataOpens();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"transit", "twice"})
+    void a_backup_with_clashing_keys_restores_whole(String store) throws IOException {
+        open(store, true);
+        assertUnchanged();
         assertDataOpens();
     }
 
