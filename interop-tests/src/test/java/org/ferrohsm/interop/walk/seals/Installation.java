@@ -4,6 +4,7 @@ package org.ferrohsm.interop.walk.seals;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -151,6 +152,11 @@ final class Installation implements AutoCloseable {
                 throw new BrokenRule("`backup verify` succeeds where `backup restore` fails", verified.text());
             }
         }
+    }
+
+    void loseKeyFile(Seal seal) {
+        safe.forget(seal.keyFile());
+        nodes.forEach(node -> Node.unchecked(() -> Files.deleteIfExists(node.file(seal.keyFile()))));
     }
 
     void stopAll() {

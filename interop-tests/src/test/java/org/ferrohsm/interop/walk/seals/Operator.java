@@ -123,7 +123,9 @@ final class Operator implements AutoCloseable {
         return answer;
     }
 
+    /** A key file is never overwritten, so it can only be rotated once it is lost. */
     private Answer rotateSeal(Node node, Seal seal) {
+        site.loseKeyFile(seal);
         Answer answer = newSeal(node, "rotate", seal.name());
         if (answer.done() && site.backUpIfTold(node, answer) && seal.needsPeople()) {
             site.checkRevoked(seal);

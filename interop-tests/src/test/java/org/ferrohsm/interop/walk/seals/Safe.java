@@ -46,6 +46,10 @@ final class Safe {
         }
     }
 
+    void forget(String file) {
+        files.remove(file);
+    }
+
     boolean has(String file) {
         return files.containsKey(file);
     }
