@@ -45,6 +45,15 @@ conformance: dist  ## runs the PKCS#11 conformance cases (*.xml) in CASES agains
 	@$(MVN) -Dspotless.check.skip -Ddaemon.skip -pl interop-tests -am verify -Dtest=NoTest -Dit.test=ConformanceIT \
 		-Dsurefire.failIfNoSpecifiedTests=false -Dfailsafe.failIfNoSpecifiedTests=false "-Dconformance.cases=$$(realpath "$(CASES)")"
 
+WALK = $(MVN) -Dspotless.check.skip -pl interop-tests -am test -Dsurefire.failIfNoSpecifiedTests=false \
+	-Dferrohsm.walk.seeds=$(or $(SEEDS),1-10) "-Dferrohsm.walk.round=$(ROUND)"
+.PHONY: walk-keys walk-seals
+walk-keys: | deps  ## changes keys at random through every interface, STEPS (400) times for each of SEEDS (1-10), or replays ROUND
+	@$(WALK) '-Dtest=NamedKeyWalkTest#$(if $(ROUND),no_recorded,no_random)*' -Dferrohsm.walk.steps=$(or $(STEPS),400)
+
+walk-seals: | deps  ## the same for seals, backups and copies of the store, with STEPS (100)
+	@$(WALK) '-Dtest=SealWalkTest#*$(if $(ROUND),recorded,random)*' -Dferrohsm.walk.steps=$(or $(STEPS),100)
+
 .PHONY: sequences
 sequences:  ## makes random sequences of calls against the security profiles, RUNS times 40,000 (10)
 	@for run in $$(seq $(or $(RUNS),10)); do \

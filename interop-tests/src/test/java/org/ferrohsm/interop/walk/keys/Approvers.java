@@ -1,0 +1,120 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.interop.walk.keys;
+
+import java.security.KeyPair;
+import java.security.KeyPairGenerator;
+import java.security.Signature;
+import java.time.Clock;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import org.ferrohsm.core.admin.GovernanceOperations;
+import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.core.governance.approval.Dossier;
+import org.ferrohsm.core.governance.approval.RequestState;
+import org.ferrohsm.core.governance.approval.Verdict;
+import org.ferrohsm.core.governance.approval.Vote;
+import org.ferrohsm.interop.walk.Answer;
+import org.ferrohsm.interop.walk.Node;
+
+/** An officer and a custodian, who approve whatever they are asked. The walk learns from them whom a call needed. */
+final class Approvers {
+    private static final Map<String, KeyPair> KEYS = Map.of(Policy.OFFICERS, newKey(), Policy.CUSTODIANS, newKey());
+
+    private final GovernanceOperations governance;
+    private final long session;
+    private final Clock clock;
+
+    /** The groups that have approved each request, until it is used. */
+    private final Map<UUID, Set<String>> approved = new HashMap<>();
+
+    Approvers(GovernanceOperations governance, long session, Clock clock) {
+        this.governance = governance;
+        this.session = session;
+        this.clock = clock;
+    }
+
+    private static KeyPair newKey() {
+        return Node.unchecked(() -> KeyPairGenerator.getInstance("Ed25519").generateKeyPair());
+    }
+
+    private static byte[] publicKey(KeyPair pair) {
+        return Arrays.copyOfRange(pair.getPublic().getEncoded(), 12, 44);
+    }
+
+    /** Enrols both and puts the policy in force, if the session is the security officer's. */
+    void putInForce(Policy policy) {
+        KEYS.forEach((group, pair) -> governance.enroll(
+                session,
+                new GovernanceOperations.Enrollment(group, group, publicKey(pair), List.of(group), List.of())));
+        try {
+            governance.applyPolicy(session, policy.text());
+        } catch (HsmException e) {
+            if (!approveAll()) {
+                throw e;
+            }
+            governance.applyPolicy(session, policy.text());
+        }
+    }
+
+    /** Whether there was anything to approve. */
+    boolean approveAll() {
+        List<Dossier> waiting = open(RequestState.PENDING);
+        for (Dossier dossier : waiting) {
+            approved.put(
+                    dossier.request().id(),
+                    KEYS.keySet().stream()
+                            .filter(group -> votes(group, dossier, Verdict.APPROVE))
+                            .collect(Collectors.toSet()));
+        }
+        return !waiting.isEmpty();
+    }
+
+    /** The groups whose approval has been used since this was last asked. */
+    Set<String> spent() {
+        Set<String> groups = new TreeSet<>();
+        for (UUID request : Set.copyOf(approved.keySet())) {
+            if (governance.state(session, request).equals(RequestState.CONSUMED.name())) {
+                groups.addAll(Objects.requireNonNull(approved.remove(request)));
+            }
+        }
+        return groups;
+    }
+
+    /** Ends all open requests, so that a later step cannot use them. */
+    void clear() {
+        for (String group : KEYS.keySet()) {
+            open(RequestState.PENDING).forEach(dossier -> votes(group, dossier, Verdict.DENY));
+            open(RequestState.APPROVED).forEach(dossier -> votes(group, dossier, Verdict.REVOKE));
+        }
+        approved.clear();
+    }
+
+    private List<Dossier> open(RequestState state) {
+        return governance.requests(session).stream()
+                .map(Dossier::decode)
+                .filter(dossier -> dossier.state() == state)
+                .toList();
+    }
+
+    /** The token refuses the vote of a group that was not asked. */
+    private boolean votes(String group, Dossier dossier, Verdict verdict) {
+        KeyPair pair = Objects.requireNonNull(KEYS.get(group));
+        return Answer.of(() -> {
+                    byte[] digest = dossier.request().digest();
+                    Signature signature = Signature.getInstance("Ed25519");
+                    signature.initSign(pair.getPrivate());
+                    signature.update(Vote.signed(digest, verdict, publicKey(pair), clock.millis()));
+                    Vote vote = new Vote(digest, verdict, publicKey(pair), clock.millis(), signature.sign());
+                    return governance.vote(session, dossier.request().id(), vote.encode());
+                })
+                .done();
+    }
+}

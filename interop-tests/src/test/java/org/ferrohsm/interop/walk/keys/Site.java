@@ -1,0 +1,68 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.interop.walk.keys;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.ZoneOffset;
+import java.util.concurrent.atomic.AtomicLong;
+import org.ferrohsm.client.Cryptoki;
+import org.ferrohsm.client.Session;
+import org.ferrohsm.core.boot.TestTokens;
+import org.ferrohsm.core.ck.Cku;
+import org.ferrohsm.interop.walk.Node;
+import org.ferrohsm.interop.walk.Web;
+import org.ferrohsm.rest.boot.ServiceInThisJvm;
+
+/** The machine and the service that all rounds share, with a clock that stands still until a step moves it. */
+final class Site implements AutoCloseable {
+    private final AtomicLong millis =
+            new AtomicLong(Instant.parse("2026-06-01T12:00:00Z").toEpochMilli());
+
+    final Clock clock = ((InstantSource) () -> Instant.ofEpochMilli(millis.get())).withZone(ZoneOffset.UTC);
+    final Writes writes = new Writes();
+    final Node node;
+    final ServiceInThisJvm service;
+
+    Site(Path folder) throws IOException {
+        node = new Node(folder, "memory:");
+        node.start(clock, writes::around);
+        service = new ServiceInThisJvm(node.environment(), clock);
+    }
+
+    /** Begins again with an empty store, and gives it a token and a client that can do everything with keys. */
+    Web reset(Policy policy) {
+        node.stop();
+        node.start(clock, writes::around);
+        node.asOfficer("token init --label walk --pin env:PIN").succeeded();
+        node.asOfficer(
+                        "client add app --owner owner --keys * --allow create,rotate,destroy,edit,encrypt,decrypt,sign,verify,wrap,unwrap")
+                .succeeded();
+        Web web = new Web(
+                service.url(),
+                node.asOfficer("client token app").succeeded().result().strip());
+        if (policy != Policy.NONE) {
+            try (Cryptoki cryptoki = node.connect()) {
+                Session officer = cryptoki.open(0);
+                officer.login(Cku.CKU_SO, TestTokens.pin(Node.SO_PIN));
+                new Approvers(cryptoki.administration().governance(), officer.handle(), clock).putInForce(policy);
+            }
+        }
+        return web;
+    }
+
+    void pass(Duration time) {
+        millis.addAndGet(time.toMillis());
+    }
+
+    @Override
+    public void close() throws IOException {
+        try (node) {
+            service.close();
+        }
+    }
+}
