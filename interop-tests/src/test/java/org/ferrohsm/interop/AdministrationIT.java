@@ -102,6 +102,15 @@ class AdministrationIT {
     }
 
     @Test
+    void a_repeated_import_finds_its_key_after_a_rotation() {
+        String token = newToken("repeats");
+        server.newRsaCertificate(file("web.key"), file("web.crt"));
+        succeeds("import pem ./web.key ./web.crt" + token + USER);
+        succeeds("key rotate web" + token + USER);
+        succeeds("import pem ./web.key ./web.crt" + token + USER).says("web@1").doesNotSay("imported");
+    }
+
+    @Test
     void an_imported_key_signs_what_openssl_verifies() {
         String token = newToken("imports");
         server.newRsaCertificate(file("key.pem"), file("certificate.pem"));

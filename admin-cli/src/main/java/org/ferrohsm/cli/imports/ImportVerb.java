@@ -17,6 +17,7 @@ import org.ferrohsm.cli.input.TokenChoice;
 import org.ferrohsm.cli.output.CliException;
 import org.ferrohsm.cli.output.ExitCode;
 import org.ferrohsm.cli.source.SourceObject;
+import org.ferrohsm.cli.source.SourceObject.Result;
 import org.ferrohsm.client.Session;
 import org.ferrohsm.core.admin.KeyOperations;
 import org.ferrohsm.core.ck.Cku;
@@ -78,6 +79,10 @@ abstract class ImportVerb extends Verb {
 
     final ExitCode copy(Hsm hsm, List<SourceObject> source, Destination destination) {
         List<ObjectImport> objects = tryOut(source, destination);
+        boolean mayBeWeak = objects.stream().filter(ObjectImport::isRefused).count()
+                > source.stream()
+                        .filter(object -> object.result() == Result.REFUSED)
+                        .count();
         Optional<NamedImports> named = destination.existing.map(
                 target -> new NamedImports(hsm.admin().named(), target, objects, keepsLabels()));
         List<ObjectImport> plain = objects.stream()
@@ -92,7 +97,7 @@ abstract class ImportVerb extends Verb {
             store(plain, hsm.admin().keys(), destination.existing.orElseGet(destination.create));
             named.ifPresent(NamedImports::apply);
         }
-        return report(objects, blocked);
+        return report(objects, blocked, mayBeWeak);
     }
 
     private static void noteSharedLabels(List<ObjectImport> objects) {
@@ -125,7 +130,7 @@ abstract class ImportVerb extends Verb {
         }
     }
 
-    private ExitCode report(List<ObjectImport> objects, boolean blocked) {
+    private ExitCode report(List<ObjectImport> objects, boolean blocked, boolean mayBeWeak) {
         invocation
                 .output()
                 .table(
@@ -137,8 +142,8 @@ abstract class ImportVerb extends Verb {
         invocation.out().flush();
         boolean refused = objects.stream().anyMatch(ObjectImport::isRefused);
         if (blocked) {
-            invocation.remark(
-                    "Nothing was imported. Add --partial to leave the refused objects behind. Weak keys need a token with the profile compat.");
+            invocation.remark("Nothing was imported. Add --partial to leave the refused objects behind."
+                    + (mayBeWeak ? " Weak keys need a token with the profile compat." : ""));
         } else if (dryRun) {
             invocation.remark("This was a dry run: nothing was imported.");
         } else if (refused) {

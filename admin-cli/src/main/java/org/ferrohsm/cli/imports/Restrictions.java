@@ -5,7 +5,6 @@ package org.ferrohsm.cli.imports;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -35,16 +34,12 @@ record Restrictions(Template key) {
             Map.entry(Cka.CKA_WRAP_WITH_TRUSTED, true),
             Map.entry(Cka.CKA_ALWAYS_AUTHENTICATE, true));
 
-    private static final List<Long> LIMITS = List.of(
-            Cka.CKA_ALLOWED_MECHANISMS, Cka.CKA_WRAP_TEMPLATE, Cka.CKA_UNWRAP_TEMPLATE, Cka.CKA_DERIVE_TEMPLATE);
-
-    /** The attributes that have to be read. */
+    /** The attributes that have to be read. Templates are not among them, because a daemon does not hand them out. */
     static LongStream types() {
         return Stream.of(
                         USES,
                         PROTECTIONS.stream().map(Map.Entry::getKey).toList(),
-                        LIMITS,
-                        List.of(PolicyTags.ATTRIBUTE))
+                        List.of(Cka.CKA_ALLOWED_MECHANISMS, PolicyTags.ATTRIBUTE))
                 .flatMap(List::stream)
                 .mapToLong(Long::longValue);
     }
@@ -63,10 +58,10 @@ record Restrictions(Template key) {
                 return Optional.of("with " + Cka.name(strict.getKey()) + " " + !strict.getValue());
             }
         }
-        return LIMITS.stream()
-                .filter(type -> wanted.limits(type) && !Objects.equals(wanted.key.get(type), key.get(type)))
-                .findFirst()
-                .map(type -> "with another " + Cka.name(type));
+        AttributeValue mechanisms = wanted.key.get(Cka.CKA_ALLOWED_MECHANISMS);
+        return mechanisms == null || mechanisms.equals(key.get(Cka.CKA_ALLOWED_MECHANISMS))
+                ? Optional.empty()
+                : Optional.of("with other allowed mechanisms");
     }
 
     Set<String> tags() {
@@ -80,11 +75,6 @@ record Restrictions(Template key) {
                 .map(type -> Cka.name(type).replace("CKA_", "").toLowerCase(Locale.ROOT))
                 .collect(Collectors.joining(","));
         return uses.isEmpty() ? "none" : uses;
-    }
-
-    private boolean limits(long type) {
-        AttributeValue value = key.get(type);
-        return value != null && (value.isTemplate() ? value.asTemplate().size() : value.length()) > 0;
     }
 
     private boolean flag(long type) {
