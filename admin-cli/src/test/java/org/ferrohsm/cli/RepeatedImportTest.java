@@ -121,6 +121,15 @@ class RepeatedImportTest extends CliTest {
     }
 
     @Test
+    void a_newest_version_that_was_destroyed_does_not_come_back_either() {
+        succeeds(PEM);
+        succeeds("import pem @next/web.key");
+        succeeds("key destroy web --yes");
+        assertEquals(ExitCode.REFUSED.code(), run("import pem @next/web.key").code());
+        assertEquals(List.of("web@1"), privateLabels());
+    }
+
+    @Test
     void a_renewed_certificate_replaces_the_old_one_which_then_stays_out() throws IOException {
         succeeds(PEM);
         succeeds("import pem @renewed.crt");
@@ -163,6 +172,14 @@ class RepeatedImportTest extends CliTest {
         succeeds("key import @web.key");
         assertCertificate("web", "web.crt");
         assertEquals(1, operator.succeeds("cert", "list", "--json").json().size());
+    }
+
+    @Test
+    void a_certificate_under_the_same_label_does_not_count_as_that_of_a_new_key() {
+        succeeds("cert import @web.crt --label web");
+        assertEquals(
+                List.of("imported", "imported", "imported"),
+                succeeds(PEM + " --json").json().findValuesAsText("result"));
     }
 
     private void assertCertificate(String label, String expected) throws IOException {

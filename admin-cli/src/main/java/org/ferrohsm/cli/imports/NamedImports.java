@@ -134,12 +134,14 @@ final class NamedImports {
                 .withChain(chain(key));
     }
 
-    /** Numbers have no gaps, and the newest version has the plain label, until one is destroyed. */
+    /** Until a version is destroyed, numbers have no gaps, and the newest has the plain label unless a repair took it from twins. */
     private static boolean hasLostVersion(NamedKey key) {
-        long[] numbers =
-                key.versions().stream().mapToLong(Version::number).distinct().toArray();
-        return numbers.length < numbers[numbers.length - 1]
-                || key.versions().stream().noneMatch(version -> version.label().equals(key.name()));
+        long highest = key.versions().get(key.versions().size() - 1).number();
+        List<Version> newest = key.versions().stream()
+                .filter(version -> version.number() == highest)
+                .toList();
+        return key.versions().stream().mapToLong(Version::number).distinct().count() < highest
+                || (newest.size() == 1 && !newest.get(0).label().equals(key.name()));
     }
 
     /** The private key of a part that comes without it. */

@@ -118,7 +118,9 @@ final class ObjectImport {
     }
 
     void note(String note) {
-        object = object.noting(note);
+        if (!object.notes().contains(note)) {
+            object = object.noting(note);
+        }
     }
 
     void refuse(String reason) {

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BiPredicate;
+import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.ferrohsm.cli.command.StoredKey;
 import org.ferrohsm.cli.output.PlainText;
@@ -39,25 +40,43 @@ final class PresentObjects {
 
     /** Marks the objects that are present, refuses keys that are there with other restrictions, and returns where each key is. */
     Map<ObjectImport, Found> mark(List<ObjectImport> objects) {
-        Map<ObjectImport, List<Found>> open = locate(objects.stream()
-                .filter(each -> each.isReady() && (each.holdsSecret() || each.isPart()))
-                .toList());
+        List<ObjectImport> ready =
+                objects.stream().filter(ObjectImport::isReady).toList();
+        Map<ObjectImport, Found> keys =
+                match(ready.stream().filter(ObjectImport::holdsSecret).toList(), Set.of());
+        Set<AttributeValue> newIds = ready.stream()
+                .filter(each -> each.holdsSecret() && each.isReady())
+                .map(each -> each.get(Cka.CKA_ID))
+                .collect(Collectors.toSet());
+        match(ready.stream().filter(ObjectImport::isPart).toList(), newIds);
+        for (ObjectImport other : ready) {
+            if (!other.holdsSecret()
+                    && !other.isPart()
+                    && Arrays.stream(token.search(identity(other))).anyMatch(claimed::add)) {
+                other.mark(Result.PRESENT);
+            }
+        }
+        return keys;
+    }
+
+    /** Objects with one of the {@code neededIds} must have that id in the token too, or their new key could not find them. */
+    private Map<ObjectImport, Found> match(List<ObjectImport> objects, Set<AttributeValue> neededIds) {
+        Map<ObjectImport, List<Found>> located = locate(objects);
         Map<ObjectImport, Found> present = new HashMap<>();
         List<BiPredicate<ObjectImport, Found>> bestFirst = List.of(
                 (object, found) -> hasName(object, found) && hasId(object, found),
-                PresentObjects::hasName,
+                (object, found) -> hasName(object, found) && !neededIds.contains(object.get(Cka.CKA_ID)),
                 this::hasId);
         for (BiPredicate<ObjectImport, Found> fits : bestFirst) {
-            open.forEach((object, candidates) -> candidates.stream()
-                    .filter(found -> !present.containsKey(object) && !claimed.contains(found.handle()))
-                    .filter(found -> fits.test(object, found))
-                    .findFirst()
-                    .ifPresent(found -> {
-                        claimed.add(found.handle());
+            located.forEach((object, candidates) -> {
+                for (Found found : candidates) {
+                    if (!present.containsKey(object) && fits.test(object, found) && claimed.add(found.handle())) {
                         present.put(object, found);
-                    }));
+                    }
+                }
+            });
         }
-        open.forEach((object, candidates) -> {
+        located.forEach((object, candidates) -> {
             Found found = present.get(object);
             if (found != null) {
                 compare(object, found);
@@ -65,10 +84,6 @@ final class PresentObjects {
                 object.note("the token has the same key " + place(candidates.get(0)));
             }
         });
-        objects.stream()
-                .filter(each -> each.isReady() && !open.containsKey(each))
-                .filter(each -> Arrays.stream(token.search(identity(each))).anyMatch(claimed::add))
-                .forEach(each -> each.mark(Result.PRESENT));
         return present;
     }
 
