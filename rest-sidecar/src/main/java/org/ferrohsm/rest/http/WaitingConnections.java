@@ -2,29 +2,36 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.rest.http;
 
+import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import org.eclipse.jetty.io.Connection;
 
 /**
  * Closes connections that have not sent a complete request in time. An idle timeout alone would let a caller keep one by sending a byte now
- * and then. When all connections are taken, anonymous callers and the clients with the most unused ones have to make room.
+ * and then. When all connections are taken, anonymous callers and the clients with the most unused ones give up their oldest.
  */
 final class WaitingConnections implements Connection.Listener {
     private static final long TIMEOUT = TimeUnit.SECONDS.toNanos(30);
     private static final long TIMEOUT_WHEN_FULL = TimeUnit.SECONDS.toNanos(1);
 
+    /**
+     * Each round frees at most this fraction of the connections. If all went at once, their callers' new handshakes would slow each other
+     * down until they too were overdue, and those of other callers with them.
+     */
+    private static final int FREED_FRACTION = 16;
+
     /** A connection belongs to the last client that has used it. */
-    private record State(Account owner, boolean busy, long since) {}
+    private record State(long opened, Account owner, boolean busy, long since) {}
 
     private final Map<Connection, State> states = new ConcurrentHashMap<>();
     private final int limit;
     private final Account anonymous;
-    private volatile Set<Account> mustMakeRoom = Set.of();
+    private volatile Set<Connection> leaving = Set.of();
 
     WaitingConnections(int limit, Account anonymous) {
         this.limit = limit;
@@ -33,7 +40,8 @@ final class WaitingConnections implements Connection.Listener {
 
     @Override
     public void onOpened(Connection connection) {
-        states.put(connection, new State(anonymous, false, System.nanoTime()));
+        long now = System.nanoTime();
+        states.put(connection, new State(now, anonymous, false, now));
     }
 
     @Override
@@ -43,40 +51,42 @@ final class WaitingConnections implements Connection.Listener {
 
     /** The service is working for this client, or writing its answer. */
     void busy(Connection connection, Account client) {
-        states.replace(connection, new State(client, true, 0));
+        states.computeIfPresent(connection, (same, state) -> new State(state.opened, client, true, 0));
     }
 
     void answered(Connection connection) {
-        states.computeIfPresent(connection, (same, state) -> new State(state.owner, false, System.nanoTime()));
+        states.computeIfPresent(
+                connection, (same, state) -> new State(state.opened, state.owner, false, System.nanoTime()));
     }
 
     /** Whether this answer must be the connection's last. Otherwise a cheap request every second would keep it for ever. */
     boolean mustClose(Connection connection) {
-        State state = states.get(connection);
-        return state != null && mustMakeRoom.contains(state.owner);
+        return leaving.contains(connection);
     }
 
     void closeOverdue() {
-        Set<Account> owners = states.size() >= limit ? ownersOfMost() : Set.of();
-        mustMakeRoom = owners;
+        Set<Connection> chosen = states.size() >= limit ? chooseLeaving() : Set.of();
+        leaving = chosen;
         states.forEach((connection, state) -> {
-            long patience = owners.contains(state.owner) ? TIMEOUT_WHEN_FULL : TIMEOUT;
+            long patience = chosen.contains(connection) ? TIMEOUT_WHEN_FULL : TIMEOUT;
             if (!state.busy && System.nanoTime() - state.since > patience) {
                 connection.getEndPoint().close();
             }
         });
     }
 
-    private Set<Account> ownersOfMost() {
-        Map<Account, Integer> waiting = new HashMap<>();
-        states.values().stream()
-                .filter(state -> !state.busy)
-                .forEach(state -> waiting.merge(state.owner, 1, Integer::sum));
-        double average =
-                waiting.values().stream().mapToInt(count -> count).average().orElse(0);
-        waiting.values().removeIf(count -> count < average);
-        Set<Account> owners = new HashSet<>(waiting.keySet());
-        owners.add(anonymous);
-        return owners;
+    private Set<Connection> chooseLeaving() {
+        Map<Connection, State> waiting = new HashMap<>(states);
+        waiting.values().removeIf(State::busy);
+        Map<Account, Integer> counts = new HashMap<>();
+        waiting.values().forEach(state -> counts.merge(state.owner, 1, Integer::sum));
+        double average = (double) waiting.size() / counts.size();
+        waiting.values()
+                .removeIf(state -> !state.owner.equals(anonymous) && counts.getOrDefault(state.owner, 0) < average);
+        return waiting.entrySet().stream()
+                .sorted(Comparator.comparingLong(each -> each.getValue().opened))
+                .limit(Math.max(1, limit / FREED_FRACTION))
+                .map(Map.Entry::getKey)
+                .collect(Collectors.toSet());
     }
 }

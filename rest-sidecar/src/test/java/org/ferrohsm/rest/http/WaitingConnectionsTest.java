@@ -18,18 +18,29 @@ class WaitingConnectionsTest {
     private final WaitingConnections waiting = new WaitingConnections(6, capacity.newAnonymous());
 
     @Test
-    void when_all_are_taken_strangers_and_the_client_with_the_most_have_to_make_room() {
+    void when_all_are_taken_the_client_with_the_most_gives_up_its_oldest() {
+        Connection modest = usedBy(capacity.newClient());
         Account greedy = capacity.newClient();
         List<Connection> many = Stream.generate(() -> usedBy(greedy)).limit(4).toList();
-        Connection modest = usedBy(capacity.newClient());
         waiting.closeOverdue();
         assertFalse(waiting.mustClose(many.get(0)));
 
-        Connection stranger = open();
+        Connection newcomer = open();
         waiting.closeOverdue();
-        assertEquals(4, many.stream().filter(waiting::mustClose).count());
-        assertTrue(waiting.mustClose(stranger));
+        assertEquals(
+                many.subList(0, 1), many.stream().filter(waiting::mustClose).toList());
+        assertFalse(waiting.mustClose(newcomer));
         assertFalse(waiting.mustClose(modest));
+    }
+
+    @Test
+    void an_old_anonymous_connection_goes_before_a_clients() {
+        Connection stranger = open();
+        Account client = capacity.newClient();
+        List<Connection> used = Stream.generate(() -> usedBy(client)).limit(5).toList();
+        waiting.closeOverdue();
+        assertTrue(waiting.mustClose(stranger));
+        assertFalse(used.stream().anyMatch(waiting::mustClose));
     }
 
     private Connection usedBy(Account client) {
