@@ -68,6 +68,7 @@
             <configuration>
               <includes>
                 <include>org/ferrohsm/core/boot/TestTokens*</include>
+                <include>org/ferrohsm/core/governance/Voter.class</include>
               </includes>
             </configuration>
           </execution>

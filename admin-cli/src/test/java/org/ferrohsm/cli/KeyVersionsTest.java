@@ -8,7 +8,9 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.Set;
@@ -48,6 +50,24 @@ class KeyVersionsTest extends LineTest {
                 run(ExitCode.INVALID, "key verify app --in %data --signature %old.sig" + pin)
                         .err(),
                 "No other version");
+    }
+
+    @Test
+    void data_from_a_pipe_is_tried_with_older_versions_unless_it_is_too_long_to_keep() throws IOException {
+        operator.makesKey("ec:P-256", "app");
+        user("key sign app --in %data --out %old.sig");
+        user("key rotate app");
+        InputStream standard = System.in;
+        try {
+            System.setIn(new ByteArrayInputStream(Files.readAllBytes(folder.resolve("data"))));
+            assertContains(
+                    run(ExitCode.OK, "key verify app --signature %old.sig").out(), "app@1");
+            System.setIn(new ByteArrayInputStream(new byte[17 << 20]));
+            assertContains(
+                    run(ExitCode.INVALID, "key verify app --signature %old.sig").err(), "use --in FILE");
+        } finally {
+            System.setIn(standard);
+        }
     }
 
     @Test
@@ -121,6 +141,8 @@ class KeyVersionsTest extends LineTest {
         user("key destroy --yes --unique-id " + publicKeyId("web"));
         assertEquals(List.of("private web active"), keys(""));
         user("key verify web --in %data --signature %sig");
+        user("key rotate web");
+        assertContains(user("key verify web --in %data --signature %sig").out(), "web@1");
     }
 
     @Test

@@ -23,16 +23,22 @@ import java.security.PublicKey;
 import java.security.cert.Certificate;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.ferrohsm.core.admin.NamedChange;
 import org.ferrohsm.core.admin.NamedChange.Target;
+import org.ferrohsm.core.admin.NamedKeyOperations.Version;
 import org.ferrohsm.core.attribute.Template;
 import org.ferrohsm.core.ck.Cka;
+import org.ferrohsm.core.ck.Ckm;
 import org.ferrohsm.core.ck.Cko;
+import org.ferrohsm.crypto.object.PolicyTags;
 import org.ferrohsm.jca.key.KeyReader;
 import org.ferrohsm.jca.key.ObjectAttributes;
 import org.ferrohsm.jca.key.OpaqueKey;
+import org.ferrohsm.jca.spec.FerroKeySpec;
 import org.ferrohsm.jca.token.Token;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -40,13 +46,15 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Renaming, replacing and deleting entries harms no key that the program did not name. */
 class KeyStoreChangesTest {
+    private TestToken files;
     private Provider provider;
     private KeyStore store;
     private Token token;
 
     @BeforeEach
     void open(@TempDir Path folder) throws Exception {
-        provider = TestToken.in(folder).provider();
+        files = TestToken.in(folder);
+        provider = files.provider();
         store = TestToken.keyStore(provider);
         token = assertInstanceOf(OpaqueKey.class, add("web")).reference().token();
     }
@@ -133,6 +141,35 @@ class KeyStoreChangesTest {
     }
 
     @Test
+    void an_entry_that_the_policy_keeps_goes_to_the_trash_with_its_public_key_and_certificate() throws Exception {
+        files.applyPolicy("""
+                {"ferrohsm-policy": 1, "version": 1, "default": "allow",
+                 "administration": {"approvals": [{"group": "officers", "count": 1}]},
+                 "lifecycle": [{"tags": ["kept"], "trash": "P30D"}]}
+                """);
+        Template curve = Template.builder()
+                .put(Cka.CKA_EC_PARAMS, HexFormat.of().parseHex("06082a8648ce3d030107"))
+                .build();
+        Template tagged = Template.builder()
+                .put(Cka.CKA_SIGN, true)
+                .put(PolicyTags.ATTRIBUTE, "kept")
+                .build();
+        operator(NamedChange.generate("mail", Ckm.CKM_EC_KEY_PAIR_GEN, tagged, Optional.of(curve)));
+        certify("mail", "mail");
+
+        store.deleteEntry("mail");
+        store.store(null, null);
+
+        assertEquals(List.of("web"), Collections.list(store.aliases()));
+        Version kept = token.call(session -> token.named().read(session.handle(), "mail"))
+                .versions()
+                .get(0);
+        assertEquals("trashed", kept.state());
+        assertTrue(kept.publicKey().orElseThrow().hidden()
+                && kept.certificate().orElseThrow().hidden());
+    }
+
+    @Test
     void a_loaded_key_store_follows_a_first_and_a_renewed_certificate() throws Exception {
         operator(NamedChange.rotate("web"));
         assertNull(store.getCertificate("web"));
@@ -140,6 +177,21 @@ class KeyStoreChangesTest {
             Certificate stored = certify("web", subject);
             assertArrayEquals(new Certificate[] {stored}, store.getCertificateChain("web"));
         }
+    }
+
+    @Test
+    void a_key_without_a_label_is_found_by_its_id_or_its_certificate_before_any_listing() throws Exception {
+        OpaqueKey key = (OpaqueKey) store.getKey("web", null);
+        token.call(session -> key.reference().with(session, handle -> {
+            session.change(handle, Template.builder().put(Cka.CKA_LABEL, "").build());
+            return handle;
+        }));
+        KeyPairGenerator generator = KeyPairGenerator.getInstance("EC", provider);
+        generator.initialize(FerroKeySpec.builder().id((byte) 0xab).build());
+        Key bare = generator.generateKeyPair().getPrivate();
+
+        assertEquals(key, TestToken.keyStore(provider).getKey("web", null));
+        assertEquals(bare, TestToken.keyStore(provider).getKey("ab", null));
     }
 
     private Key add(String alias) throws Exception {

@@ -2,7 +2,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.jca;
 
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyStore;
@@ -10,6 +13,8 @@ import java.security.Provider;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
 import java.util.function.BiConsumer;
 import org.ferrohsm.audit.record.AuditAction;
 import org.ferrohsm.audit.record.AuditRecord;
@@ -19,6 +24,10 @@ import org.ferrohsm.core.boot.HsmRuntime;
 import org.ferrohsm.core.boot.TestTokens;
 import org.ferrohsm.core.ck.Ckf;
 import org.ferrohsm.core.ck.Cku;
+import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.core.governance.Voter;
+import org.ferrohsm.core.governance.approval.Request;
+import org.ferrohsm.core.governance.approval.Verdict;
 import org.ferrohsm.core.profile.Profile;
 import org.ferrohsm.core.secret.SecretBytes;
 import org.ferrohsm.core.session.Session;
@@ -76,6 +85,23 @@ public final class TestToken {
             try (SecretBytes next = TestTokens.pin(pin)) {
                 runtime.sessions().initPin(session, next);
             }
+        });
+    }
+
+    /** Puts a policy in force whose quorums are one member of the group {@code officers}. */
+    public void applyPolicy(String policy) {
+        asOfficer((runtime, session) -> {
+            Voter voter = Voter.of("olga", "officers");
+            UUID token = session.access().token();
+            byte[] text = policy.getBytes(StandardCharsets.UTF_8);
+            runtime.governance().enroll(session, voter.approver());
+            UUID request = Objects.requireNonNull(
+                    assertThrows(HsmException.class, () -> runtime.governance().apply(session, text))
+                            .request());
+            Request asked =
+                    runtime.governance().request(token, request).orElseThrow().request();
+            runtime.governance().vote(token, request, voter.vote(asked, Verdict.APPROVE));
+            runtime.governance().apply(session, text);
         });
     }
 

@@ -17,6 +17,10 @@ public final class PinOption {
             description = "the user PIN: env:NAME or file:PATH (default: prompt)")
     public @Nullable String pin;
 
+    public boolean isGiven() {
+        return pin != null;
+    }
+
     /** A session with the token in which the user has logged in. */
     public Session login(Invocation invocation, Hsm hsm, Token token) {
         try (SecretBytes secret =
@@ -30,6 +34,6 @@ public final class PinOption {
         Session open = hsm.session(token);
         int seen = keys.all(open).size();
         // With a PIN, the token can tell which of several public keys is the current one.
-        return seen == 0 || (seen > 1 && pin != null) ? login(invocation, hsm, token) : open;
+        return seen == 0 || (seen > 1 && isGiven()) ? login(invocation, hsm, token) : open;
     }
 }

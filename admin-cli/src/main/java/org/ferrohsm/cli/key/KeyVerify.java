@@ -14,8 +14,10 @@ import org.ferrohsm.cli.command.StoredKey;
 import org.ferrohsm.cli.command.TextFile;
 import org.ferrohsm.cli.command.TokenOption;
 import org.ferrohsm.cli.command.Verb;
+import org.ferrohsm.cli.input.Token;
 import org.ferrohsm.cli.output.ExitCode;
 import org.ferrohsm.client.Session;
+import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.crypto.object.KeyState;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -54,9 +56,25 @@ public final class KeyVerify extends Verb {
     protected ExitCode run() {
         byte[] signed = TextFile.bytes(signature);
         try (Hsm hsm = invocation.open()) {
-            Session session = pin.loginFor(key, invocation, hsm, choice.in(hsm));
-            RepeatedInput input = new RepeatedInput(data);
-            StoredKey signer = new VersionSearch(invocation, hsm, session, key)
+            Token token = choice.in(hsm);
+            // Only a login shows the versions that are secret keys, or that have lost their public keys.
+            Session session =
+                    pin.isGiven() ? pin.login(invocation, hsm, token) : pin.loginFor(key, invocation, hsm, token);
+            StoredKey signer = signer(hsm, session, signed);
+            String state = signer.state().equals(KeyState.ACTIVE.toString()) ? "" : ", which is " + signer.state();
+            invocation
+                    .output()
+                    .statement(
+                            "The signature is valid: signed by " + signer.described() + state + ".",
+                            Map.of("valid", true, "label", signer.label(), "id", signer.id(), "state", signer.state()));
+        }
+        return ExitCode.OK;
+    }
+
+    private StoredKey signer(Hsm hsm, Session session, byte[] signed) {
+        RepeatedInput input = new RepeatedInput(data);
+        try {
+            return new VersionSearch(invocation, hsm, session, key)
                     .find(version -> {
                         StoredKey verifier = version.verifier(hsm, session);
                         DataSigner check = new DataSigner(session, verifier, signing.of(verifier));
@@ -66,13 +84,11 @@ public final class KeyVerify extends Verb {
                         });
                     })
                     .key();
-            String state = signer.state().equals(KeyState.ACTIVE.toString()) ? "" : ", which is " + signer.state();
-            invocation
-                    .output()
-                    .statement(
-                            "The signature is valid: signed by " + signer.described() + state + ".",
-                            Map.of("valid", true, "label", signer.label(), "id", signer.id(), "state", signer.state()));
+        } catch (RepeatedInput.TooLongException e) {
+            throw Fault.SIGNATURE_INVALID.because(
+                    "the signature does not match the key's newest version, and " + e.getMessage()
+                            + " for the older ones: save the data and use --in FILE, or name the version as NAME@NUMBER",
+                    e);
         }
-        return ExitCode.OK;
     }
 }

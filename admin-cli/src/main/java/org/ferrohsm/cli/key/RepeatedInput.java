@@ -9,14 +9,21 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.ferrohsm.cli.command.DataFiles;
-import org.ferrohsm.cli.output.CliException;
-import org.ferrohsm.cli.output.ExitCode;
 import org.jspecify.annotations.Nullable;
 
 /** Data that may have to be read several times. A file is opened again; the beginning of a pipe is kept in memory. */
 final class RepeatedInput {
     private static final int KEPT_MIB = 16;
     private static final int KEPT = KEPT_MIB << 20;
+
+    /** The data cannot be read a second time. */
+    static final class TooLongException extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+
+        TooLongException() {
+            super("more than " + KEPT_MIB + " MiB from a pipe cannot be read again");
+        }
+    }
 
     private final @Nullable Path file;
     private byte @Nullable [] kept;
@@ -39,11 +46,7 @@ final class RepeatedInput {
             });
         }
         if (whole.length > KEPT) {
-            throw new CliException(
-                    ExitCode.USAGE,
-                    "the newest version of the key does not fit, and more than " + KEPT_MIB
-                            + " MiB from a pipe cannot be read again: save the data and use --in FILE, or name the"
-                            + " version as NAME@NUMBER");
+            throw new TooLongException();
         }
         try {
             return reader.read(new ByteArrayInputStream(whole));

@@ -78,10 +78,6 @@ final class VersionSearch {
         candidates.add(0, new Candidate(key.key().label(), key.key().state(), () -> key));
     }
 
-    boolean hasSeveral() {
-        return candidates.size() > 1;
-    }
-
     /**
      * The first version for which {@code attempt} succeeds. Versions that are out of use are left alone, since trying one
      * would ask the approvers; only the one that was named gets to refuse for itself.
@@ -130,7 +126,7 @@ final class VersionSearch {
         if (failure == null) {
             return new CliException(ExitCode.REFUSED, "no version of the key is in use. " + rest);
         }
-        if (!hasSeveral()) {
+        if (candidates.size() == 1) {
             return failure;
         }
         String message = failure.getMessage() + ". " + (rest.isEmpty() ? "No other version of the key fits" : rest);

@@ -23,8 +23,8 @@ import org.ferrohsm.jca.key.OpaqueKey;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The entries of a key store: the token's, plus the changes that the next {@code store} will make. Aliases are reloaded when
- * they are listed or one is unknown or outdated. An entry is read from the token each time.
+ * The entries of a key store: the token's, plus the changes that the next {@code store} will make. All aliases are read when
+ * they are listed, and one alone when it is unknown or outdated. An entry is read from the token each time.
  */
 final class Contents {
     private final StoreLogin login;
@@ -35,7 +35,7 @@ final class Contents {
         this.login = login;
     }
 
-    void refresh() {
+    private void refresh() {
         directory = Directory.read(login.token());
     }
 
@@ -104,7 +104,6 @@ final class Contents {
                 opaque.destroy();
             }
         }
-        refresh();
     }
 
     void putCertificate(String alias, X509Certificate certificate) throws KeyStoreException {
@@ -116,7 +115,6 @@ final class Contents {
         NewEntry entry = new NewEntry(null, List.of(certificate));
         if (before == null && present == null) {
             new EntryWriter(login.token()).put(alias, entry, null);
-            refresh();
         } else {
             changes.put(alias, entry, before);
         }
@@ -135,7 +133,7 @@ final class Contents {
         try {
             changes.apply(new EntryWriter(login.token()));
         } finally {
-            refresh();
+            directory = Directory.EMPTY;
         }
     }
 
@@ -151,8 +149,9 @@ final class Contents {
     private @Nullable StoredEntry stored(String alias) {
         StoredEntry known = directory.get(alias);
         if (known == null || !login.token().call(known.named()::isCurrent)) {
-            refresh();
-            known = directory.get(alias);
+            Directory updated = directory.updated(login.token(), alias);
+            directory = updated;
+            known = updated.get(alias);
         }
         return known;
     }

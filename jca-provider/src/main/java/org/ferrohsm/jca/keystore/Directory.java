@@ -4,6 +4,7 @@ package org.ferrohsm.jca.keystore;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -11,6 +12,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -23,12 +25,15 @@ import org.ferrohsm.jca.token.Token;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A token's entries by alias, as they were at one moment. Each version of a key is an entry, with or without a certificate.
+ * A token's entries by alias, as they were when they were read. Each version of a key is an entry, with or without a certificate.
  * So is each certificate that has a label and belongs to no key; those without a label are members of chains.
  */
 final class Directory {
-    /** The directory of an empty token. */
+    /** The directory before anything has been read. */
     static final Directory EMPTY = new Directory(Collections.emptyMap());
+
+    /** The aliases that need not be labels: a CKA_ID or CKA_UNIQUE_ID, alone or after a label. */
+    private static final Pattern WITH_ID = Pattern.compile("(?s)(.*/)?[0-9a-f-]*");
 
     private final Map<String, StoredEntry> entries;
 
@@ -39,6 +44,24 @@ final class Directory {
     /** Reads the token, as far as its login shows it. */
     static Directory read(Token token) {
         return token.call(session -> new Directory(named(session, list(token.named(), session))));
+    }
+
+    /** This directory with one alias read again. That costs as much as reading them all only if the alias is no plain label. */
+    Directory updated(Token token, String alias) {
+        return token.call(session -> {
+            List<StoredEntry> labelled = entriesOf(token.named().read(session.handle(), alias))
+                    .filter(entry -> entry.named().label().equals(alias))
+                    .toList();
+            Map<String, StoredEntry> after = new LinkedHashMap<>(entries);
+            if (labelled.size() == 1) {
+                after.put(alias, labelled.get(0));
+            } else if (WITH_ID.matcher(alias).matches() || Item.hasCertificate(session, alias)) {
+                return new Directory(named(session, list(token.named(), session)));
+            } else {
+                after.remove(alias);
+            }
+            return new Directory(Collections.unmodifiableMap(after));
+        });
     }
 
     /** By alias. */
@@ -66,24 +89,29 @@ final class Directory {
 
     /** Keys come before certificates. An entry that is renamed between two pages is listed once. */
     private static List<StoredEntry> list(NamedKeyOperations named, Session session) {
-        Map<UUID, StoredEntry> keys = new LinkedHashMap<>();
-        Map<UUID, StoredEntry> certificates = new LinkedHashMap<>();
+        Map<UUID, StoredEntry> entries = new LinkedHashMap<>();
         for (Optional<Long> from = Optional.of(0L); from.isPresent(); ) {
             Page page = named.list(session.handle(), from.get());
-            for (NamedKey key : page.keys()) {
+            page.keys().stream()
+                    .flatMap(Directory::entriesOf)
+                    .forEach(entry -> entries.put(entry.named().id(), entry));
+            from = page.next();
+        }
+        return entries.values().stream()
+                .sorted(Comparator.comparing(entry -> !entry.isKey()))
+                .toList();
+    }
+
+    private static Stream<StoredEntry> entriesOf(NamedKey key) {
+        return Stream.concat(
                 key.versions().stream()
                         .filter(version -> !version.isHidden())
-                        .forEach(version -> keys.put(version.id(), StoredEntry.of(key, version)));
+                        .map(version -> StoredEntry.of(key, version)),
                 key.loose().stream()
                         .filter(part -> part.objectClass() == Cko.CKO_CERTIFICATE
                                 && !part.hidden()
                                 && !part.label().isEmpty())
-                        .forEach(part -> certificates.put(part.id(), StoredEntry.of(part)));
-            }
-            from = page.next();
-        }
-        return Stream.concat(keys.values().stream(), certificates.values().stream())
-                .toList();
+                        .map(StoredEntry::of));
     }
 
     /** Labels first; where they repeat CKA_ID is added, and where that repeats too CKA_UNIQUE_ID. */

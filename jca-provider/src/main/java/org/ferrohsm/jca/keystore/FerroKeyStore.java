@@ -50,7 +50,7 @@ public final class FerroKeyStore extends KeyStoreSpi {
     @Override
     public void engineLoad(@Nullable InputStream stream, char @Nullable [] password) throws IOException {
         login.load(stream, password);
-        reload();
+        contents = new Contents(login);
     }
 
     @Override
@@ -65,17 +65,7 @@ public final class FerroKeyStore extends KeyStoreSpi {
         } else {
             throw new IOException("pass the PIN in a PasswordProtection or a CallbackHandlerProtection");
         }
-        reload();
-    }
-
-    private void reload() throws IOException {
-        Contents loaded = new Contents(login);
-        try {
-            loaded.refresh();
-        } catch (HsmException e) {
-            throw StoreLogin.failed(e);
-        }
-        contents = loaded;
+        contents = new Contents(login);
     }
 
     /** Carries out what is outstanding. A stream gets the configuration that the key store was loaded from. */

@@ -7,7 +7,9 @@ import java.util.UUID;
 import org.ferrohsm.client.Session;
 import org.ferrohsm.core.admin.NamedKeyOperations.Part;
 import org.ferrohsm.core.admin.NamedKeyOperations.Version;
+import org.ferrohsm.core.attribute.Template;
 import org.ferrohsm.core.ck.Cka;
+import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.jca.key.ObjectAttributes;
@@ -29,6 +31,15 @@ record Item(UUID id, long handle, String label) {
 
     static Item of(Part part) {
         return new Item(part.id(), part.handle(), part.label());
+    }
+
+    /** Whether the token has any certificate with this label. */
+    static boolean hasCertificate(Session session, String label) {
+        Template wanted = Template.builder()
+                .put(Cka.CKA_CLASS, Cko.CKO_CERTIFICATE)
+                .put(Cka.CKA_LABEL, label)
+                .build();
+        return session.search(wanted).length > 0;
     }
 
     /** CKA_ID in lower-case hexadecimal, empty if there is none. */

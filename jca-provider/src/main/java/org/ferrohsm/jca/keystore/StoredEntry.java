@@ -86,14 +86,17 @@ record StoredEntry(
                         .toList();
     }
 
-    /** A key may have got its first certificate since. One that was replaced is gone, and has the directory read again. */
+    /** A key may have got its first certificate or a new one since, and that has the key's label. */
     private Optional<Item> certificate(Token token, Session session) {
-        return certificateItem != null
-                ? Optional.of(certificateItem)
-                : token.named().readOf(session.handle(), named.id()).versions().stream()
-                        .filter(version -> version.id().equals(named.id()))
-                        .flatMap(version -> version.certificate().stream())
-                        .map(Item::of)
-                        .findFirst();
+        if (certificateItem == null
+                ? !Item.hasCertificate(session, named.label())
+                : !isKey || certificateItem.isCurrent(session)) {
+            return Optional.ofNullable(certificateItem);
+        }
+        return token.named().readOf(session.handle(), named.id()).versions().stream()
+                .filter(version -> version.id().equals(named.id()))
+                .flatMap(version -> version.certificate().stream())
+                .map(Item::of)
+                .findFirst();
     }
 }
