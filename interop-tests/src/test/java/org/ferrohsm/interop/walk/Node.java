@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.UnaryOperator;
 import org.ferrohsm.bridge.server.DaemonInThisJvm;
 import org.ferrohsm.cli.Main;
@@ -40,6 +41,7 @@ public final class Node implements AutoCloseable {
 
     private final Path home;
     private final Map<String, String> environment = new HashMap<>();
+    private final AtomicReference<Runnable> beforeAnswering = new AtomicReference<>();
     private String store = "";
     private @Nullable DaemonInThisJvm daemon;
 
@@ -160,11 +162,17 @@ public final class Node implements AutoCloseable {
         }
         StringWriter out = new StringWriter();
         StringWriter err = new StringWriter();
-        int code = Main.run(words, environment, new PrintWriter(out), new PrintWriter(err), new Agreeing(err));
+        int code = Main.run(
+                words, environment, new PrintWriter(out), new PrintWriter(err), new Agreeing(err, beforeAnswering));
         return new Answer(code == 0, code, out.toString(), err.toString() + out);
     }
 
-    /** The same with the user's PIN. */
+    /** Has something else happen while the command's next question is on the screen. */
+    public void duringNextQuestion(Runnable meanwhile) {
+        beforeAnswering.set(meanwhile);
+    }
+
+    /** Runs the command with the user's PIN. */
     public Answer asUser(String line, Object... values) {
         return run(line + " --pin env:PIN", values);
     }
@@ -191,7 +199,7 @@ public final class Node implements AutoCloseable {
         stop();
     }
 
-    private record Agreeing(StringWriter screen) implements Terminal {
+    private record Agreeing(StringWriter screen, AtomicReference<Runnable> beforeAnswering) implements Terminal {
         @Override
         public Optional<char[]> secret(String prompt) {
             return Optional.empty();
@@ -200,6 +208,7 @@ public final class Node implements AutoCloseable {
         @Override
         public Optional<String> line(String prompt) {
             screen.append(prompt).append('\n');
+            Optional.ofNullable(beforeAnswering.getAndSet(null)).ifPresent(Runnable::run);
             return Optional.of("yes");
         }
 

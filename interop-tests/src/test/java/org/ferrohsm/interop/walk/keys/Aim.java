@@ -106,6 +106,19 @@ final class Aim {
         return chain;
     }
 
+    /** Has the other name's self-signed key issue the step's chain, and returns whether it could. */
+    boolean isIssuedByOther() {
+        List<Certificate> own = before.labelled(other).stream()
+                .flatMap(ca -> model.chain(ca).stream())
+                .toList();
+        if (own.size() == 1) {
+            new CommandDoor(doors.site.node, doors.kind)
+                    .issue(name, other)
+                    .ifPresent(leaf -> chain = List.of(leaf, own.get(0)));
+        }
+        return chain != null;
+    }
+
     /** The chain, if the move has used one. */
     Optional<List<Certificate>> givenChain() {
         return Optional.ofNullable(chain);

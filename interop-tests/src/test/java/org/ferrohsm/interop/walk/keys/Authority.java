@@ -53,6 +53,10 @@ final class Authority {
                 .generatePublic(new X509EncodedKeySpec(HexFormat.of().parseHex(key.value()))));
     }
 
+    static Certificate certificate(Item item) {
+        return read(HexFormat.of().parseHex(item.value())).get(0);
+    }
+
     static boolean isOf(Item key, KeyPair pair) {
         return key.value().equals(HexFormat.of().formatHex(pair.getPublic().getEncoded()));
     }

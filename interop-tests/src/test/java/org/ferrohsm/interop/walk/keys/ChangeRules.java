@@ -28,6 +28,7 @@ record ChangeRules(Outcome call, Model model, Consumer<String> broken) {
         if (call.effect() != Effect.RAW) {
             call.before().keys().forEach(this::checkWhole);
             checkAdded();
+            checkIssuers();
         }
         if (call.aim().doors.policy != Policy.NONE) {
             call.before().keys().stream().filter(call::removed).forEach(this::checkRetention);
@@ -51,6 +52,8 @@ record ChangeRules(Outcome call, Model model, Consumer<String> broken) {
             case SUSPEND, RESUME, RETIRE, COMPROMISE, ARCHIVE, RECALL, TRASH ->
                 call.named().stream()
                         .filter(call.effect()::fits)
+                        // A client does not end an emergency stop, as retiring would.
+                        .filter(key -> !(aim.move.isOverHttp() && key.is(Item.SUSPENDED)))
                         .allMatch(key -> after.find(key)
                                 .filter(now -> now.is(call.effect().to))
                                 .isPresent());
@@ -141,12 +144,14 @@ record ChangeRules(Outcome call, Model model, Consumer<String> broken) {
         boolean recertified =
                 call.aim().names(key) && (call.effect() == Effect.CERTIFY || call.effect() == Effect.UNCERTIFY);
         for (Item part : call.before().parts(key)) {
-            Optional<Item> partNow = call.after().find(part);
+            // A certificate that another key's chain needs can stay behind without its CKA_ID.
+            Optional<Item> partNow =
+                    call.after().find(part).filter(item -> !item.id().isEmpty());
             if (!part.place().equals(key.place()) || (part.isCertificate() && recertified)) {
                 continue;
             }
-            // What a copy needs too may stay behind.
-            boolean shared = !call.before().copies(key).isEmpty();
+            // What another key needs too may stay as it is.
+            boolean shared = !call.before().copies(key).isEmpty() || model.isIssuer(part);
             if (now.isEmpty()) {
                 if (partNow.isPresent() && !shared) {
                     broken.accept("3: a " + part.noun() + " has outlived its key");
@@ -186,6 +191,14 @@ record ChangeRules(Outcome call, Model model, Consumer<String> broken) {
         }
     }
 
+    private void checkIssuers() {
+        List<Item> issuers =
+                call.after().where(item -> item.isCertificate() && item.id().isEmpty());
+        if (issuers.stream().map(Item::value).distinct().count() < issuers.size()) {
+            broken.accept("3: an issuer is stored twice");
+        }
+    }
+
     private void checkRetention(Item key) {
         if (key.tags().equals(Policy.HELD)) {
             broken.accept("6: a key on hold was destroyed or trashed");
@@ -221,8 +234,10 @@ record ChangeRules(Outcome call, Model model, Consumer<String> broken) {
 
     private boolean isAdministration(Item key, Item now) {
         Move move = call.aim().move;
-        boolean replaced =
-                key.isVisible() && call.steppedBack(key) && !call.added().isEmpty();
+        boolean replaced = key.isVisible()
+                && !call.removed(key)
+                && call.steppedBack(key)
+                && !call.added().isEmpty();
         boolean moved =
                 !now.state().equals(key.state()) && (key.is(Item.TRASHED) || !now.is(Item.SUSPENDED, Item.TRASHED));
         boolean standing = call.effect() == Effect.JOB

@@ -77,10 +77,22 @@ record CommandDoor(Node node, Kind kind) implements Door {
 
     /** What {@code cert export} writes: one certificate, or none. */
     List<Certificate> certificate(String label) {
-        Path out = noFile();
-        return node.run("cert export {} --out {}", label, out).done()
-                ? Authority.read(Node.unchecked(() -> Files.readAllBytes(out)))
-                : List.of();
+        return written(node.run("cert export {} --out {}", label, noFile()));
+    }
+
+    /** A certificate for one key of the token, signed by another. */
+    Optional<Certificate> issue(String name, String issuer) {
+        if (!node.asUser("cert request {} --subject CN=leaf --out {}", name, noFile())
+                .done()) {
+            return Optional.empty();
+        }
+        Path request = node.write("request", Node.unchecked(() -> Files.readAllBytes(node.file("out"))));
+        return written(node.asUser("cert sign {} --request {} --days 1 --out {}", issuer, request, noFile())).stream()
+                .findFirst();
+    }
+
+    private List<Certificate> written(Answer answer) {
+        return answer.done() ? Authority.read(Node.unchecked(() -> Files.readAllBytes(node.file("out")))) : List.of();
     }
 
     private Path noFile() {

@@ -7,7 +7,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -54,6 +53,12 @@ final class Model {
     /** The key's latest certificate with its issuers; empty if it has none. */
     List<Certificate> chain(Item key) {
         return chains.getOrDefault(key.uid(), List.of());
+    }
+
+    /** Whether it is a certificate that stands above another in some key's chain. */
+    boolean isIssuer(Item item) {
+        return item.isCertificate()
+                && chains.values().stream().anyMatch(chain -> chain.lastIndexOf(Authority.certificate(item)) > 0);
     }
 
     Duration age(Item key) {
@@ -126,9 +131,9 @@ final class Model {
     private static List<Certificate> selfSigned(Outcome call) {
         return call
                 .after()
-                .where(item -> item.isCertificate() && !call.before().items().contains(item))
+                .where(item -> item.isCertificate() && call.before().find(item).isEmpty())
                 .stream()
-                .flatMap(item -> Authority.read(HexFormat.of().parseHex(item.value())).stream())
+                .map(Authority::certificate)
                 .toList();
     }
 

@@ -89,7 +89,7 @@ final class Moves {
                                 Effect.CERTIFY,
                                 Move.Scope.CURRENT,
                                 "cert self-sign",
-                                aim -> aim.command("cert self-sign {} --subject CN=own", aim.name))
+                                aim -> aim.command("cert self-sign {} --ca --subject CN=own", aim.name))
                         .onlyFor(Kind.EC),
                 // The file names a public key, so with a copy it would not name one version.
                 new Move(
@@ -225,18 +225,10 @@ final class Moves {
                         "DELETE " + key,
                         aim -> aim.doors.web.send(
                                 "DELETE", "keys/" + aim.name + "?version=" + aim.number(), "", "If-Match", "*")),
-                new Move(
-                                "rest-certify",
-                                Effect.CERTIFY,
-                                Move.Scope.ONE,
-                                "PUT " + key + "/certificate",
-                                aim -> aim.doors.web.send(
-                                        "PUT",
-                                        certificate(aim),
-                                        Authority.pem(aim.chain()),
-                                        "Content-Type",
-                                        "application/x-pem-file"))
+                new Move("rest-certify", Effect.CERTIFY, Move.Scope.ONE, "PUT " + key + "/certificate", Moves::putChain)
                         .onlyFor(Kind.EC),
+                new Move("rest-subordinate", Effect.CERTIFY, Move.Scope.CURRENT, "", Moves::putChain)
+                        .onlyIf(Aim::isIssuedByOther),
                 new Move(
                                 "rest-uncertify",
                                 Effect.UNCERTIFY,
@@ -244,6 +236,11 @@ final class Moves {
                                 "DELETE " + key + "/certificate",
                                 aim -> aim.doors.web.send("DELETE", certificate(aim), ""))
                         .onlyFor(Kind.EC));
+    }
+
+    private static Answer putChain(Aim aim) {
+        return aim.doors.web.send(
+                "PUT", certificate(aim), Authority.pem(aim.chain()), "Content-Type", "application/x-pem-file");
     }
 
     private static String certificate(Aim aim) {

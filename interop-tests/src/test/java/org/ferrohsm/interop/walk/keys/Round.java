@@ -74,7 +74,7 @@ final class Round implements AutoCloseable {
                 i < MOST_APPROVALS && !answer.done() && !interrupted && !raced && doors.approvers.approveAll();
                 i++) {
             Optional<String> result = Web.resultOf(answer);
-            if (result.isPresent() && second != null && step.pick() % 2 == 0) {
+            if (result.isPresent() && second != null && step.racesWhileWaiting()) {
                 race(second);
                 return doors.web.get(result.get());
             }
@@ -88,7 +88,7 @@ final class Round implements AutoCloseable {
 
     private Answer disturbed(Step step, Supplier<Answer> call) {
         Step second = step.second();
-        return step.failing() ? failingEachWrite(call) : second != null ? racing(second, call) : call.get();
+        return step.failing() ? failingEachWrite(call) : second != null ? racing(step, second, call) : call.get();
     }
 
     private Answer failingEachWrite(Supplier<Answer> call) {
@@ -101,12 +101,16 @@ final class Round implements AutoCloseable {
     }
 
     /** Attempts that fail show which of the call's transactions makes the change. The first may also have to log in. */
-    private Answer racing(Step second, Supplier<Answer> call) {
+    private Answer racing(Step step, Step second, Supplier<Answer> call) {
         int commit = 0;
         for (int i = 0; i < 2; i++) {
             Writes.Disturbed attempt = doors.site.writes.failingTheChange(call);
             if (isLast(attempt)) {
                 return attempt.answer();
+            }
+            if (step.racesWhileWaiting() && attempt.answer().text().contains("Type yes")) {
+                doors.site.node.duringNextQuestion(() -> race(second));
+                return call.get();
             }
             commit = attempt.write();
         }

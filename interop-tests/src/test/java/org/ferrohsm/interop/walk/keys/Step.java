@@ -31,6 +31,11 @@ record Step(
                 halves.length > 1 && !failing ? parse(halves[1]) : null);
     }
 
+    /** Whether the second writer comes while the call waits for an answer or an approval, if it does, and not just before its commit. */
+    boolean racesWhileWaiting() {
+        return pick % 2 == 0;
+    }
+
     Step undisturbed() {
         return new Step(move, name, pick, false, null);
     }

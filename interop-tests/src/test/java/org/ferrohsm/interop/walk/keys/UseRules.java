@@ -32,8 +32,7 @@ final class UseRules {
 
     void check(Snapshot token, Consumer<String> broken) {
         for (String name : Step.NAMES) {
-            List<Item> items =
-                    token.where(item -> item.name().equals(name) || item.id().isEmpty());
+            List<Item> items = token.where(item -> item.name().equals(name) || model.isIssuer(item));
             boolean used = checked.containsKey(name) || !token.versions(name).isEmpty();
             if (used && !items.equals(checked.put(name, items))) {
                 checkNewData(token, name, broken);

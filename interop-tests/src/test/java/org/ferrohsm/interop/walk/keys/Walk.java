@@ -60,7 +60,7 @@ final class Walk {
         List<String> broken;
         try (Round round = new Round(site, kind, policy)) {
             for (int i = 0; i < MOST_TRIES && steps.size() < length && round.broken.isEmpty(); i++) {
-                String name = Step.NAMES.get(dice.nextInt(4) / 3);
+                String name = name();
                 Step step = step(any(!round.hasCurrentKey(name) && dice.nextInt(4) == 0 ? creating : menu), name);
                 round.take(step).ifPresent(outcome -> steps.add(step));
             }
@@ -76,8 +76,14 @@ final class Walk {
 
     private Step step(Move move, String name) {
         int trouble = move.effect() == Effect.RAW ? -1 : dice.nextInt(6);
-        Step second = trouble == 1 ? new Step(any(SECOND_WRITERS), name, pick(), false, null) : null;
+        Step second = trouble == 1
+                ? new Step(any(SECOND_WRITERS), dice.nextBoolean() ? name : name(), pick(), false, null)
+                : null;
         return new Step(move, name, pick(), trouble == 0, second);
+    }
+
+    private String name() {
+        return Step.NAMES.get(dice.nextInt(4) / 3);
     }
 
     private int pick() {
