@@ -38,6 +38,8 @@ class RepeatedImportTest extends CliTest {
             mkdir next tokens
             openssl req -x509 -newkey ed25519 -nodes -subj /CN=web -days 10 -keyout web.key -out web.crt
             openssl req -x509 -key web.key -subj /CN=web -days 20 -out renewed.crt
+            cat web.key web.crt > first.pem
+            cat web.key renewed.crt > renewed.pem
             openssl req -x509 -newkey ed25519 -nodes -subj /CN=web -keyout next/web.key -out next/web.crt
             echo "directories.tokendir = $PWD/tokens" > conf
             export SOFTHSM2_CONF="$PWD/conf"
@@ -180,6 +182,37 @@ class RepeatedImportTest extends CliTest {
         assertEquals(
                 List.of("imported", "imported", "imported"),
                 succeeds(PEM + " --json").json().findValuesAsText("result"));
+    }
+
+    @Test
+    void key_import_takes_a_renewed_certificate_and_names_an_older_one_as_left_out() throws IOException {
+        succeeds("key import @first.pem --label web");
+        succeeds("key import @renewed.pem --label web");
+
+        JsonNode older = succeeds("key import @first.pem --label web --json").json();
+
+        assertCertificate("web", "renewed.crt");
+        assertTrue(older.get("notImported").toString().contains("CN=web"), older.toString());
+        assertEquals(
+                0,
+                succeeds("key import @renewed.pem --label web --json")
+                        .json()
+                        .get("notImported")
+                        .size());
+    }
+
+    @Test
+    void key_import_does_not_succeed_for_a_key_that_has_another_id_or_is_in_the_trash() {
+        succeeds("key import @web.key --id 01");
+        succeeds("key import @web.key --id 01");
+        Outcome otherId = run("key import @web.key --id 02");
+        succeeds("key suspend web");
+        succeeds("key trash web");
+        Outcome trashed = run("key import @web.key");
+
+        assertTrue(otherId.err().contains("another CKA_ID"), otherId.toString());
+        assertTrue(
+                trashed.err().contains("ferrohsm key restore") && trashed.out().isEmpty(), trashed.toString());
     }
 
     private void assertCertificate(String label, String expected) throws IOException {

@@ -4,6 +4,7 @@ package org.ferrohsm.cli.key;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +36,7 @@ import org.ferrohsm.core.admin.NamedKeyOperations.Action;
 import org.ferrohsm.core.admin.NamedKeyOperations.Found;
 import org.ferrohsm.core.admin.NamedKeyOperations.Outcome;
 import org.ferrohsm.core.admin.NamedKeyOperations.Plan;
+import org.ferrohsm.core.admin.NamedKeyOperations.Version;
 import org.ferrohsm.core.attribute.AttributeValue;
 import org.ferrohsm.core.attribute.Template;
 import org.ferrohsm.core.ck.Cka;
@@ -128,7 +130,8 @@ public final class KeyImport extends Verb {
                             NamedChange.create(name, halves.privateKey(), Optional.of(halves.publicKey()))
                                     .withChain(inFile.isEmpty() ? waiting(session, related, halves) : inFile),
                             confirmation);
-            report(outcome, session, token, copies(related, outcome), found.besides(inFile));
+            List<String> rest = found.besides(hasCertificate(session, outcome, inFile) ? inFile : List.of());
+            report(outcome, session, token, copies(related, outcome), rest);
         }
         return ExitCode.OK;
     }
@@ -143,6 +146,14 @@ public final class KeyImport extends Verb {
                 .map(AttributeValue::asBytes)
                 .toList();
         return new CertificateChains(keyless).of(halves.publicKeyInfo());
+    }
+
+    /** A key that the token already had keeps a certificate that is newer than the file's. */
+    private static boolean hasCertificate(Session session, Outcome outcome, List<byte[]> chain) {
+        return outcome.plan().has(Action.ADD)
+                || outcome.version().flatMap(Version::certificate).stream()
+                        .map(part -> StoredKey.certificate(session, part.handle()))
+                        .anyMatch(stored -> chain.stream().anyMatch(given -> Arrays.equals(given, stored)));
     }
 
     private static List<String> copies(List<Found> related, Outcome outcome) {

@@ -6,6 +6,7 @@ import java.security.cert.CertificateEncodingException;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -30,6 +31,8 @@ final class Certificates {
     private static final int LONGEST_SERIAL_BITS = 168;
 
     private static final byte[] NO_ID = new byte[0];
+    private static final Comparator<X509Certificate> BY_AGE =
+            Comparator.comparing(X509Certificate::getNotBefore).thenComparing(X509Certificate::getNotAfter);
 
     private final Draft draft;
     private final Chains chains;
@@ -64,6 +67,15 @@ final class Certificates {
         } else {
             new Certificates(draft).share(given, step.parts);
         }
+    }
+
+    /** Whether the key has no certificate, or an older one than the chain has for it. */
+    static boolean isNewer(Draft draft, HsmObject key, List<byte[]> encoded) {
+        Optional<X509Certificate> stored = draft.parts.certificate(key).flatMap(Chains::parse);
+        return stored.isEmpty()
+                || ownAmong(parse(encoded), key)
+                        .filter(given -> BY_AGE.compare(given, stored.get()) > 0)
+                        .isPresent();
     }
 
     /** Stores a certificate that belongs to no key. */
