@@ -116,6 +116,14 @@ class KeyVersionsTest extends LineTest {
     }
 
     @Test
+    void in_a_shell_a_label_in_use_gets_a_warning_so_that_no_question_takes_the_next_line() {
+        String line = "key generate --type aes:128 --label orders --pin env:PIN";
+        operator.types(line, line, "exit");
+        assertContains(run(ExitCode.OK, "shell").err(), "was in use");
+        assertEquals(List.of("secret orders active", "secret orders@1 active"), keys(""));
+    }
+
+    @Test
     void a_name_suspends_and_resumes_every_active_version_and_a_number_only_one() {
         operator.makesKey("hmac:256", "mac");
         operator.makesKey("hmac:256", "mac");
@@ -258,9 +266,11 @@ class KeyVersionsTest extends LineTest {
 
         user("key repair orders --dry-run");
         assertEquals(List.of("secret orders active", "secret orders active"), keys(""));
-        user("key repair orders");
+        assertContains(user("key repair orders").out(), "`ferrohsm key rotate` adds one");
         assertEquals(2, Set.copyOf(keys("")).size());
         assertContains(user("doctor --keys").out(), "each name means one key");
+        user("key rotate orders");
+        user("key encrypt orders --in %data --out %third.enc");
         user("key decrypt orders --in %first.enc --out %c");
         user("key decrypt orders --in %second.enc --out %d");
         user(ExitCode.NOT_FOUND, "key repair nothing");

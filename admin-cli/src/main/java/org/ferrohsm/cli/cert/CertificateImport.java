@@ -27,7 +27,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Stores the certificates of a file. Everything is checked before the first is stored, and a second run stores only what is missing. */
 final class CertificateImport {
-    private record Step(NamedChange change, String statement) {}
+    private static final String STORED = "Stored ";
+    private static final String PRESENT = "The token already has ";
+
+    private record Step(NamedChange change, String what) {}
 
     private final Hsm hsm;
     private final Session session;
@@ -73,9 +76,10 @@ final class CertificateImport {
         }
         for (Step step : steps) {
             Plan done = changes.apply(step.change()).plan();
-            statements.add(step.statement());
-            if (!done.effects().isEmpty()) {
-                statements.add(KeyChanges.done(done));
+            if (done.effects().isEmpty()) {
+                statements.add(PRESENT + step.what());
+            } else {
+                statements.addAll(List.of(STORED + step.what(), KeyChanges.done(done)));
             }
         }
         return statements;
@@ -104,26 +108,26 @@ final class CertificateImport {
             statements.add("Kept " + what + ", which is no older than the one in the file.");
             return;
         }
-        String statement = (isPresent ? "The token already has " : "Stored ") + what + "." + others(place);
+        String rest = what + "." + others(place);
         stored += isPresent ? 0 : 1;
         if (place.key().isPresent()) {
-            add(NamedChange.certify(place.key().get().target(), bundle.chain(certificate)), statement);
+            add(NamedChange.certify(place.key().get().target(), bundle.chain(certificate)), rest);
         } else if (isPresent) {
-            statements.add(statement);
+            statements.add(PRESENT + rest);
         } else if (replaces) {
             add(
                     NamedChange.storeCertificate(place.label(), CertificateBundle.encoded(certificate))
                             .inPlaceOfCurrent(),
-                    statement);
+                    rest);
         } else {
             additions.add(template(place));
-            statements.add(statement);
+            statements.add(STORED + rest);
         }
     }
 
-    private void add(NamedChange change, String statement) {
+    private void add(NamedChange change, String what) {
         changes.plan(change);
-        steps.add(new Step(change, statement));
+        steps.add(new Step(change, what));
     }
 
     private CertificatePlace later(CertificatePlace one, CertificatePlace other) {

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.cli.key;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.ferrohsm.cli.command.Hsm;
@@ -68,10 +69,14 @@ public final class KeyRepair extends Verb {
             }
             Outcome outcome = changes.apply(repair, plan);
             List<String> left = outcome.key().clashes();
-            changes.report(
-                    outcome.plan(),
-                    left.stream().map(clash -> "Still wrong: " + clash + ".").toList(),
-                    Map.of("clashes", left));
+            List<String> lines = new ArrayList<>();
+            left.forEach(clash -> lines.add("Still wrong: " + clash + "."));
+            if (left.isEmpty()
+                    && !outcome.key().versions().isEmpty()
+                    && outcome.key().current().isEmpty()) {
+                lines.add("Old data still opens, but no version has the plain label: `ferrohsm key rotate` adds one.");
+            }
+            changes.report(outcome.plan(), lines, Map.of("clashes", left));
             return left.isEmpty() ? ExitCode.OK : ExitCode.PROBLEMS;
         }
     }
