@@ -194,6 +194,75 @@ class KeyStoreChangesTest {
         assertEquals(bare, TestToken.keyStore(provider).getKey("ab", null));
     }
 
+    @Test
+    void a_permanent_key_with_the_alias_as_its_label_replaces_the_entry_that_the_program_has_seen() throws Exception {
+        Key next = addPermanent("web", "web");
+        store.store(null, null);
+
+        assertEquals(List.of("web"), Collections.list(store.aliases()));
+        assertEquals(next, store.getKey("web", null));
+        assertEquals(List.of("web"), labels(Cko.CKO_CERTIFICATE));
+    }
+
+    @Test
+    void a_key_that_the_program_has_not_seen_under_that_label_stays_as_an_older_version() throws Exception {
+        Key old = store.getKey("web", null);
+        store = TestToken.keyStore(provider);
+        Key next = addPermanent("web", "web");
+        store.store(null, null);
+
+        assertEquals(List.of(old, next), List.of(store.getKey("web@1", null), store.getKey("web", null)));
+        assertEquals(List.of("1 web@1 active", "2 web active"), versions("web"));
+    }
+
+    @Test
+    void a_permanent_key_replaces_an_entry_with_older_versions_and_takes_the_next_number() throws Exception {
+        operator(NamedChange.rotate("web"));
+        addPermanent("web", "pending");
+        store.store(null, null);
+        assertEquals(List.of("1 web@1 retired", "3 web active"), versions("web"));
+
+        store.deleteEntry("web@1");
+        store.store(null, null);
+        assertTrue(store.containsAlias("web"));
+        Key last = addPermanent("web", "web");
+        store.store(null, null);
+
+        assertEquals(List.of("4 web active"), versions("web"));
+        assertEquals(last, store.getKey("web", null));
+    }
+
+    @Test
+    void a_permanent_key_replaces_an_entry_that_the_policy_keeps_in_the_trash() throws Exception {
+        files.applyPolicy("""
+                {"ferrohsm-policy": 1, "version": 1, "default": "allow",
+                 "administration": {"approvals": [{"group": "officers", "count": 1}]},
+                 "lifecycle": [{"trash": "P30D"}]}
+                """);
+        Key next = addPermanent("web", "pending");
+        store.store(null, null);
+
+        assertEquals(List.of("1 web@1 trashed", "2 web active"), versions("web"));
+        assertEquals(next, store.getKey("web", null));
+        assertEquals(List.of("web"), labels(Cko.CKO_PUBLIC_KEY));
+    }
+
+    private Key addPermanent(String alias, String label) throws Exception {
+        KeyPairGenerator generator = KeyPairGenerator.getInstance("EC", provider);
+        generator.initialize(FerroKeySpec.builder().label(label).build());
+        KeyPair pair = generator.generateKeyPair();
+        store.setKeyEntry(alias, pair.getPrivate(), null, new Certificate[] {
+            TestCertificates.selfSigned(alias, pair, "SHA256withECDSA", provider)
+        });
+        return pair.getPrivate();
+    }
+
+    private List<String> versions(String name) {
+        return token.call(session -> token.named().read(session.handle(), name)).versions().stream()
+                .map(version -> version.number() + " " + version.label() + " " + version.state())
+                .toList();
+    }
+
     private Key add(String alias) throws Exception {
         KeyPair pair = KeyPairGenerator.getInstance("EC", provider).generateKeyPair();
         store.setKeyEntry(alias, pair.getPrivate(), null, new Certificate[] {

@@ -98,8 +98,12 @@ final class Draft implements AutoCloseable {
 
     /** Whether a version is destroyed, or leaves the key. */
     boolean removes(Version version) {
+        return removes(version, key);
+    }
+
+    boolean removes(Version version, NamedKey from) {
         return change.deletes(version.key())
-                || !VersionId.family(change.after(version.key())).equals(key.name());
+                || !VersionId.family(change.after(version.key())).equals(from.name());
     }
 
     Deed deed(AuditAction action, GovernedOperation operation, HsmObject object, @Nullable String description) {

@@ -33,7 +33,13 @@ final class Edits {
         Optional<String> name =
                 edit.label().filter(label -> !label.equals(whole ? draft.key.name() : Version.labelOf(named.get(0))));
         edit.tags().ifPresent(tags -> retag(draft, named, tags));
-        name.ifPresent(label -> rename(draft, whole ? all : named, label, whole, edit.replacing()));
+        if (!targets.isWholeKey()
+                && edit.label().equals(Optional.of(draft.key.name()))
+                && isNewcomer(draft.key, newest)) {
+            takeOver(draft, newest, edit.replacing());
+        } else {
+            name.ifPresent(label -> rename(draft, whole ? all : named, label, whole, edit.replacing()));
+        }
         if (!edit.chain().isEmpty()) {
             Certificates.certify(draft, newest, edit.chain());
         }
@@ -63,7 +69,15 @@ final class Edits {
         if (replacing) {
             Additions.clear(draft, target);
         }
-        Numbers.requireFree(draft, target);
+        boolean succeeds = replacing
+                && objects.size() == 1
+                && target.claimants().size() == 1
+                && target.current().isPresent()
+                && !target.name().equals(draft.key.name())
+                && target.versions().stream().anyMatch(version -> !draft.change.deletes(version.key()));
+        if (!succeeds) {
+            Numbers.requireFree(draft, target);
+        }
         if (draft.parts.loose(target).stream().anyMatch(HsmObject::isKey)) {
             throw Fault.OPERATION_ACTIVE.because("a public key with that label already exists");
         }
@@ -77,6 +91,42 @@ final class Edits {
             draft.change.update(object, after);
             draft.add(Action.RENAME, draft.key, object, name);
         }
+        if (succeeds) {
+            makeNewest(draft, target, objects.get(0));
+        }
+    }
+
+    /** Whether a program has just put this key beside the current version, under the same label and without a number. */
+    private static boolean isNewcomer(NamedKey key, HsmObject object) {
+        List<Version> claimants = key.claimants();
+        return claimants.size() == 2
+                && claimants.stream().anyMatch(version -> version.id().equals(object.id()))
+                && claimants.stream()
+                        .allMatch(version -> key.objects().indexOf(version.key())
+                                <= key.objects().indexOf(object))
+                && !object.attributes().contains(VersionId.NUMBER)
+                && VersionId.of(object.attributes()).created().isEmpty();
+    }
+
+    /** Gives a newcomer the label that it shares. The other key is destroyed only if the caller says so. */
+    private static void takeOver(Draft draft, HsmObject newcomer, boolean replacing) {
+        requireModifiable(newcomer);
+        HsmObject other = draft.key.claimants().stream()
+                .map(Version::key)
+                .filter(key -> !key.id().equals(newcomer.id()))
+                .findFirst()
+                .orElseThrow();
+        if (replacing) {
+            Moves.destroy(draft, draft.key, other);
+        } else {
+            draft.replaced = Optional.of(other);
+        }
+        makeNewest(draft, draft.key, newcomer);
+    }
+
+    private static void makeNewest(Draft draft, NamedKey key, HsmObject object) {
+        draft.change.put(object, VersionId.NUMBER, AttributeValue.of(Numbers.next(key)));
+        Labels.makeWay(draft, key, object);
     }
 
     private static AttributeSet withName(AttributeSet version, String from, String to) {

@@ -19,14 +19,14 @@ final class Labels {
     private final NamedKey key;
     private final Set<String> given = new HashSet<>();
 
-    private Labels(Draft draft) {
+    private Labels(Draft draft, NamedKey key) {
         this.draft = draft;
-        this.key = draft.key;
+        this.key = key;
     }
 
     /** Relabels the versions that the change would leave under a label that is not theirs. */
     static void stepBack(Draft draft) {
-        Labels labels = new Labels(draft);
+        Labels labels = new Labels(draft, draft.key);
         if (draft.has(Action.ADD)) {
             labels.allBut(Optional.empty());
             return;
@@ -37,6 +37,14 @@ final class Labels {
                 labels.afterReturn(Version.of(step.object()));
             }
         }
+    }
+
+    /** Takes a key's plain label from all but the stored key that becomes its newest version. */
+    static void makeWay(Draft draft, NamedKey key, HsmObject newest) {
+        new Labels(draft, key)
+                .allBut(key.versions().stream()
+                        .filter(version -> version.id().equals(newest.id()))
+                        .findFirst());
     }
 
     /** Mends the clashes that earlier releases and PKCS#11 programs leave. */
@@ -55,7 +63,7 @@ final class Labels {
                                 .count()
                         == 1);
         List<HsmObject> strays = draft.parts.strays(key);
-        new Labels(draft).allBut(keeper);
+        new Labels(draft, key).allBut(keeper);
         for (HsmObject stray : strays) {
             if (Parts.isChangeable(stray)) {
                 String label = key.name() + "@0";
@@ -81,8 +89,12 @@ final class Labels {
                 .filter(current -> draft.removes(current)
                         || draft.change.after(current.key()).contains(KeyStatus.HIDDEN))
                 .ifPresent(current -> key.claimants().stream()
-                        .filter(other -> !other.equals(current))
+                        .filter(other -> !other.equals(current) && !isRenumbered(other))
                         .forEach(this::replace));
+    }
+
+    private boolean isRenumbered(Version version) {
+        return VersionId.of(draft.change.after(version.key())).number() != version.number();
     }
 
     /** A version that comes back must not hide a key that was added in the meantime. */
@@ -107,7 +119,7 @@ final class Labels {
     }
 
     private void relabel(Version version) {
-        if (!version.isModifiable() || draft.removes(version)) {
+        if (!version.isModifiable() || draft.removes(version, key)) {
             return;
         }
         String label = freeLabel(version.number());

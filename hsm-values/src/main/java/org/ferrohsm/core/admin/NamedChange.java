@@ -91,7 +91,10 @@ public record NamedChange(
         return of(Kind.DESTROY, target);
     }
 
-    /** Renames the whole key. An older version, or one of two with the same number, leaves its name alone. */
+    /**
+     * Renames the whole key. An older version, or one of two with the same number, leaves its name alone. A single key that takes
+     * the place of a name's current version gets the next number.
+     */
     public static NamedChange rename(Target target, String name) {
         return edit(target, Optional.of(name), Optional.empty());
     }
