@@ -116,6 +116,9 @@ final class RunbookReader {
         if (command.matches("seal (remove|rotate-root).*")) {
             line.add("--yes");
         }
+        if (command.startsWith("token init")) {
+            line.addAll(List.of("--yes", "--so-pin", "env:SO_PIN", "--pin", "env:PIN"));
+        }
         if (command.startsWith("backup create")) {
             io(() -> Files.deleteIfExists(Path.of(words.get("FILE"))));
         }

@@ -155,6 +155,15 @@ class SealTest extends SealCommands {
         run(17, "seal rotate-root --yes");
     }
 
+    @Test
+    void a_token_that_was_initialised_twice_before_its_policy_keeps_its_say_while_it_has_no_keys() throws IOException {
+        operator.hasToken("demo");
+        run(0, "token init --token demo --label corrected --yes --so-pin env:SO_PIN --pin env:PIN");
+        govern("initialise");
+
+        run(17, "seal add mine --type file");
+    }
+
     private byte[] entry() {
         return new HsmSeals(HsmConfig.load(operator.environment()))
                 .peek()

@@ -41,6 +41,19 @@ class SharesOnlyTest extends SealCommands {
     }
 
     @Test
+    void a_verb_with_a_secret_of_its_own_takes_the_shares_before_its_noun() throws IOException {
+        Files.writeString(folder.resolve("old"), "0123456789abcdef0123456789abcdef");
+        run(
+                0,
+                "issuer create login --url https://hsm.example.org/issuers/login --audience shop --so-pin env:SO_PIN"
+                        + TWO);
+
+        String line = "issuer import-secret login --secret @old --keep-for 30d --so-pin env:SO_PIN";
+        run(13, line);
+        assertSays("accepts HS256 tokens", run(0, TWO.strip() + " " + line));
+    }
+
+    @Test
     void the_log_says_which_shares_opened_the_store() {
         run(0, "doctor" + TWO);
 

@@ -3,18 +3,23 @@
 package org.ferrohsm.core.governance;
 
 import org.ferrohsm.core.governance.ledger.Book;
+import org.ferrohsm.core.governance.policy.GovernedOperation;
 import org.ferrohsm.core.token.Slots;
 import org.ferrohsm.core.token.StateRoot;
 import org.ferrohsm.store.api.StoreReader;
 
 /**
- * The tokens that were initialised again and have stayed empty. Their policy still governs what is done in them, but no longer the
- * store: otherwise a token whose approvers are gone would prevent every change of seals for ever.
+ * The tokens that were initialised again and are empty. Their policy still governs what is done in them, but no longer the store:
+ * otherwise a token whose approvers are gone would prevent every change of seals for ever.
+ *
+ * <p>That only holds where the SO could erase the token alone. A token may have been initialised twice before it got its policy, so
+ * being empty must not lift a policy that guards against erasing.
  */
 public record ErasedTokens(Slots slots, StateRoot stateRoot) {
-    boolean includes(StoreReader tx, Book book) {
+    boolean includes(StoreReader tx, Book book, InForce inForce) {
         long initialisation = slots.initialisation(tx, book.token()).number();
         return initialisation > 0
+                && !inForce.policy().administered().contains(GovernedOperation.INITIALISE)
                 && tx.countObjects(book.token()) == 0
                 && new Registry.Rows(tx, book, initialisation).all("").isEmpty()
                 // Fails if somebody has only hidden the objects, by deleting their rows.

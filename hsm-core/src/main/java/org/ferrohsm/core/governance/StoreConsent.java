@@ -143,8 +143,8 @@ public final class StoreConsent {
             governance
                     .ledger()
                     .read(tx, token.id())
-                    .filter(book -> !erased.includes(tx, book))
                     .ifPresent(book -> Governance.policy(tx, book)
+                            .filter(inForce -> !erased.includes(tx, book, inForce))
                             .ifPresent(inForce -> all.add(new Governed(book, inForce, deed(token.id(), asker)))));
         }
         return all;
