@@ -101,6 +101,16 @@ class SoftHsmImportTest extends CliTest {
     }
 
     @Test
+    void a_folder_that_may_be_a_second_token_is_not_passed_over() throws IOException, InterruptedException {
+        Script.run(folder, "cp -r " + source + "/tokens . && mkdir tokens/other && touch tokens/other/key.object");
+
+        Operator.Outcome refused = operator.runs("import", "softhsm", folder + "/tokens", "--pin", "env:PIN");
+
+        assertEquals(ExitCode.AMBIGUOUS.code(), refused.code(), refused.err());
+        assertTrue(refused.err().contains("tokens/other may be another token"), refused.err());
+    }
+
+    @Test
     void a_dry_run_a_wrong_pin_and_a_refused_key_create_no_token() {
         assertEquals(OBJECTS, count(imports("--dry-run", "--profile", "compat"), "ready"));
         assertEquals(

@@ -44,13 +44,20 @@ public final class SoftHsmToken {
 
     /** The token in {@code folder}, or the only one in its subfolders. */
     public static SoftHsmToken in(Path folder) {
-        List<Path> folders =
-                Stream.concat(Stream.of(folder), list(folder).stream()).toList();
-        List<SoftHsmToken> tokens = folders.stream()
-                .filter(each ->
-                        Files.exists(each.resolve(TOKEN_FILE)) || Files.exists(each.resolve(TokenDatabase.FILE)))
+        List<Path> entries = list(folder);
+        List<SoftHsmToken> tokens = Stream.concat(Stream.of(folder), entries.stream())
+                .filter(SoftHsmToken::isToken)
                 .map(SoftHsmToken::new)
                 .toList();
+        if (tokens.size() == 1 && !isToken(folder)) {
+            entries.stream().filter(SoftHsmToken::mayHideToken).findFirst().ifPresent(other -> {
+                throw new CliException(
+                        ExitCode.AMBIGUOUS,
+                        other + " may be another token, but it is damaged or you cannot read it. To import only "
+                                + PlainText.quoted(tokens.get(0).label()) + ", give its folder: "
+                                + tokens.get(0).folder);
+            });
+        }
         if (tokens.size() == 1) {
             return tokens.get(0);
         }
@@ -66,6 +73,21 @@ public final class SoftHsmToken {
         throw new CliException(
                 ExitCode.NOT_FOUND,
                 folder + " has no SoftHSM2 token that you can read: look for directories.tokendir in softhsm2.conf");
+    }
+
+    private static boolean isToken(Path folder) {
+        return Files.exists(folder.resolve(TOKEN_FILE)) || Files.exists(folder.resolve(TokenDatabase.FILE));
+    }
+
+    /** SoftHSM2 lets only a token's creator into its folder, so other users' tokens look like empty folders. */
+    private static boolean mayHideToken(Path folder) {
+        return Files.isDirectory(folder)
+                && !isToken(folder)
+                && !folder.endsWith("lost+found")
+                && (!Files.isReadable(folder)
+                        || !Files.isExecutable(folder)
+                        || list(folder).stream()
+                                .anyMatch(file -> file.toString().endsWith(".object")));
     }
 
     public String label() {
