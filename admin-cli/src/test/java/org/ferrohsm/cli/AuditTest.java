@@ -21,6 +21,8 @@ import org.ferrohsm.audit.verify.Damage;
 import org.ferrohsm.cli.Operator.Outcome;
 import org.ferrohsm.cli.output.ExitCode;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class AuditTest extends CliTest {
     @Test
@@ -198,6 +200,23 @@ class AuditTest extends CliTest {
         assertTrue(report.get("ok").asBoolean());
         assertFalse(report.get("stateCompared").asBoolean());
         assertTrue(operator.succeeds("audit", "verify").out().contains("was not compared"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "DELETE FROM entry WHERE name = 'root'",
+                "UPDATE entry SET value = substr(value, 1, length(value) - 1) WHERE name = 'root'"
+            })
+    void verification_fails_if_the_root_key_is_damaged_but_the_log_can_still_be_read(String damage)
+            throws SQLException {
+        operator.hasToken("demo");
+        execute(damage);
+
+        Outcome verified = operator.runs("audit", "verify", "--json");
+        assertEquals(ExitCode.DAMAGED.code(), verified.code(), verified.out());
+        assertFalse(verified.json().get("ok").asBoolean());
+        assertTrue(operator.succeeds("audit", "show").out().contains("TOKEN_INIT"));
     }
 
     private Connection database() throws SQLException {

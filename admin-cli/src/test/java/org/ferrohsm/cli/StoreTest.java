@@ -52,12 +52,10 @@ class StoreTest {
                         .asInt());
         assertEquals(
                 verified, operator.succeeds("audit", "verify", "--store", copy).out());
-        assertEquals(
-                copy,
-                operator.succeeds("store", "status", "--json")
-                        .json()
-                        .get("movedTo")
-                        .asText());
+        Operator.Outcome retired = operator.runs("store", "status", "--json");
+        assertEquals(13, retired.code(), retired.err());
+        assertEquals(copy, retired.json().get("movedTo").asText());
+        operator.succeeds("store", "status", "--store", copy);
         assertRefused("was retired", operator.runs("token", "list"));
         assertRefused("already copied", operator.runs("store", "copy", copy + "2"));
         operator.succeeds("store", "copy", copy + "2", "--force");

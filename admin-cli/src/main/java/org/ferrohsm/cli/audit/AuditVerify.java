@@ -28,7 +28,7 @@ import picocli.CommandLine.Option;
         name = "verify",
         description = {
             "checks that the audit log has not been changed, and says what it was compared with",
-            "The exit code is 0, or 40 to 68 for the most serious finding (docs/spec/audit.md)."
+            "The exit code is 0, 40 to 68 for the most serious finding (docs/spec/audit.md), or 13 if the root key is damaged."
         })
 public final class AuditVerify implements Callable<Integer> {
     private final Invocation invocation;
@@ -79,23 +79,23 @@ public final class AuditVerify implements Callable<Integer> {
             VerifyReport report = watched(
                     AuditService.lastExported(pieces),
                     progress -> AuditService.verifyExport(pieces, evidence, progress));
-            return print(report, "the log in " + names, "an export does not contain the tokens.");
+            return print(report, "the log in " + names, "an export does not contain the tokens.", false);
         }
         try (OpenLog audit = OpenLog.of(invocation)) {
             VerifyReport report = watched(
                     audit.service().last(),
                     progress -> evidence.use(archives, inputs -> audit.service().verifyStore(inputs, progress)));
-            return print(report, "the audit log", audit.stateUnknown());
+            return print(report, "the audit log", audit.stateUnknown(), audit.rootDamaged());
         }
     }
 
-    private int print(VerifyReport report, String what, @Nullable String stateUnknown) {
+    private int print(VerifyReport report, String what, @Nullable String stateUnknown, boolean rootDamaged) {
         if (report.isOk() && report.count() == 0) {
             throw new CliException(ExitCode.NOT_FOUND, what + " has no records: nothing can be verified");
         }
-        VerifyView view = new VerifyView(report, what, checkpointKeys != null, stateUnknown);
+        VerifyView view = new VerifyView(report, what, checkpointKeys != null, stateUnknown, rootDamaged);
         invocation.output().statement(view.lines(), view.fields());
-        return report.exitCode();
+        return report.isOk() && rootDamaged ? ExitCode.DAMAGED.code() : report.exitCode();
     }
 
     private VerifyReport watched(OptionalLong last, Function<LongConsumer, VerifyReport> verification) {

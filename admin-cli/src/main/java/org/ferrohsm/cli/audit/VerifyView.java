@@ -22,16 +22,22 @@ import org.jspecify.annotations.Nullable;
  * @param what what to call the log
  * @param keysGiven whether the auditor brought the checkpoint keys
  * @param stateUnknown why the tokens could not be compared with the log, null if they could
+ * @param rootDamaged whether that reason is damage to the root key
  */
 record VerifyView(
         VerifyReport report,
         String what,
         boolean keysGiven,
-        @Nullable String stateUnknown) {
+        @Nullable String stateUnknown,
+        boolean rootDamaged) {
     List<String> lines() {
         List<String> lines = new ArrayList<>();
+        if (rootDamaged) {
+            lines.add("DAMAGED: the store's root key cannot be read, so its tokens cannot be used.");
+        }
         if (report.isOk()) {
-            lines.add("OK: " + what + " is intact, " + Plural.of(report.count() - report.first(), "record") + ", "
+            lines.add((rootDamaged ? "However, " : "OK: ") + what + " is intact, "
+                    + Plural.of(report.count() - report.first(), "record") + ", "
                     + Plural.of(report.checkpoints(), "checkpoint") + ".");
         }
         report.findings().forEach(finding -> lines.add(line(finding)));
@@ -106,7 +112,7 @@ record VerifyView(
 
     Map<String, Object> fields() {
         Map<String, Object> fields = new LinkedHashMap<>();
-        fields.put("ok", report.isOk());
+        fields.put("ok", report.isOk() && !rootDamaged);
         if (report.log() != null) {
             fields.put("log", report.log().toString());
         }

@@ -12,17 +12,19 @@ import org.jspecify.annotations.Nullable;
  * The audit log, open for one run of the command.
  *
  * @param stateUnknown why the tokens cannot be compared with the log, null if they can
+ * @param rootDamaged whether that reason is damage to the root key
  */
-public record OpenLog(AuditService service, @Nullable String stateUnknown, Runnable closer) implements AutoCloseable {
+public record OpenLog(AuditService service, @Nullable String stateUnknown, boolean rootDamaged, Runnable closer)
+        implements AutoCloseable {
     /** Without a daemon only the log is opened, which also works for a store whose tokens are unusable. */
     public static OpenLog of(Invocation invocation) {
         Hsm daemon = invocation.daemon().orElse(null);
         if (daemon != null) {
-            return new OpenLog(new AuditService(new PagedLog(daemon.admin().audit())), null, daemon::close);
+            return new OpenLog(new AuditService(new PagedLog(daemon.admin().audit())), null, false, daemon::close);
         }
         try {
             HsmAudit local = HsmAudit.open(invocation.config());
-            return new OpenLog(local.service(), local.stateUnknown(), local::close);
+            return new OpenLog(local.service(), local.stateUnknown(), local.isRootDamaged(), local::close);
         } catch (HsmException e) {
             throw Hsm.openFailure(e);
         }

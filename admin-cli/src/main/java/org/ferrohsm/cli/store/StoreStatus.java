@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.cli.store;
 
+import java.util.Optional;
 import org.ferrohsm.cli.command.Invocation;
 import org.ferrohsm.cli.command.Verb;
 import org.ferrohsm.cli.output.ExitCode;
@@ -20,7 +21,10 @@ public final class StoreStatus extends Verb {
 
     @Override
     protected ExitCode run() {
-        invocation.output().details(new StoreMaintenance(invocation.config(), Machine.clock()).status());
-        return ExitCode.OK;
+        StoreMaintenance store = new StoreMaintenance(invocation.config(), Machine.clock());
+        invocation.output().details(store.status());
+        Optional<String> refusal = store.refusal();
+        refusal.ifPresent(reason -> invocation.remark("No program can use it, because " + reason + "."));
+        return refusal.isPresent() ? ExitCode.DAMAGED : ExitCode.OK;
     }
 }

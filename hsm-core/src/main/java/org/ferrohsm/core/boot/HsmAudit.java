@@ -3,6 +3,7 @@
 package org.ferrohsm.core.boot;
 
 import java.util.OptionalLong;
+import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.maintenance.AuditService;
 import org.ferrohsm.core.seal.RootKey;
@@ -19,13 +20,13 @@ import org.jspecify.annotations.Nullable;
 public final class HsmAudit implements AutoCloseable {
     private final TokenStore store;
 
-    private final @Nullable String stateUnknown;
+    private final @Nullable HsmException unopened;
     private final AuditService service;
 
-    private HsmAudit(HsmConfig config, TokenStore store, @Nullable RootKey root, @Nullable String stateUnknown) {
+    private HsmAudit(HsmConfig config, TokenStore store, @Nullable RootKey root, @Nullable HsmException unopened) {
         this.store = store;
 
-        this.stateUnknown = stateUnknown;
+        this.unopened = unopened;
         this.service = new AuditService(
                 store, root == null ? null : new StateRoot(root, new Engines().random()), config.auditKeyFolder());
     }
@@ -64,7 +65,7 @@ public final class HsmAudit implements AutoCloseable {
                 // They were given so that the tokens are compared too.
                 throw e;
             }
-            return new HsmAudit(config, store, null, String.valueOf(e.getMessage()));
+            return new HsmAudit(config, store, null, e);
         }
     }
 
@@ -74,7 +75,12 @@ public final class HsmAudit implements AutoCloseable {
 
     /** Why the tokens' states cannot be compared with the log, null if they can. */
     public @Nullable String stateUnknown() {
-        return stateUnknown;
+        return unopened == null ? null : String.valueOf(unopened.getMessage());
+    }
+
+    /** Whether that is because the root key is damaged or gone, as opposed to sealed. */
+    public boolean isRootDamaged() {
+        return unopened != null && unopened.fault() == Fault.DEVICE_ERROR;
     }
 
     @Override

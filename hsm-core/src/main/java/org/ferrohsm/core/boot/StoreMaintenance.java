@@ -55,6 +55,13 @@ public final class StoreMaintenance {
         }
     }
 
+    /** Why no program would open the store, if it is retired or an unfinished copy. */
+    public Optional<String> refusal() {
+        try (TokenStore store = open(config)) {
+            return StoreOpener.refusal(store);
+        }
+    }
+
     /** See {@link StoreCopy#copy}. No process may have either store open. */
     public BackupContents copyTo(HsmConfig target, boolean force) {
         try {

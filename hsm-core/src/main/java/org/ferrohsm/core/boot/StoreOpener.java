@@ -26,21 +26,24 @@ import org.ferrohsm.store.api.TokenStore;
 final class StoreOpener {
     private StoreOpener() {}
 
+    static Optional<String> refusal(TokenStore store) {
+        return new Transactions(store)
+                .read(tx -> StoreCopy.movedTo(tx)
+                        .map(successor ->
+                                "the store " + store.location() + " was retired when it was copied to " + successor
+                                        + ": set store to that, or repeat `ferrohsm store copy` if it did not finish")
+                        .or(() -> StoreCopy.pendingFrom(tx)
+                                .map(original -> "the store " + store.location() + " is an unfinished copy of "
+                                        + original + ": repeat `ferrohsm store copy` with that as the store")));
+    }
+
     /** Refuses a store that {@code ferrohsm store copy} has retired, or has not finished. */
     static TokenStore open(HsmConfig config, Clock clock, LongSupplier nanos) {
         TokenStore store = openAny(config, clock, nanos);
         try {
-            Optional<String> successor = new Transactions(store).read(StoreCopy::movedTo);
-            if (successor.isPresent()) {
-                throw Fault.ARGUMENTS_BAD.because(
-                        "the store " + store.location() + " was retired when it was copied to " + successor.get()
-                                + ": set store to that, or repeat `ferrohsm store copy` if it did not finish");
-            }
-            Optional<String> original = new Transactions(store).read(StoreCopy::pendingFrom);
-            if (original.isPresent()) {
-                throw Fault.ARGUMENTS_BAD.because("the store " + store.location() + " is an unfinished copy of "
-                        + original.get() + ": repeat `ferrohsm store copy` with that as the store");
-            }
+            refusal(store).ifPresent(reason -> {
+                throw Fault.ARGUMENTS_BAD.because(reason);
+            });
             return store;
         } catch (RuntimeException e) {
             store.close();
