@@ -5,6 +5,7 @@ package org.ferrohsm.core.named;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -44,6 +45,9 @@ final class Additions {
     private final NamedKey key;
     private final long number;
 
+    /** What approvers must know of the new version. */
+    private String detail = "";
+
     Additions(Draft draft) {
         this.draft = draft;
         this.key = draft.key;
@@ -71,15 +75,12 @@ final class Additions {
     void generate(Material material, boolean replacing) {
         begin(replacing);
         bind(material);
-        if (material.secret().get(PolicyTags.ATTRIBUTE) != null) {
-            KnownTags.require(
-                    draft,
-                    AttributeSet.builder()
-                            .put(
-                                    PolicyTags.ATTRIBUTE,
-                                    Objects.requireNonNull(material.secret().get(PolicyTags.ATTRIBUTE)))
-                            .build());
-        }
+        AttributeValue tags = material.secret().get(PolicyTags.ATTRIBUTE);
+        checkTags(
+                "generated",
+                tags == null
+                        ? AttributeSet.EMPTY
+                        : AttributeSet.builder().put(PolicyTags.ATTRIBUTE, tags).build());
         if (draft.isPreview) {
             announce();
             return;
@@ -130,7 +131,10 @@ final class Additions {
         Optional<Version> present = key.current()
                 .filter(version -> ValueIndex.haveSameValue(version.key(), source)
                         && differences(version, source).isEmpty());
-        draft.terms.with(source.id());
+        // A program that is run again after the approval has the same key in another session object.
+        PrivateRows keyed = new PrivateRows(draft.session.access().keys(), draft.named.random());
+        String value = source.secret(Collections.min(source.secrets().types())).use(keyed::fingerprint);
+        draft.terms.with(value.getBytes(StandardCharsets.US_ASCII));
         Step step = present.isPresent()
                 ? found(present.get())
                 : store(AuditAction.OBJECT_COPY, copy(material, source), material, change.replacing());
@@ -177,7 +181,7 @@ final class Additions {
 
     private Step store(AuditAction action, HsmObject secret, Material material, boolean replacing) {
         begin(replacing);
-        KnownTags.require(draft, secret.attributes());
+        checkTags("imported", secret.attributes());
         List<HsmObject> made = new ArrayList<>(List.of(secret));
         material.open().ifPresent(open -> made.add(0, publicKey(open, secret)));
         for (HsmObject object : add(made)) {
@@ -213,8 +217,16 @@ final class Additions {
         }
     }
 
+    /** Unlike a rotation, this can put a key under other rules, or one that somebody knows, in the current version's place. */
+    private void checkTags(String origin, AttributeSet secret) {
+        KnownTags.require(draft, secret);
+        if (draft.policy.isPresent() && !key.claimants().isEmpty()) {
+            detail = ", " + origin + " with " + Deed.retagging(AttributeSet.EMPTY, secret);
+        }
+    }
+
     private void announce() {
-        draft.steps.add(new Step(Action.ADD, key, null, number, ""));
+        draft.steps.add(new Step(Action.ADD, key, null, number, detail));
     }
 
     /** Takes the objects over, of which the private or secret key is the last, and returns them as they are to be stored. */
@@ -224,7 +236,7 @@ final class Additions {
                 .map(object -> object.holdsSecret() ? numbered(object) : object)
                 .toList();
         HsmObject secret = stored.get(stored.size() - 1);
-        draft.add(Action.ADD, key, secret, "").parts.addAll(stored.subList(0, stored.size() - 1));
+        draft.add(Action.ADD, key, secret, detail).parts.addAll(stored.subList(0, stored.size() - 1));
         draft.subject = Optional.of(secret.id());
         return stored;
     }

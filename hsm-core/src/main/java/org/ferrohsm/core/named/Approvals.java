@@ -11,6 +11,7 @@ import java.util.stream.Collectors;
 import org.ferrohsm.audit.record.AuditAction;
 import org.ferrohsm.core.admin.NamedKeyOperations.Action;
 import org.ferrohsm.core.ck.Cka;
+import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.governance.CallBytes;
 import org.ferrohsm.core.governance.Deed;
 import org.ferrohsm.core.governance.policy.Decision;
@@ -26,10 +27,18 @@ final class Approvals {
 
     /** What the policy must allow; empty if it has no say. */
     static Optional<Deed> needed(Draft draft, String text) {
-        if (!draft.disposed.isEmpty()) {
-            AuditAction action = draft.has(Action.TRASH) ? AuditAction.KEY_STATE : AuditAction.OBJECT_DESTROY;
-            return governed(draft, action, GovernedOperation.DESTROY, draft.disposed, text);
+        AuditAction action = draft.has(Action.TRASH) ? AuditAction.KEY_STATE : AuditAction.OBJECT_DESTROY;
+        Optional<Deed> destruction = governed(draft, action, GovernedOperation.DESTROY, draft.disposed, text);
+        Optional<Deed> administration = administration(draft, text);
+        // A request has one operation, and neither approval stands for the other.
+        if (destruction.isPresent() && administration.isPresent()) {
+            throw Fault.FUNCTION_REJECTED.because(
+                    "this change both destroys something and needs the policy's administration: make it in two steps");
         }
+        return destruction.or(() -> administration);
+    }
+
+    private static Optional<Deed> administration(Draft draft, String text) {
         List<HsmObject> edited = objects(
                 draft.authority == Authority.CLIENT
                         ? draft.steps(Action.RETAG, Action.RENAME)

@@ -66,6 +66,7 @@ final class EffectText {
                 ? copies(steps)
                 : first.number == 0 ? part(first.object()) : versions(first.key, steps);
         String clause = switch (first.action) {
+            case ADD -> "add " + what + first.detail;
             case PRESENT -> "leave " + what + " as it is: the token already has it, and it is " + first.detail;
             case RELABEL -> "relabel " + what + " as " + quoted(steps.size() == 1 ? first.detail : first.name() + "@N");
             case COMPROMISE -> "mark " + what + " as compromised";

@@ -2,7 +2,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.named;
 
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -51,7 +53,7 @@ public record KeyLookup(NamedKeys named, Session session) {
                 continue;
             }
             String name = NamedKey.nameOf(object);
-            if (name.isEmpty() ? object.isKey() : (seen.add(name) && !wasListed(object, from))) {
+            if (name.isEmpty() ? object.isKey() : (!isText(object) || (seen.add(name) && !wasListed(object, from)))) {
                 NamedKey key = NamedKey.of(access, object);
                 if (key.objects().get(0).id().equals(object.id())) {
                     keys.add(key);
@@ -63,6 +65,13 @@ public record KeyLookup(NamedKeys named, Session session) {
                 page.size() < PAGE
                         ? Optional.empty()
                         : Optional.of(page.get(PAGE - 1).position()));
+    }
+
+    /** A label that is not UTF-8 is no name, so each object that has it stands alone. */
+    private static boolean isText(HsmObject object) {
+        return Arrays.equals(
+                Version.labelOf(object).getBytes(StandardCharsets.UTF_8),
+                object.attributes().bytes(Cka.CKA_LABEL));
     }
 
     /** Spares reading a key with many versions again for every page that has some. */

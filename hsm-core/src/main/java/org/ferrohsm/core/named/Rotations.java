@@ -32,11 +32,19 @@ final class Rotations {
     }
 
     static void retireBelow(Draft draft, long number) {
-        for (HsmObject key : active(
-                draft,
-                draft.key.visible().stream()
-                        .filter(version -> version.number() < number)
-                        .toList())) {
+        List<Version> older = draft.key.visible().stream()
+                .filter(version -> version.number() < number)
+                .toList();
+        for (Version version : older) {
+            // Retiring it would let it decrypt again, and leaving it would let `key resume` undo the minimum.
+            if (Additions.mayBeInUse(version.key())
+                    && draft.change.status(version.key()).state() == KeyState.SUSPENDED) {
+                throw Fault.ACTION_PROHIBITED.because(
+                        "version " + version.number()
+                                + " is suspended, so nothing was retired: use `ferrohsm key retire` or `key compromise` for it first");
+            }
+        }
+        for (HsmObject key : active(draft, older)) {
             requireCovered(draft, key, key);
             retire(draft, key);
         }

@@ -57,15 +57,17 @@ final class Targets {
                 });
     }
 
-    /** A version that was suspended for a reason of its own stays so. */
+    /** Those that were suspended together with the newest. One that was suspended for a reason of its own stays so. */
     private List<HsmObject> toResume() {
         List<HsmObject> suspended = in(KeyState.SUSPENDED, key.visible());
         Optional<Long> since = key.current()
+                .or(() -> key.visible().stream().reduce((older, newer) -> newer))
                 .map(Version::key)
                 .filter(suspended::contains)
-                .map(current -> draft.change.status(current).since());
+                .map(newest -> draft.change.status(newest).since());
         return suspended.stream()
-                .filter(each -> since.isEmpty() || draft.change.status(each).since() == since.get())
+                .filter(each ->
+                        since.equals(Optional.of(draft.change.status(each).since())))
                 .toList();
     }
 

@@ -41,11 +41,12 @@ public record TransitDeletion(ServiceOperations service, String url) {
             throw Problem.invalid("\"min_decryption_version\" cannot be lowered: the versions below " + oldest
                     + " are destroyed, archived or in the trash");
         }
+        // In Vault, 0 is the default and means the newest version, so clients send it with other settings.
         if (body.number("min_encryption_version")
-                .filter(wanted -> wanted < minimum)
+                .filter(wanted -> wanted > 0 && wanted < minimum)
                 .isPresent()) {
             throw Problem.invalid("\"min_encryption_version\" cannot be lowered: the versions below " + minimum
-                    + " are retired, and that cannot be undone");
+                    + " are out of use, and that cannot be undone");
         }
         if (decryption > oldest) {
             throw Problem.invalid(

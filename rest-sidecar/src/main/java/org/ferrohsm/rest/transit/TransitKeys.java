@@ -100,10 +100,12 @@ public record TransitKeys(ServiceOperations service, String url) {
         return OperationRoutes.withEffects(view(call, read(call)), result);
     }
 
-    /** One more than the highest retired version, or 0. */
+    /** One more than the highest version that will never encrypt again, or 0. A compromised newest one has no successor yet. */
     static long minEncryptionVersion(KeyInfo key) {
+        long newest = key.versions().get(key.versions().size() - 1).number();
         return key.versions().stream()
-                .filter(each -> each.state().equals("retired"))
+                .filter(each -> each.state().equals("retired")
+                        || (each.state().equals("compromised") && each.number() < newest))
                 .mapToLong(each -> each.number() + 1)
                 .max()
                 .orElse(0);

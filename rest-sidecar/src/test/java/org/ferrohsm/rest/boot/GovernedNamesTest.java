@@ -98,7 +98,7 @@ class GovernedNamesTest extends SiteTest {
                 "retire version 2 of 3 of quorum",
                 approveTransit("/v1/transit/keys/quorum/config", "{'min_encryption_version':3}"));
         assertTrue(approved(() -> owner.apply(KeyOwner.aes("quorum", Template.builder())))
-                .startsWith("add version 4"));
+                .startsWith("add version 4 of quorum, generated with no policy tags;"));
         assertEquals(
                 List.of("quorum@1 retired", "quorum@2 retired", "quorum@3 active", "quorum active"),
                 owner.versions("quorum"));
@@ -249,5 +249,15 @@ class GovernedNamesTest extends SiteTest {
         jobs.step(
                 jobs.start(new JobOrder(JobKind.ROTATE, "*", Optional.empty())).id());
         assertEquals(List.of("backdated active"), owner.versions("backdated"));
+    }
+
+    @Test
+    void a_destruction_that_the_policy_allows_does_not_carry_a_change_of_tags_along() {
+        create("guarded", "aes:256", "release");
+        all.create("decoy", "aes:256");
+        NamedChange both = NamedChange.edit(Target.named("guarded"), Optional.of("decoy"), Optional.of(""))
+                .inPlaceOfCurrent();
+        Site.assertFault(Fault.FUNCTION_REJECTED, () -> owner.apply(both));
+        assertEquals("release", all.get("keys/guarded").text("tags/0"));
     }
 }

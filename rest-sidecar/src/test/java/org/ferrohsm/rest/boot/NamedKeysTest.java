@@ -9,8 +9,10 @@ import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -18,6 +20,7 @@ import java.util.stream.Stream;
 import org.ferrohsm.core.admin.KeyOperations.Transition;
 import org.ferrohsm.core.admin.NamedChange;
 import org.ferrohsm.core.admin.NamedChange.Target;
+import org.ferrohsm.core.admin.NamedKeyOperations;
 import org.ferrohsm.core.admin.NamedKeyOperations.Page;
 import org.ferrohsm.core.admin.NamedKeyOperations.Plan;
 import org.ferrohsm.core.attribute.Template;
@@ -140,6 +143,7 @@ class NamedKeysTest extends SiteTest {
         assertEquals("suspend versions 2 and 3 of 3 of stopped", owner.move("stopped", Transition.SUSPEND));
         owner.move("stopped", Transition.RESUME);
         assertEquals(List.of("stopped@1 suspended", "stopped@2 active", "stopped active"), owner.versions("stopped"));
+        Site.assertFault(Fault.ACTION_PROHIBITED, () -> owner.move("stopped", Transition.RESUME));
     }
 
     @Test
@@ -166,7 +170,10 @@ class NamedKeysTest extends SiteTest {
     @Test
     void destroying_a_ca_leaves_its_certificate_in_the_chains_of_other_keys() throws Exception {
         try (SecretBytes pkcs8 = SecretBytes.adopt(ca.getPrivate().getEncoded())) {
-            Template name = Template.builder().put(Cka.CKA_LABEL, "issuing").build();
+            Template name = Template.builder()
+                    .put(Cka.CKA_TOKEN, true)
+                    .put(Cka.CKA_LABEL, "issuing")
+                    .build();
             site.as(owner.session().application())
                     .keys()
                     .importPair(owner.session().handle(), pkcs8, name, name);
@@ -261,7 +268,7 @@ class NamedKeysTest extends SiteTest {
     }
 
     @Test
-    void a_repeated_import_finds_its_key_in_the_trash_and_is_refused_with_other_uses() {
+    void a_repeated_import_finds_its_key_in_the_archive_and_is_refused_with_other_uses_or_in_the_trash() {
         Function<Boolean, NamedChange> importing = signs -> NamedChange.create(
                 "imported",
                 Template.builder()
@@ -273,10 +280,12 @@ class NamedKeysTest extends SiteTest {
                 Optional.empty());
         owner.apply(importing.apply(false));
         owner.apply(NamedChange.rotate("imported"));
-        owner.move("imported@1", Transition.TRASH);
+        owner.move("imported@1", Transition.ARCHIVE);
 
-        assertTrue(owner.apply(importing.apply(false)).endsWith("it is trashed"));
+        assertTrue(owner.apply(importing.apply(false)).endsWith("it is archived"));
         Site.assertFault(Fault.TEMPLATE_INCONSISTENT, () -> owner.apply(importing.apply(true)));
+        owner.move("imported@1", Transition.TRASH);
+        Site.assertFault(Fault.ACTION_PROHIBITED, () -> owner.apply(importing.apply(false)));
         assertEquals(List.of("imported@1 trashed", "imported active"), owner.versions("imported"));
     }
 
@@ -324,5 +333,37 @@ class NamedKeysTest extends SiteTest {
             from = page.next();
         }
         assertEquals(List.of(300), listed);
+    }
+
+    @Test
+    void a_minimum_version_is_refused_while_a_suspended_version_could_come_back_below_it() {
+        String key = "/v1/transit/keys/minimum";
+        all.create("minimum", "aes:256");
+        addVersion("minimum");
+        owner.move("minimum@1", Transition.SUSPEND);
+        all.post(key + "/config", "{'min_encryption_version':2}").refused(403, "version 1 is suspended");
+        owner.move("minimum@1", Transition.COMPROMISE);
+        all.post(key + "/config", "{'min_encryption_version':2}").expect(204);
+        all.post(key + "/config", "{'min_encryption_version':0,'deletion_allowed':true}")
+                .expect(204);
+        assertEquals("2", all.get(key).text("data/min_encryption_version"));
+    }
+
+    @Test
+    void a_pair_whose_label_is_not_text_is_listed() {
+        all.create("latin", "ec:P-256");
+        NamedKeyOperations.Version pair = owner.version("latin");
+        Template label = Template.builder()
+                .put(Cka.CKA_LABEL, new byte[] {'s', (byte) 0xfc, 'd'})
+                .build();
+        Stream.of(pair.handle(), pair.publicKey().orElseThrow().handle())
+                .forEach(half -> site.runtime.objects().change(owner.session(), half, label));
+        List<UUID> listed = new ArrayList<>();
+        for (Optional<Long> from = Optional.of(0L); from.isPresent(); ) {
+            Page page = owner.named().list(owner.session().handle(), from.get());
+            page.keys().forEach(key -> key.versions().forEach(version -> listed.add(version.id())));
+            from = page.next();
+        }
+        assertEquals(1, Collections.frequency(listed, pair.id()));
     }
 }

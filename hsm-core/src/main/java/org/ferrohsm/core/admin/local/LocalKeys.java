@@ -3,21 +3,32 @@
 package org.ferrohsm.core.admin.local;
 
 import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
 import org.ferrohsm.core.admin.KeyOperations;
 import org.ferrohsm.core.attribute.AttributeSet;
+import org.ferrohsm.core.attribute.AttributeValue;
 import org.ferrohsm.core.attribute.Template;
 import org.ferrohsm.core.call.KeyPairHandles;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.secret.SecretBytes;
+import org.ferrohsm.core.service.KeyImport;
 
 /** Keys in this process. */
 record LocalKeys(LocalAdministration hsm) implements KeyOperations {
     @Override
     public KeyPairHandles importPair(long session, SecretBytes pkcs8, Template publicKey, Template privateKey) {
-        return hsm.runtime()
-                .lifecycle()
-                .store(hsm.session(session), hsm.runtime().imports().halves(pkcs8, publicKey, privateKey));
+        KeyImport.Halves halves = hsm.runtime().imports().halves(pkcs8, publicKey, privateKey);
+        boolean isOneStoredKey = AttributeValue.of(true).equals(privateKey.get(Cka.CKA_TOKEN))
+                && Stream.of(Cka.CKA_TOKEN, Cka.CKA_LABEL, Cka.CKA_ID)
+                        .allMatch(type -> Objects.equals(publicKey.get(type), privateKey.get(type)));
+        if (isOneStoredKey) {
+            return hsm.runtime().lifecycle().store(hsm.session(session), halves);
+        }
+        // Session objects, and halves with names of their own, are created as PKCS#11 would.
+        long secret = hsm.runtime().objects().create(hsm.session(session), halves.privateKey());
+        return new KeyPairHandles(hsm.runtime().objects().create(hsm.session(session), halves.publicKey()), secret);
     }
 
     @Override
