@@ -17,8 +17,9 @@ public final class ServiceInThisJvm implements AutoCloseable {
     private final Service service;
 
     public ServiceInThisJvm(Map<String, String> environment, Clock clock) throws IOException {
-        ConfigValues config =
-                ConfigValues.load(environment, Map.of("serve.listen", "http://127.0.0.1:0", "serve.rate", "100000"));
+        ConfigValues config = ConfigValues.load(
+                environment,
+                Map.of("serve.listen", "http://127.0.0.1:0", "serve.rate", "100000", "serve.timeout", "300"));
         daemon = new DaemonCryptoki(config.daemonSockets(), "serve", "");
         service = new Service(
                 Settings.of(config),

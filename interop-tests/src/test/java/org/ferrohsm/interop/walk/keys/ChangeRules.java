@@ -193,7 +193,7 @@ record ChangeRules(Outcome call, Model model, Consumer<String> broken) {
 
     private void checkIssuers() {
         List<Item> issuers =
-                call.after().where(item -> item.isCertificate() && item.id().isEmpty());
+                call.after().where(item -> item.isCertificate() && item.label().isEmpty());
         if (issuers.stream().map(Item::value).distinct().count() < issuers.size()) {
             broken.accept("3: an issuer is stored twice");
         }

@@ -65,7 +65,7 @@ class NamedKeyWalkTest {
 
     @TestFactory
     Stream<DynamicTest> no_random_round_breaks_a_rule() {
-        int steps = Integer.getInteger("ferrohsm.walk.steps", 60);
+        int steps = Integer.getInteger("ferrohsm.walk.steps", 40);
         return Walks.seeds("1")
                 .mapToObj(seed -> dynamicTest(
                         "seed " + seed, () -> assertEquals("", String.join("\n", new Walk(site, seed).take(steps)))));

@@ -13,6 +13,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.ferrohsm.interop.walk.Answer;
 import org.ferrohsm.interop.walk.Walks;
 
 /** Random rounds. Each has only some of the moves, so that a few steps can build on each other. */
@@ -57,19 +58,25 @@ final class Walk {
                 .flatMap(List::stream)
                 .toList();
         List<Step> steps = new ArrayList<>();
+        List<Answer> answers = new ArrayList<>();
         List<String> broken;
         try (Round round = new Round(site, kind, policy)) {
             for (int i = 0; i < MOST_TRIES && steps.size() < length && round.broken.isEmpty(); i++) {
                 String name = name();
                 Step step = step(any(!round.hasCurrentKey(name) && dice.nextInt(4) == 0 ? creating : menu), name);
-                round.take(step).ifPresent(outcome -> steps.add(step));
+                round.take(step).ifPresent(outcome -> {
+                    steps.add(step);
+                    answers.add(outcome.answer());
+                });
             }
             broken = List.copyOf(round.broken);
         }
         if (!broken.isEmpty()) {
             String rule = broken.get(0);
             found.computeIfAbsent(
-                    rule + steps.get(steps.size() - 1).move().name(), unknown -> shrunk(kind, policy, steps, rule));
+                    rule + steps.get(steps.size() - 1).move().name(),
+                    unknown -> shrunk(kind, policy, steps, rule) + "\n    answered "
+                            + answers.get(answers.size() - 1).text());
         }
         return Math.max(1, steps.size());
     }
