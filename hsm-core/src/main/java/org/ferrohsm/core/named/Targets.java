@@ -51,7 +51,10 @@ final class Targets {
         return List.of(
                 switch (transition) {
                     case RECALL -> hidden(KeyState.ARCHIVED);
-                    case RESTORE, PURGE -> hidden(KeyState.TRASHED);
+                    case RESTORE -> hidden(KeyState.TRASHED);
+                    // A repeated purge must not go on to an older version.
+                    case PURGE ->
+                        one(object -> object.ownStatus().state() == KeyState.TRASHED, KeyState.TRASHED.toString());
                     case TRASH -> one(object -> object.ownStatus().state() != KeyState.TRASHED, "");
                     default -> visible();
                 });

@@ -8,8 +8,10 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.Base64;
+import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.ferrohsm.core.admin.ClientOperations.Right;
@@ -33,7 +35,17 @@ public record TransitOperations(ServiceOperations service, String url, SecureRan
     private static final int MAX_RANDOM = 128 * 1024;
 
     /** One operation: a request's body, or an element of its batch on top of that body. */
-    private record Item(Exchange call, Fields fields, boolean mayAsk) {
+    private record Item(Exchange call, Fields fields, boolean mayAsk, Map<String, String> types) {
+        Item(Exchange call, Fields fields, boolean mayAsk) {
+            this(call, fields, mayAsk, new HashMap<>());
+        }
+
+        /** Asked for once in a batch, because the answer lists all versions. */
+        String type(ServiceOperations service) {
+            return types.computeIfAbsent(
+                    key(), name -> service.key(call.credential(), name).type());
+        }
+
         String key() {
             return call.variable("name");
         }
@@ -95,6 +107,7 @@ public record TransitOperations(ServiceOperations service, String url, SecureRan
         service.identify(call.credential());
         ObjectNode data = Json.object();
         ArrayNode results = data.putArray("batch_results");
+        Map<String, String> types = new HashMap<>();
         for (JsonNode item : items) {
             ObjectNode result =
                     results.addObject().put("reference", item.path("reference").asText(""));
@@ -102,7 +115,8 @@ public record TransitOperations(ServiceOperations service, String url, SecureRan
                 result.setAll(operation.apply(new Item(
                         call,
                         Vault.fields(Json.object().<ObjectNode>setAll(shared).setAll((ObjectNode) item)),
-                        false)));
+                        false,
+                        types)));
             } catch (HsmException | Problem e) {
                 // Earlier elements may have spent uses that a policy counts, so their results must not be lost.
                 int status = Vault.status(Problem.of(e));
@@ -195,10 +209,7 @@ public record TransitOperations(ServiceOperations service, String url, SecureRan
                             !isJws(item)));
         } catch (HsmException e) {
             if (Problem.of(e).status() == 422
-                    && field.equals("hmac")
-                            != service.key(item.call.credential(), item.key())
-                                    .type()
-                                    .startsWith("hmac")) {
+                    && field.equals("hmac") != item.type(service).startsWith("hmac")) {
                 throw Problem.invalid("HMACs need a key of type hmac, and signatures a key pair");
             }
             throw e;
@@ -215,7 +226,7 @@ public record TransitOperations(ServiceOperations service, String url, SecureRan
                 .orElse("sha2-256");
         if (!List.of("sha2-256", "sha2-384", "sha2-512").contains(hash)) {
             // Ed25519 has no choice of hash, and Vault ignores whichever is named.
-            if (service.key(item.call.credential(), item.key()).type().equals("ed25519")) {
+            if (item.type(service).equals("ed25519")) {
                 return "512";
             }
             throw Problem.invalid("the hash must be sha2-256, sha2-384 or sha2-512");

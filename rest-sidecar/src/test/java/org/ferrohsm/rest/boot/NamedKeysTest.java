@@ -366,4 +366,14 @@ class NamedKeysTest extends SiteTest {
         }
         assertEquals(1, Collections.frequency(listed, pair.id()));
     }
+
+    @Test
+    void purging_a_name_again_leaves_an_older_version_in_the_trash() {
+        all.create("purged", "aes:256");
+        owner.apply(NamedChange.rotate("purged"));
+        owner.move("purged@1", Transition.TRASH);
+        owner.move("purged", Transition.RETIRE, Transition.TRASH, Transition.PURGE);
+        Site.assertFault(Fault.KEY_HANDLE_INVALID, () -> owner.move("purged", Transition.PURGE));
+        assertEquals(List.of("purged@1 trashed"), owner.versions("purged"));
+    }
 }
