@@ -25,7 +25,6 @@ import org.ferrohsm.cli.input.KeyId;
 import org.ferrohsm.cli.input.KeyUsage;
 import org.ferrohsm.cli.input.Token;
 import org.ferrohsm.cli.input.Unreadable;
-import org.ferrohsm.cli.output.CliException;
 import org.ferrohsm.cli.output.ExitCode;
 import org.ferrohsm.cli.output.PlainText;
 import org.ferrohsm.cli.pki.CertificateChains;
@@ -43,7 +42,6 @@ import org.ferrohsm.core.attribute.Template;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.service.KeyImport.Halves;
-import org.ferrohsm.crypto.object.KeyState;
 import org.ferrohsm.crypto.object.PolicyTags;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -132,7 +130,6 @@ public final class KeyImport extends Verb {
                             NamedChange.create(name, halves.privateKey(), Optional.of(halves.publicKey()))
                                     .withChain(inFile.isEmpty() ? waiting(session, related, halves) : inFile),
                             confirmation);
-            requireNotTrashed(outcome.version().orElseThrow());
             List<String> rest = found.besides(hasCertificate(session, outcome, inFile) ? inFile : List.of());
             report(outcome, session, token, copies(related, outcome), rest);
         }
@@ -149,16 +146,6 @@ public final class KeyImport extends Verb {
                 .map(AttributeValue::asBytes)
                 .toList();
         return new CertificateChains(keyless).of(halves.publicKeyInfo());
-    }
-
-    /** After a success people delete the file, and the trash may be purged. */
-    private static void requireNotTrashed(Version version) {
-        if (version.state().equals(KeyState.TRASHED.toString())) {
-            throw new CliException(
-                    ExitCode.REFUSED,
-                    "the token already has this key as " + PlainText.quoted(version.label())
-                            + ", but in the trash: `ferrohsm key restore` brings it back");
-        }
     }
 
     /** A key that the token already had keeps a certificate that is newer than the file's. */

@@ -109,7 +109,7 @@ final class Additions {
                 .reduce((older, newer) -> newer);
         if (present.isPresent()) {
             requireAlike(present.get(), secret);
-            requireId(present.get().key(), material.secret());
+            requireUsableAs(present.get().key(), material.secret());
             Step step = found(present.get());
             // A repeated import must not bring back a certificate that has been renewed.
             if (!present.get().isHidden()
@@ -265,12 +265,16 @@ final class Additions {
         });
     }
 
-    /** Programs will look for the key by the id that was asked for. */
-    private static void requireId(HsmObject present, Template wanted) {
+    /** Whoever is told that the token has a key deletes its file, and looks for it by the id that they gave. */
+    private static void requireUsableAs(HsmObject present, Template wanted) {
+        String has = "the token already has this key as " + Deed.quoted(present);
+        if (present.ownStatus().state() == KeyState.TRASHED) {
+            throw Fault.ACTION_PROHIBITED.because(has + ", but in the trash: `ferrohsm key restore` brings it back");
+        }
         AttributeValue id = wanted.get(Cka.CKA_ID);
         if (id != null && !Arrays.equals(id.asBytes(), present.attributes().bytes(Cka.CKA_ID))) {
-            throw Fault.TEMPLATE_INCONSISTENT.because("the token already has this key as " + Deed.quoted(present)
-                    + ", but with another CKA_ID: use that one, or choose another label");
+            throw Fault.TEMPLATE_INCONSISTENT.because(
+                    has + ", but with another CKA_ID: use that one, or choose another label");
         }
     }
 
