@@ -26,9 +26,24 @@ esac
 
 # The JVM is small, gives the module the stack of a C program, and leaves its signals alone. It writes nothing to standard
 # output, which carries the answers, and no file: neither a crash report nor an unpacked library.
-exec "$java_home/bin/java" -Xshare:auto -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmx64m \
+set -- "$java_home/bin/java" -Xshare:auto -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmx64m \
     -XX:CompressedClassSpaceSize=32m -XX:ReservedCodeCacheSize=32m -Xss8m -Xrs -XX:-MaxFDLimit \
     -Xlog:disable -Xlog:all=off -XX:+DisplayVMOutputToStderr \
     -XX:-UsePerfData -XX:+DisableAttachMechanism -XX:+SuppressFatalErrorMessage \
     --enable-native-access=ALL-UNNAMED "-Djffi.boot.library.path=$root/lib/native" -Djffi.unsafe.disabled=true \
     -cp "$root/lib/java/ferrohsm-pkcs11-helper.jar" org.ferrohsm.helper.Main "${0##*/}" "$@"
+
+# For a set-user-ID or set-group-ID caller, glibc lets a Java outside /usr/lib find its own libraries only if we name their folder.
+while read -r name real effective _; do
+    case $name in
+        Uid: | Gid:) [ "$real" != "$effective" ] || continue ;;
+        *) continue ;;
+    esac
+    for loader in /lib64/ld-linux-x86-64.so.2 /lib/ld-linux-aarch64.so.1; do
+        if "$loader" --verify "$java_home/bin/java" 2>/dev/null; then
+            set -- "$loader" --library-path "$java_home/lib" "$@"
+            break 2
+        fi
+    done
+done </proc/self/status
+exec "$@"

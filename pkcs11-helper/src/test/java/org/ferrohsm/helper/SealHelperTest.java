@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.io.OutputStream;
@@ -88,6 +89,21 @@ class SealHelperTest {
     void a_label_that_is_not_utf8_finds_its_key() throws Exception {
         Run run = seal("encrypt $SOFTHSM root \"$(printf 'cl\\351')\" pin ''", afterIv(DATA));
         assertEquals(0, run.status(), run.errors());
+    }
+
+    @Test
+    void a_set_group_id_caller_can_use_a_java_outside_the_folders_of_the_system() throws Exception {
+        assumeTrue("root".equals(System.getProperty("user.name")), "only root can change its real group");
+        Run run = shell("""
+                mkdir -p jdk/bin jdk/lib
+                trap 'rm -r jdk' EXIT
+                cp "$FERROHSM_JAVA_HOME/bin/java" jdk/bin
+                ln -s "$FERROHSM_JAVA_HOME"/lib/* jdk/lib
+                export FERROHSM_JAVA_HOME="$PWD/jdk"
+                setpriv --rgid=65534 --keep-groups "$0" encrypt $SOFTHSM root seal pin c
+                """, afterIv(DATA));
+        assertEquals(0, run.status(), run.errors());
+        assertEquals(IV.length + DATA.length + 16, run.output().length);
     }
 
     @Test
