@@ -16,7 +16,8 @@ import org.junit.jupiter.api.io.TempDir;
 class LibraryMechanismsTest {
     private static final Path LIST = Path.of("../pkcs11-native/src/mechanisms.inc");
     private static final String COMMAND =
-            "mvn -pl hsm-core -am test -Dtest='MechanismsDocumentTest,LibraryMechanismsTest' -Dferrohsm.docs.write=true";
+            "mvn -pl hsm-core -am test -Dtest='MechanismsDocumentTest,LibraryMechanismsTest'"
+                    + " -Dsurefire.failIfNoSpecifiedTests=false -Dferrohsm.docs.write=true";
 
     @TempDir
     Path home;

@@ -18,8 +18,8 @@ import org.junit.jupiter.api.Test;
 
 class MechanismsDocumentTest {
     private static final Path DOCUMENT = Path.of("../docs/reference/mechanisms.md");
-    private static final String COMMAND =
-            "mvn -pl hsm-core -am test -Dtest=MechanismsDocumentTest -Dferrohsm.docs.write=true";
+    private static final String COMMAND = "mvn -pl hsm-crypto -am test -Dtest=MechanismsDocumentTest"
+            + " -Dsurefire.failIfNoSpecifiedTests=false -Dferrohsm.docs.write=true";
 
     @Test
     void the_committed_document_is_what_the_table_says() throws IOException {
