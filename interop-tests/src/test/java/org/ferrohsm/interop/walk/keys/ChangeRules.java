@@ -127,16 +127,18 @@ record ChangeRules(Outcome call, Model model, Consumer<String> broken) {
         List<Item> owners = call.before().keys().stream().filter(part::isPartOf).toList();
         if (owners.isEmpty()) {
             return part.name().equals(call.aim().name)
-                    || call.named().stream().anyMatch(key -> key.id().equals(part.id()));
+                    || call.before().keys().stream().anyMatch(key -> key.id().equals(part.id()) && isTouched(key));
         }
         boolean onlyState = now.filter(item ->
                         item.label().equals(part.label()) && item.place().equals(part.place()))
                 .isPresent();
-        return owners.stream()
-                        .anyMatch(key ->
-                                call.aim().names(key) || !call.after().items().contains(key))
+        return owners.stream().anyMatch(this::isTouched)
                 || (onlyState
                         && call.named().stream().anyMatch(key -> key.value().equals(part.value())));
+    }
+
+    private boolean isTouched(Item key) {
+        return call.aim().names(key) || !call.after().items().contains(key);
     }
 
     private void checkWhole(Item key) {

@@ -75,7 +75,7 @@ final class Walk {
             String rule = broken.get(0);
             found.computeIfAbsent(
                     rule + steps.get(steps.size() - 1).move().name(),
-                    unknown -> shrunk(kind, policy, steps, rule) + "\n    answered "
+                    unknown -> shrunk(kind, policy, steps, rule) + "\n    before shrinking, the last step answered "
                             + answers.get(answers.size() - 1).text());
         }
         return Math.max(1, steps.size());
