@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.cli;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import java.io.IOException;
@@ -14,8 +15,10 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.ferrohsm.cli.output.ExitCode;
 
 /**
  * An operator who follows the numbered steps of a runbook, runs the commands that are printed there, and keeps nothing but what a step
@@ -25,15 +28,19 @@ final class RunbookReader {
     private static final Path RUNBOOKS = Path.of("../docs/runbooks");
     private static final Pattern COMMAND = Pattern.compile("`ferrohsm ((?!daemon)[^`]+)`");
     private static final Pattern FOLLOW = Pattern.compile("[Ff]ollow (?:the )?\\[[^]]+]\\(([\\w.-]*)#([\\w-]+)\\)");
+    private static final Pattern STEP = Pattern.compile("(\\d+\\.|\\| \\d+ \\|) .*");
+    private static final Pattern REQUEST = Pattern.compile("request ([0-9a-f-]{36})");
     private static final Pattern NAMED_FILE = Pattern.compile("/\\S+\\.(key|conf)\\b");
 
     private final Operator operator;
     private final Path safe;
     private final Map<String, Runnable> deeds = new LinkedHashMap<>();
     private final Map<String, String> words = new HashMap<>();
+    private final Map<String, String> answers = new LinkedHashMap<>();
     private List<String> shares = List.of();
     private String row = "";
     private String printed = "";
+    private String previous = "";
     private int files;
 
     /** Copies and the newest backup go to the folder {@code safe}. */
@@ -43,8 +50,11 @@ final class RunbookReader {
         words.put("FILE", safe.resolve("newest.backup").toString());
         words.put("checkpoint.keys", safe.resolve("checkpoint.keys").toString());
         when("Copy the files", this::copyNamedFiles);
+        when("copies the seal key", this::copyNamedFiles);
         when("Put the files", this::putFilesBack);
         when("Move the old store", this::moveStoreAway);
+        answers("seal (remove|rotate-root)", "--yes");
+        answers("token init", "--yes --so-pin env:SO_PIN --pin env:PIN");
     }
 
     /** Somebody at a new machine, who has the safe and the newest shares. */
@@ -57,6 +67,18 @@ final class RunbookReader {
     /** Fills in a placeholder of the pages. */
     void means(String placeholder, String word) {
         words.put(placeholder, word);
+    }
+
+    /** Gives options to the commands that begin with a pattern, in place of what a person would type. */
+    void answers(String pattern, String options) {
+        answers.put("(" + pattern + ").*", options);
+    }
+
+    /** Runs the last command again, after approving the request that it has opened. */
+    void approvesAndRepeats(String options) {
+        String asking = previous;
+        runs("approval approve ID " + options);
+        assertEquals(0, runs(asking).code());
     }
 
     void losesShares() {
@@ -77,8 +99,7 @@ final class RunbookReader {
 
     void follow(String page, String anchor) {
         List<String> section = section(page, anchor);
-        List<String> steps =
-                section.stream().filter(line -> line.matches("\\d+\\. .*")).toList();
+        List<String> steps = section.stream().filter(STEP.asMatchPredicate()).toList();
         assertFalse(steps.isEmpty(), page + " has no steps under " + anchor);
         for (String step : steps) {
             deeds.forEach((phrase, deed) -> {
@@ -96,10 +117,13 @@ final class RunbookReader {
                             .orElseThrow()
                     : step;
             COMMAND.matcher(text).results().forEach(command -> runs(command.group(1)));
+            if (step.contains("[Make a backup]")) {
+                runs("backup create FILE");
+            }
         }
     }
 
-    /** Runs a command with the page's placeholders filled in, and with the shares if there are any. */
+    /** Runs a command with the page's placeholders filled in, and with the shares if there are any. It must succeed, unless the test has given {@code ID} a meaning: then that stands for the request that it opens. */
     Operator.Outcome runs(String command) {
         String[] parts = command.split(" > ", -1);
         List<String> line = new ArrayList<>();
@@ -109,25 +133,31 @@ final class RunbookReader {
                 newShares.add(safe.resolve("share-" + files++).toString());
                 line.add(newShares.get(newShares.size() - 1));
             } else {
-                line.add(words.getOrDefault(word, word));
+                line.add(words.getOrDefault(word, word.replace("'", "")));
             }
         }
         shares.stream().limit(2).forEach(share -> line.addAll(List.of("--secret", "file:" + share)));
-        if (command.matches("seal (remove|rotate-root).*")) {
-            line.add("--yes");
-        }
-        if (command.startsWith("token init")) {
-            line.addAll(List.of("--yes", "--so-pin", "env:SO_PIN", "--pin", "env:PIN"));
-        }
+        answers.forEach((pattern, options) -> {
+            if (command.matches(pattern)) {
+                line.addAll(List.of(options.split(" ", -1)));
+            }
+        });
         if (command.startsWith("backup create")) {
             io(() -> Files.deleteIfExists(Path.of(words.get("FILE"))));
         }
-        Operator.Outcome outcome = operator.succeeds(line.toArray(String[]::new));
+        Operator.Outcome outcome = operator.runs(line.toArray(String[]::new));
+        Matcher request = REQUEST.matcher(outcome.err());
+        if (outcome.code() == ExitCode.APPROVAL_NEEDED.code() && words.containsKey("ID") && request.find()) {
+            words.put("ID", request.group(1));
+        } else {
+            assertEquals(0, outcome.code(), command + ": " + outcome.out() + outcome.err());
+        }
+        previous = command;
         if (parts.length > 1) {
             io(() -> Files.writeString(Path.of(words.get(parts[1])), outcome.out()));
         }
-        if (command.matches("seal (init|add|rotate|remove) .*|backup create .*")) {
-            printed = outcome.out();
+        if (command.matches("seal (init|add|rotate|remove) .*|(backup create|token init) .*")) {
+            printed = outcome.out() + outcome.err();
         }
         shares = newShares.isEmpty() ? shares : newShares;
         return outcome;

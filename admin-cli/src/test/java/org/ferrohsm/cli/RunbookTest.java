@@ -96,6 +96,17 @@ class RunbookTest {
         assertHasTheChanges(restoredElsewhere());
     }
 
+    @Test
+    void an_issuer_that_replaces_a_shared_secret_is_in_the_backup() throws IOException {
+        reader.answers("issuer create|client (add|token)", "--so-pin env:SO_PIN");
+
+        reader.follow("shared-jwt-secret.md", "replacing-the-secret");
+
+        RunbookReader elsewhere = restoredElsewhere();
+        assertEquals(1, elsewhere.runs("issuer list --json").json().size());
+        assertEquals(2, elsewhere.runs("client list --json").json().size());
+    }
+
     private String sealWithShares() {
         reader.runs("seal add paper --threshold 2 --share A --share B --share C");
         reader.runs("seal remove default");
