@@ -51,11 +51,11 @@ class CeremonyRunbookTest extends CliTest {
     }
 
     @Test
-    void a_new_machine_has_the_key_and_its_policy() throws IOException {
+    void a_new_machine_has_both_halves_of_the_key_and_its_policy() throws IOException {
         RunbookReader elsewhere = restoredElsewhere();
 
         assertEquals(
-                List.of("signer"),
+                List.of("signer", "signer"),
                 elsewhere.runs("key list --json --pin env:PIN").json().findValuesAsText("label"));
         assertEquals(
                 reader.runs("policy show --json").json(),
