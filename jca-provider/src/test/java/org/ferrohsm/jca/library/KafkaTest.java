@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
+import java.util.List;
 import java.util.Map;
 import javax.net.ssl.SSLEngine;
 import org.apache.kafka.common.config.AbstractConfig;
@@ -54,7 +55,8 @@ class KafkaTest {
             Handshake.run(client, broker);
             X509Certificate shown = (X509Certificate) client.getSession().getPeerCertificates()[0];
             assertEquals("CN=broker", shown.getSubjectX500Principal().getName());
-            assertEquals(1, broker.getSession().getPeerCertificates().length);
+            assertEquals(
+                    List.of(shown, desk.root()), List.of(broker.getSession().getPeerCertificates()));
         }
     }
 
