@@ -71,7 +71,7 @@ fuzz:  ## fuzzes all decoders, or TARGETS, SECONDS each (60): make fuzz SECONDS=
 	@.ci/provision.sh build fuzz
 	@$(MVN) -Dspotless.check.skip -Pfuzz -pl pkcs11-bridge,admin-cli -am test-compile dependency:build-classpath \
 		-Dmdep.outputFile=target/fuzz-classpath
-	@$(MAKE) -s -C pkcs11-native fuzz JAVA_HOME=$(JDK)
+	@$(MAKE) -s -C pkcs11-native all fuzz JAVA_HOME=$(JDK)
 	@JAVA_HOME=$(JDK) scripts/fuzz.sh $(or $(SECONDS),60) $(TARGETS)
 
 .PHONY: wycheproof

@@ -45,7 +45,8 @@ fuzzer() {
         "pkcs11-native/target/clang/fuzz_$target" "$@"
     else
         # Words compares each word with its whole list, and tracing that leaves 20 executions a second.
-        "${JAVA_HOME:?}/bin/java" -Xmx1500m -cp "$classes" com.code_intelligence.jazzer.Jazzer --target_class="$class" \
+        "${JAVA_HOME:?}/bin/java" -Xmx1500m -Dferrohsm.native.dir=pkcs11-native/target -cp "$classes" \
+            com.code_intelligence.jazzer.Jazzer --target_class="$class" \
             --instrumentation_includes='org.ferrohsm.**' --disabled_hooks='com.code_intelligence.jazzer.sanitizers.**' \
             --instrumentation_excludes=org.ferrohsm.core.seal.slip39.Words --reproducer_path="target/fuzz/$target" "$@"
     fi
