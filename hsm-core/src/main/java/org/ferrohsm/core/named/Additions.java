@@ -133,7 +133,8 @@ final class Additions {
                         && differences(version, source).isEmpty());
         // A program that is run again after the approval has the same key in another session object.
         PrivateRows keyed = new PrivateRows(draft.session.access().keys(), draft.named.random());
-        String value = source.secret(Collections.min(source.secrets().types())).use(keyed::fingerprint);
+        String value =
+                keyed.fingerprint(source.secret(Collections.min(source.secrets().types())));
         draft.terms.with(value.getBytes(StandardCharsets.US_ASCII));
         Step step = present.isPresent()
                 ? found(present.get())

@@ -37,6 +37,13 @@ public record PrivateRows(TokenKeys keys, SecureRandom random) {
         }
     }
 
+    /** The same for a key's value, which is not read outside the primitives. */
+    public String fingerprint(SecretBytes secret) {
+        try (SecretBytes key = key("fingerprint")) {
+            return HexFormat.of().formatHex(HmacSha256.ofSecret(key, secret));
+        }
+    }
+
     public SecretBytes tokenKey() {
         return keys.tokenKey().orElseThrow(() -> Fault.USER_NOT_LOGGED_IN.because("the login has ended"));
     }
