@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: The FerroHSM authors
 # SPDX-License-Identifier: Apache-2.0
 #
-# libferrohsm-pkcs11.so. `make help` lists the targets; Maven calls `all` and `test`.
+# The PKCS#11 library. `make help` lists the targets; Maven calls `all` and `test`.
 
 JAVA_HOME ?= $(patsubst %/bin/javac,%,$(realpath $(shell command -v javac)))
 # The JVM that the tests load.
@@ -16,9 +16,9 @@ WARNINGS := -Wall -Wextra -Werror -Wshadow -Wconversion -Wstrict-prototypes -Wmi
 HARDENING := -fstack-protector-strong -D_FORTIFY_SOURCE=2
 # A call passes through many small functions in several files; inlining them saves a tenth of an empty one. Clang would need a linker plugin.
 LINK_TIME = $(if $(findstring clang,$(shell $(CC) --version)),,-flto -flto-partition=one) -fno-plt
-# The prefix map keeps the build folder out of the libraries, so that builds are reproducible.
+# The prefix map keeps the build folder out of the libraries, so that builds are reproducible. -Isrc would hide the system's spawn.h and process.h.
 CFLAGS_ALL := -std=c11 -D_GNU_SOURCE -O2 -g "-ffile-prefix-map=$$(pwd)=." -fPIC -fvisibility=hidden $(WARNINGS) \
-	"-DPRODUCT_VERSION=$(PRODUCT_VERSION)" -I$(OUT)/generated -Isrc -isystem $(JAVA_HOME)/include -isystem $(JAVA_HOME)/include/linux $(CFLAGS)
+	"-DPRODUCT_VERSION=$(PRODUCT_VERSION)" -I$(OUT)/generated -iquote src -isystem $(JAVA_HOME)/include -isystem $(JAVA_HOME)/include/linux $(CFLAGS)
 LDFLAGS_ALL := -pthread -Wl,-z,relro,-z,now,-z,noexecstack $(LDFLAGS)
 # The JVM cannot be unloaded, so neither can we: dlclose leaves the library where it is.
 LDFLAGS_LIBRARY := -shared -Wl,-soname,libferrohsm-pkcs11.so -Wl,--no-undefined -Wl,-z,nodelete \
@@ -41,24 +41,35 @@ ASAN_RUNTIME = $(shell $(CC) -print-file-name=libasan.so)
 THREADS := -O1 -fsanitize=thread -fno-omit-frame-pointer
 SANITIZE := -O1 -fsanitize=address,undefined -fno-sanitize-recover=all -fno-omit-frame-pointer
 
+OS := os/posix os/linux
 BATCHING := batch batching holding mechanismcache prefetch prefetched promises protocol sessions
-DAEMON := $(BATCHING) bell connection daemon descriptor mailbox
+DAEMON := $(BATCHING) bell connection daemon descriptor mailbox stream
 REMOTE_FILE := $(addprefix remote/,certificates filetext remotefile)
-MOVE := $(addprefix remote/,answer channel client family move nodes objects operations pool remote replay requests search slots source state table trip) $(REMOTE_FILE)
-TRANSPORTS := $(DAEMON) $(MOVE) remote/tcp remote/tlslibrary configfile daemonlog embedded entryclass fingerprint folder homefolder identity jvm_find jvm_guard jvm_options jvm_start places privatedaemon \
-	settings signals socketfolder spawn stack systemdaemon transport unixsocket vacant
-COMMON := attributes_in attributes_out call debug decode encode environment interfaces introduction lifecycle mechanisms message messageparameters pending process special threadmessage
+MOVE := $(addprefix remote/,answer channel client family move nodes objects operations pool remote replay requests search slots source state trip) $(REMOTE_FILE)
+PORTABLE := $(BATCHING) $(MOVE) bell configfile daemon daemonvariables fingerprint folder identity places settings stack transport vacant
+POSIX := descriptor homefolder remote/tcp stream
+TRANSPORTS := $(PORTABLE) $(POSIX) connection daemonlog embedded entryclass jvm_environment jvm_find jvm_guard jvm_options jvm_start local mailbox \
+	privatedaemon remote/tlslibrary signals socketfolder spawn surroundings systemdaemon unixsocket
+COMMON := $(OS) attributes_in attributes_out call debug decode encode environment handles interfaces introduction lifecycle mechanisms message messageparameters pending process special table threadmessage
 GENERATED := entry functionlists names wiretables
+ELSEWHERE := $(filter-out $(OS),$(COMMON)) $(GENERATED) $(PORTABLE) daemononly plainconnection remote/linkedtls remote/tls
+MACOS := $(ELSEWHERE) $(POSIX) $(addprefix os/,posix darwin darwin_launch)
+WINDOWS := $(ELSEWHERE) $(addprefix os/,windows windows_files windows_launch windows_sockets windows_stream)
 TESTS := $(patsubst tests/test_%.c,%,$(wildcard tests/test_*.c))
 FUZZ_TARGETS := request reply link batch settings node remotefile
+# These also run with the types and the packing of Windows, in folders that end with 32.
+WINDOWS_ABI := -DFERROHSM_WINDOWS_ABI
+TESTS_32 := $(filter-out debug,$(TESTS))
+FUZZ_TARGETS_32 := reply handles
 CALLS := tests/fake tests/check fuzz/calls fuzz/hostile fuzz/input fuzz/mechanisms fuzzcalls $(COMMON) $(GENERATED)
 PARTS_request := $(CALLS)
 PARTS_reply := $(CALLS)
+PARTS_handles := fuzz/input $(COMMON) $(GENERATED)
 PARTS_link := fuzz/input $(DAEMON) stack unixsocket $(COMMON) $(GENERATED)
-PARTS_batch := fuzz/input $(BATCHING) $(COMMON) $(GENERATED)
-PARTS_settings := settings configfile places debug environment fingerprint homefolder introduction
-PARTS_node := fuzz/input $(BATCHING) $(MOVE) bell configfile descriptor fingerprint stack $(COMMON) $(GENERATED)
-PARTS_remotefile := $(REMOTE_FILE) configfile
+PARTS_batch := fuzz/input $(BATCHING) stream $(COMMON) $(GENERATED)
+PARTS_settings := $(OS) settings configfile places debug environment fingerprint homefolder introduction
+PARTS_node := fuzz/input $(BATCHING) $(MOVE) bell configfile descriptor fingerprint stack stream $(COMMON) $(GENERATED)
+PARTS_remotefile := $(OS) $(REMOTE_FILE) configfile
 WRAPPED_node := -Wl,--wrap=bell_time
 WRAPPED_link := -Wl,--wrap=socket,--wrap=connect,--wrap=recv
 WRAPPED_request := -Wl,--wrap=message_wipe
@@ -67,17 +78,20 @@ WRAPPED_reply := -Wl,--wrap=message_wipe
 GENERATOR := generator/src/main/java
 TABLES := functions.def attributes.def mechanisms.def $(wildcard spec/*.csv)
 STAMP := $(OUT)/generated/stamp
-HEADERS := $(wildcard src/*.h src/remote/*.h src/*.inc tests/*.h fuzz/*.h)
+HEADERS := $(wildcard src/*.h src/*/*.h src/*.inc tests/*.h fuzz/*.h)
 FUZZ_SANITIZE := -fsanitize=fuzzer-no-link,address,undefined -fno-sanitize-recover=all -fno-omit-frame-pointer
 
-.PHONY: all asan tsan fuzz test test-release test-asan help clean
+.PHONY: all windows windows-tests macos asan tsan fuzz test test-release test-asan test-32 help clean
 all: $(patsubst %,$(OUT)/libferrohsm-%.so,pkcs11 platform) $(TLS) $(ARGON2) $(OUT)/ferrohsm-client-check $(OUT)/ferrohsm-private-daemon  ## the library, its TLS, and what Java needs to hash PINs and call the system
 	@$(if $(TLS),,echo "$(NO_TLS)" >&2)
 	@$(if $(ARGON2),,echo "$(NO_ARGON2)" >&2)
+windows: $(OUT)/ferrohsm-pkcs11.dll $(OUT)/libferrohsm-tls.properties  ## the library for Windows, with the CC and OPENSSL of scripts/cross
+windows-tests: $(patsubst %,$(OUT)/test_%.exe,$(TESTS_32))  ## its tests, which `make windows-test` in the project's root runs
+macos: $(OUT)/libferrohsm-pkcs11.dylib $(OUT)/libferrohsm-tls.properties  ## the same for macOS
 asan: $(OUT)/asan/libferrohsm-pkcs11.so $(OUT)/asan/native/libferrohsm-tls.so  ## the library with ASan and UBSan, see README.md
 tsan: $(OUT)/tsan/libferrohsm-pkcs11.so $(OUT)/tsan/native/libferrohsm-tls.so  ## the library with TSan, for programs that are served by a daemon: a JVM is no sight for it
-fuzz: $(patsubst %,$(OUT)/clang/fuzz_%,$(FUZZ_TARGETS))  ## the fuzzers, with clang's libFuzzer: see scripts/fuzz.sh
-test: test-release test-asan  ## the tests, plain and with ASan and UBSan
+fuzz: $(patsubst %,$(OUT)/clang/fuzz_%,$(FUZZ_TARGETS)) $(patsubst %,$(OUT)/clang32/fuzz_%,$(FUZZ_TARGETS_32))  ## the fuzzers, with clang's libFuzzer: see scripts/fuzz.sh
+test: test-release test-asan test-32  ## the tests, plain and with ASan and UBSan
 
 help:
 	@sed -n 's/^\([a-z-]*\):.*  ## /\1\t/p' $(MAKEFILE_LIST)
@@ -96,6 +110,9 @@ define build
 $(1)/%.o: src/%.c $$(HEADERS) $$(STAMP)
 	@mkdir -p $$(@D)
 	$$(CC) $$(CFLAGS_ALL) $(2) -c $$< -o $$@
+$(1)/remote/exported-tls.o: src/remote/tls.c $$(HEADERS)
+	@mkdir -p $$(@D)
+	$$(CC) $$(CFLAGS_ALL) $(2) -fvisibility=default -c $$< -o $$@
 $(1)/%.o: $$(OUT)/generated/%.c $$(HEADERS) $$(STAMP)
 	@mkdir -p $$(@D)
 	$$(CC) $$(CFLAGS_ALL) $(2) -c $$< -o $$@
@@ -111,9 +128,9 @@ $(1)/fuzzcalls.o: $$(OUT)/generated/fuzzcalls.c $$(HEADERS) $$(STAMP)
 $$(OUT)/generated/%.c: $$(STAMP) ;
 $(1)/libferrohsm-pkcs11.so: $$(patsubst %,$(1)/%.o,$$(COMMON) $$(GENERATED) $$(TRANSPORTS))
 	$$(CC) $$(CFLAGS_ALL) $(2) $$(LDFLAGS_ALL) $$(LDFLAGS_LIBRARY) $$^ -o $$@ -ldl
-$(1)/native/libferrohsm-tls.so: $(1)/remote/tls.o $$(OPENSSL) src/remote/tls.map
+$(1)/native/libferrohsm-tls.so: $(1)/remote/exported-tls.o $$(patsubst %,$(1)/%.o,$$(OS)) $$(OPENSSL) src/remote/tls.map
 	@mkdir -p $$(@D)
-	$$(CC) $$(CFLAGS_ALL) $(2) $$(LDFLAGS_ALL) $$(LDFLAGS_TLS) $$< $$(OPENSSL) -o $$@ -ldl
+	$$(CC) $$(CFLAGS_ALL) $(2) $$(LDFLAGS_ALL) $$(LDFLAGS_TLS) $$(filter %.o,$$^) $$(OPENSSL) -o $$@ -ldl
 $(1)/test_%: $(1)/tests/test_%.o $(1)/tests/fake.o $(1)/tests/check.o $$(patsubst %,$(1)/%.o,$$(COMMON) $$(GENERATED))
 	$$(CC) $$(CFLAGS_ALL) $(2) $$(LDFLAGS_ALL) -Wl,--wrap=message_wipe $$^ -o $$@
 $(1)/embedded/embedded: tests/embedded/embedded.c tests/check.c $$(HEADERS) $$(STAMP)
@@ -121,6 +138,9 @@ $(1)/embedded/embedded: tests/embedded/embedded.c tests/check.c $$(HEADERS) $$(S
 	$$(CC) $$(CFLAGS_ALL) -Itests $$(LDFLAGS_ALL) tests/embedded/embedded.c tests/check.c -o $$@ -ldl
 $(1)/test_%.ran: $(1)/test_% $$(wildcard tests/golden/*)
 	$$< && touch $$@
+# What the fuzzers know runs with the tests.
+$(1)/fuzz_%.ran: $(1)/fuzz_% fuzz/corpus/%.hex
+	$$< fuzz/corpus/$$*.hex && touch $$@
 endef
 
 # $(1) folder of objects, $(2) target, $(3) extra flags, $(4) what calls it
@@ -135,13 +155,13 @@ $(eval $(call build,$(OUT)/lto,$(HARDENING) $(LINK_TIME)))
 $(eval $(call build,$(OUT)/asan,$(SANITIZE)))
 $(eval $(call build,$(OUT)/tsan,$(THREADS)))
 $(eval $(call build,$(OUT)/clang,$(FUZZ_SANITIZE)))
-$(OUT)/clang/%: CC = clang
+$(eval $(call build,$(OUT)/asan32,$(SANITIZE) $(WINDOWS_ABI)))
+$(eval $(call build,$(OUT)/clang32,$(FUZZ_SANITIZE) $(WINDOWS_ABI)))
+$(OUT)/clang/% $(OUT)/clang32/%: CC = clang
 $(foreach target,$(FUZZ_TARGETS),$(eval $(call fuzzer,$(OUT)/asan,$(target),$(SANITIZE),fuzz/replay)))
 $(foreach target,$(FUZZ_TARGETS),$(eval $(call fuzzer,$(OUT)/clang,$(target),$(FUZZ_SANITIZE) -fsanitize=fuzzer,)))
-
-# What the fuzzers know runs with the tests.
-$(OUT)/asan/fuzz_%.ran: $(OUT)/asan/fuzz_% fuzz/corpus/%.hex
-	$< fuzz/corpus/$*.hex && touch $@
+$(foreach target,$(FUZZ_TARGETS_32),$(eval $(call fuzzer,$(OUT)/asan32,$(target),$(SANITIZE),fuzz/replay)))
+$(foreach target,$(FUZZ_TARGETS_32),$(eval $(call fuzzer,$(OUT)/clang32,$(target),$(FUZZ_SANITIZE) -fsanitize=fuzzer,)))
 
 $(OUT)/libferrohsm-argon2.so: $(OUT)/release/argon2id.o
 	$(CC) $(CFLAGS_ALL) $(HARDENING) $(LDFLAGS_ALL) -shared -Wl,--no-undefined $< -o $@ -largon2
@@ -154,6 +174,22 @@ $(OUT)/ferrohsm-client-check: $(patsubst %,$(OUT)/lto/%.o,remote/clientcheck $(C
 
 $(OUT)/ferrohsm-private-daemon: $(patsubst %,$(OUT)/lto/%.o,finddaemon $(COMMON) $(GENERATED) $(TRANSPORTS))
 	$(CC) $(CFLAGS_ALL) $(HARDENING) $(LINK_TIME) $(LDFLAGS_ALL) -pie $^ -o $@ -ldl
+
+$(OUT)/exports.def: $(STAMP)
+	echo EXPORTS >$@
+	sed -n 's/^ *\(C_.*\);/\1/p' $(OUT)/generated/exports.map >>$@
+
+$(OUT)/ferrohsm-pkcs11.dll: $(patsubst %,$(OUT)/release/%.o,$(WINDOWS)) $(OUT)/exports.def $(OPENSSL)
+	$(CC) $(HARDENING) $(LDFLAGS) -shared -Wl,--gc-sections $^ -o $@ -ladvapi32 -lbcrypt -lcrypt32 -lntdll -luser32 -luserenv -lws2_32
+
+# Only ASan needs message_wipe wrapped.
+$(OUT)/test_%.exe: tests/test_%.c tests/fake.c tests/check.c tests/windows/dlfcn.c \
+		$(patsubst %,$(OUT)/release/%.o,$(filter-out $(OS),$(COMMON)) $(GENERATED) os/windows os/windows_files)
+	$(CC) $(CFLAGS_ALL) $(HARDENING) $(LDFLAGS) -Itests -include tests/windows/dlfcn.h -D__real_message_wipe=message_wipe $^ -o $@ -lbcrypt -lntdll -luserenv
+
+# The padding lets Homebrew rewrite the library's name.
+$(OUT)/libferrohsm-pkcs11.dylib: $(patsubst %,$(OUT)/release/%.o,$(MACOS)) $(OPENSSL)
+	$(CC) $(HARDENING) $(LDFLAGS) -shared -Wl,-dead_strip -Wl,-install_name,@rpath/$(@F) -Wl,-headerpad_max_install_names $^ -o $@
 
 $(OUT)/libferrohsm-tls.so: $(OUT)/release/native/libferrohsm-tls.so
 	cp $< $@
@@ -172,6 +208,7 @@ $(OUT)/libferrohsm-pkcs11.so: $(OUT)/lto/libferrohsm-pkcs11.so
 	cp $< $@
 
 test-release: $(OUT)/libferrohsm-pkcs11.so $(OUT)/libferrohsm-tls.so $(OUT)/libferrohsm-argon2.so $(OUT)/release/embedded/embedded $(patsubst %,$(OUT)/release/test_%.ran,$(TESTS))  ## the tests without sanitizers
+	tests/platforms.sh src
 	tests/exports.sh $(OUT)/libferrohsm-pkcs11.so functions.def
 	test "$$(nm -D --defined-only -j $(OUT)/libferrohsm-tls.so | xargs)" = "$(addprefix ferrohsm_tls_,close open read version write)"
 	nm -D $(OUT)/libferrohsm-argon2.so | grep -q Java_org_ferrohsm_core_seal_Argon2id_compute
@@ -180,5 +217,7 @@ test-release: $(OUT)/libferrohsm-pkcs11.so $(OUT)/libferrohsm-tls.so $(OUT)/libf
 test-asan: $(OUT)/asan/libferrohsm-pkcs11.so $(OUT)/asan/embedded/embedded $(patsubst %,$(OUT)/asan/test_%.ran,$(TESTS)) $(patsubst %,$(OUT)/asan/fuzz_%.ran,$(FUZZ_TARGETS))  ## the tests with ASan and UBSan
 	tests/layers.sh src $(patsubst %,$(OUT)/asan/%.o,$(COMMON) $(TRANSPORTS))
 	JAVA_HOME=$(JAVA_HOME) TEST_JAVA_HOME=$(TEST_JAVA_HOME) PRELOAD=$(ASAN_RUNTIME) tests/embedded.sh $< $(OUT)/asan/embedded
+
+test-32: $(patsubst %,$(OUT)/asan32/test_%.ran,$(TESTS_32)) $(patsubst %,$(OUT)/asan32/fuzz_%.ran,$(FUZZ_TARGETS_32))  ## the tests with ASan, UBSan and a 32-bit CK_ULONG
 
 .SECONDARY:

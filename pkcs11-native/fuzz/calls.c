@@ -4,6 +4,7 @@
 #include "fake.h"
 #include "fuzz.h"
 #include "fuzzcalls.h"
+#include "handles.h"
 
 int LLVMFuzzerInitialize(int *count, char ***arguments)
 {
@@ -18,5 +19,6 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     struct input in = {data, size};
     fuzz_call(&in);
     input_free();
+    handles_forget_all();
     return 0;
 }

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "fake.h"
+#include "handles.h"
 
 #define LONGEST 300
 /* From here on a length is one that no message has room for. */
@@ -78,6 +79,15 @@ void *hostile_text(struct input *in)
     return text;
 }
 
+CK_SESSION_HANDLE hostile_session(struct input *in)
+{
+    CK_SESSION_HANDLE session = input_ulong(in);
+    if (session % 2 == 0) {
+        handles_outer(handles_of(0), HANDLE_SESSION, (uint64_t) 1 << 46, &session);
+    }
+    return session;
+}
+
 static CK_ATTRIBUTE_TYPE attribute_type(struct input *in)
 {
     static const CK_ATTRIBUTE_TYPE types[] = {CKA_CLASS, CKA_TOKEN, CKA_LABEL, CKA_VALUE, CKA_START_DATE, CKA_END_DATE,
@@ -123,7 +133,10 @@ static CK_ATTRIBUTE *attributes(struct input *in, CK_ULONG *count, int depth, bo
         if (is_template(list[i].type) && depth < DEEPEST && input_byte(in) % 8 != 0) {
             CK_ULONG inner;
             list[i].pValue = attributes(in, &inner, depth + 1, writable);
-            list[i].ulValueLen = inner * sizeof *list;
+            if (__builtin_mul_overflow(inner, sizeof *list, &inner)) {
+                inner = BEYOND;
+            }
+            list[i].ulValueLen = inner;
         } else if (is_template(list[i].type)) {
             /* Bytes are no attributes: the library must not follow them as such. */
             list[i].ulValueLen = short_length(in) % sizeof *list;

@@ -24,6 +24,9 @@ void *hostile_place(struct input *in, size_t size);
 /* A text with its zero, at least 32 bytes long, or NULL. */
 void *hostile_text(struct input *in);
 
+/* An open session of the first slot, or any number. */
+CK_SESSION_HANDLE hostile_session(struct input *in);
+
 CK_ATTRIBUTE *hostile_template(struct input *in, CK_ULONG *count);
 /* A template that the library may write to. */
 CK_ATTRIBUTE *hostile_rooms(struct input *in, CK_ULONG *count);

@@ -30,18 +30,18 @@ CK_BYTE input_byte(struct input *in)
 
 CK_ULONG input_ulong(struct input *in)
 {
-    static const CK_ULONG edges[] = {0x7ffffffe, 0x7fffffff, 0x80000000, 0xfffffffe, 0xffffffff, 0x100000000, ~0UL >> 1, ~0UL - 7,
-        ~0UL - 1, ~0UL};
+    static const uint64_t edges[] = {0x7ffffffe, 0x7fffffff, 0x80000000, 0xfffffffe, 0xffffffff, 0x100000000, UINT64_MAX >> 1, UINT64_MAX - 7,
+        UINT64_MAX - 1, UINT64_MAX};
     CK_BYTE first = input_byte(in);
     if (first < 0xe0) {
         return first;
     }
     if (first < 0xe0 + sizeof edges / sizeof edges[0]) {
-        return edges[first - 0xe0];
+        return (CK_ULONG) edges[first - 0xe0];
     }
-    CK_ULONG value = 0;
+    uint64_t value = 0;
     input_copy(in, &value, first < 0xf8 ? 4 : 8);
-    return value;
+    return (CK_ULONG) value;
 }
 
 void *input_memory(size_t size)

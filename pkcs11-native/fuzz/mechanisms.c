@@ -3,11 +3,15 @@
 /* Parameters of mechanisms, filled in as their layouts say. */
 #include <string.h>
 
+#include "codec.h"
 #include "fuzzcalls.h"
 #include "hostile.h"
 #include "wiretables.h"
 
 #define LONGEST_NONCE 24
+
+/* Whether the parameter at hand has the size of CK_PKCS5_PBKD2_PARAMS. */
+static bool old_password;
 
 static void fill(struct input *in, const struct layout *layout, unsigned char *place);
 
@@ -48,7 +52,7 @@ static void fill_password(struct input *in, unsigned char *pointer, unsigned cha
 {
     CK_ULONG size = 0;
     set_pointer(pointer, hostile_bytes(in, &size));
-    if (size < 4096 && input_byte(in) % 2 == 0) {
+    if (ULONG_IS_NARROW ? !old_password : size < 4096 && input_byte(in) % 2 == 0) {
         set_ulong(length, size);
     } else {
         set_told(length, size);
@@ -125,6 +129,7 @@ static void fill(struct input *in, const struct layout *layout, unsigned char *p
         void *nested;
         switch (field->kind) {
         case FIELD_ULONG:
+        case FIELD_HANDLE:
             set_ulong(at, input_ulong(in));
             break;
         case FIELD_BYTE:
@@ -181,11 +186,9 @@ static void fill(struct input *in, const struct layout *layout, unsigned char *p
     }
 }
 
-static CK_ULONG bits_of(struct input *in, CK_BYTE **tag)
+static CK_BYTE *tag_of(struct input *in, CK_ULONG bits)
 {
-    CK_ULONG bits = input_ulong(in);
-    *tag = bits > 4096 || input_byte(in) % 8 == 1 ? NULL : input_memory((bits + 7) / 8);
-    return bits;
+    return bits > 4096 || input_byte(in) % 8 == 1 ? NULL : input_memory((bits + 7) / 8);
 }
 
 /* Bytes of a structure's size would be followed as one. */
@@ -212,7 +215,8 @@ void *hostile_message_parameter(struct input *in, CK_ULONG *length)
         gcm->pIv = hostile_bytes(in, &gcm->ulIvLen);
         gcm->ulIvFixedBits = input_ulong(in);
         gcm->ivGenerator = input_ulong(in);
-        gcm->ulTagBits = bits_of(in, &gcm->pTag);
+        gcm->ulTagBits = input_ulong(in);
+        gcm->pTag = tag_of(in, gcm->ulTagBits);
         return gcm;
     case 1:
         *length = sizeof *ccm;
@@ -250,12 +254,13 @@ CK_MECHANISM *hostile_mechanism(struct input *in, bool message)
     } else if (layout->size == 0 || form % 16 == 1) {
         mechanism->pParameter = hostile_bytes(in, &mechanism->ulParameterLen);
         /* Bytes of a structure's size would be followed as one. */
-        if (layout->size != 0 && mechanism->ulParameterLen == layout->size) {
+        if (layout->size != 0 && (mechanism->ulParameterLen == layout->size || mechanism->ulParameterLen == sizeof(CK_PKCS5_PBKD2_PARAMS))) {
             mechanism->ulParameterLen--;
         }
     } else {
-        mechanism->pParameter = input_memory(layout->size);
-        mechanism->ulParameterLen = layout->size;
+        old_password = mechanism->mechanism == CKM_PKCS5_PBKD2 && form % 2 == 0;
+        mechanism->ulParameterLen = (CK_ULONG) (old_password ? sizeof(CK_PKCS5_PBKD2_PARAMS) : layout->size);
+        mechanism->pParameter = input_memory(mechanism->ulParameterLen);
         fill(in, layout, mechanism->pParameter);
     }
     return mechanism;

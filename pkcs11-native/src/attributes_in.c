@@ -1,9 +1,6 @@
 // SPDX-FileCopyrightText: The FerroHSM authors
 // SPDX-License-Identifier: Apache-2.0
-#include <string.h>
-
 #include "attributes.h"
-#include "wiretables.h"
 
 /* Templates have a few dozen attributes: a count beyond this is no count, and is not followed into the caller's memory. */
 #define COUNT_MAX ((CK_ULONG) 0xffff)
@@ -15,9 +12,7 @@ static void put_ulongs(struct call *call, const unsigned char *values, CK_ULONG 
 {
     put_u32(call, (uint32_t) count);
     for (CK_ULONG i = 0; i < count && call->rv == CKR_OK; i++) {
-        CK_ULONG value;
-        memcpy(&value, values + i * sizeof value, sizeof value);
-        put_ulong(call, value);
+        put_ulong(call, ulong_at(values + i * sizeof(CK_ULONG)));
     }
 }
 
@@ -28,6 +23,8 @@ static bool length_possible(enum attribute_kind kind, CK_ULONG length)
     case KIND_BYTE:
         return length <= 1;
     case KIND_ULONG:
+    case KIND_LITTLE_ENDIAN:
+    case KIND_BIG_ENDIAN:
         return length == 0 || length == sizeof(CK_ULONG);
     case KIND_DATE:
         return length == 0 || length == sizeof(CK_DATE);
@@ -43,16 +40,19 @@ static bool length_possible(enum attribute_kind kind, CK_ULONG length)
 
 static void put_value(struct call *call, enum attribute_kind kind, const void *value, CK_ULONG length, int depth)
 {
-    CK_ULONG number = 0;
+    uint64_t number = 0;
     switch (kind) {
     case KIND_BYTE:
         put_byte(call, length == 0 ? 0 : *(const CK_BYTE *) value);
         break;
     case KIND_ULONG:
-        if (length != 0) {
-            memcpy(&number, value, sizeof number);
-        }
-        put_ulong(call, number);
+        put_ulong(call, length == 0 ? 0 : ulong_at(value));
+        break;
+    case KIND_LITTLE_ENDIAN:
+    case KIND_BIG_ENDIAN:
+        number = length == 0 ? 0 : widen(ulong_at(value));
+        number = kind == KIND_BIG_ENDIAN ? __builtin_bswap64(number) : number;
+        put_length_and_bytes(call, value == NULL ? NULL : &number, length == 0 ? 0 : sizeof number, CKR_ATTRIBUTE_VALUE_INVALID);
         break;
     case KIND_DATE:
         put_length_and_bytes(call, length == 0 ? NULL : value, length, CKR_ATTRIBUTE_VALUE_INVALID);
@@ -74,7 +74,7 @@ static void put_attribute(struct call *call, const CK_ATTRIBUTE *attribute, int 
     enum attribute_kind kind = attribute_kind(attribute->type);
     CK_ULONG length = attribute->ulValueLen;
     call_require(call, attribute->type <= TYPE_MAX, CKR_ATTRIBUTE_TYPE_INVALID);
-    call_require(call, length < LENGTH_MAX && (attribute->pValue != NULL || length == 0), CKR_ARGUMENTS_BAD);
+    call_require(call, wire_length(kind, length) < LENGTH_MAX && (attribute->pValue != NULL || length == 0), CKR_ARGUMENTS_BAD);
     call_require(call, length_possible(kind, length), CKR_ATTRIBUTE_VALUE_INVALID);
     if (call->rv != CKR_OK) {
         call->attribute = attribute;
@@ -82,7 +82,7 @@ static void put_attribute(struct call *call, const CK_ATTRIBUTE *attribute, int 
     }
     put_u32(call, (uint32_t) attribute->type);
     put_byte(call, 1);
-    put_u32(call, (uint32_t) length);
+    put_u32(call, (uint32_t) wire_length(kind, length));
     put_value(call, kind, attribute->pValue, length, depth);
 }
 
@@ -112,8 +112,11 @@ static void put_rooms(struct call *call, const CK_ATTRIBUTE *attributes, CK_ULON
         /* What a failed call left behind is no length: nobody has a buffer of that size. */
         call_require(call, room != CK_UNAVAILABLE_INFORMATION, CKR_ARGUMENTS_BAD);
         put_u32(call, wire_type(attribute->type));
-        put_u32(call, room > LENGTH_MAX ? (uint32_t) LENGTH_MAX : (uint32_t) room);
-        if (room != 0 && attribute_kind(attribute->type) == KIND_ATTRIBUTE_ARRAY) {
+        enum attribute_kind kind = attribute_kind(attribute->type);
+        /* A nested attribute gets its type from the answer, so it may be a number. The decoder knows the true room. */
+        uint64_t wire = wire_length(depth > 0 && kind != KIND_ATTRIBUTE_ARRAY ? KIND_ULONG : kind, room);
+        put_u32(call, (uint32_t) (wire > LENGTH_MAX ? LENGTH_MAX : wire));
+        if (room != 0 && kind == KIND_ATTRIBUTE_ARRAY) {
             put_rooms(call, attribute->pValue, room / sizeof(CK_ATTRIBUTE), depth + 1);
         }
     }

@@ -3,7 +3,6 @@
 #include <string.h>
 
 #include "attributes.h"
-#include "wiretables.h"
 
 static void get_attribute(struct call *call, CK_ATTRIBUTE *attribute, bool *too_small, int depth);
 
@@ -48,6 +47,7 @@ static void get_value(
     size_t got = 0;
     const void *bytes = NULL;
     CK_ULONG number = 0;
+    uint64_t wide = 0;
     CK_BYTE byte = 0;
     switch (kind) {
     case KIND_BYTE:
@@ -57,6 +57,15 @@ static void get_value(
     case KIND_ULONG:
         get_ulong(call, &number);
         take(call, place, &number, sizeof number, length);
+        break;
+    case KIND_LITTLE_ENDIAN:
+    case KIND_BIG_ENDIAN:
+        bytes = get_length_and_bytes(call, &got);
+        if (got == sizeof wide) {
+            memcpy(&wide, bytes, sizeof wide);
+            number = narrow(kind == KIND_BIG_ENDIAN ? __builtin_bswap64(wide) : wide);
+        }
+        take(call, place, got == sizeof wide ? &number : NULL, sizeof number, length);
         break;
     case KIND_MECHANISM_TYPE_ARRAY:
         get_ulongs(call, place, length);
@@ -80,7 +89,7 @@ static void get_attribute(struct call *call, CK_ATTRIBUTE *attribute, bool *too_
 {
     uint32_t type = get_u32(call);
     bool present = get_byte(call) != 0;
-    CK_ULONG length = present ? get_u32(call) : CK_UNAVAILABLE_INFORMATION;
+    CK_ULONG length = present ? host_length(attribute_kind(type), get_u32(call)) : CK_UNAVAILABLE_INFORMATION;
     bool followed = attribute != NULL && attribute_kind(attribute->type) == KIND_ATTRIBUTE_ARRAY;
     if (attribute != NULL && depth > 0) {
         attribute->type = type;

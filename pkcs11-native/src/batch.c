@@ -19,11 +19,11 @@ struct call exchange_parts(const struct exchange *exchange)
     return (struct call){.message = exchange->message, .at = HEAD + protocol_call(exchange->message->data + LENGTH), .end = exchange->request};
 }
 
-CK_ULONG exchange_subject(const struct exchange *exchange)
+uint64_t exchange_subject(const struct exchange *exchange)
 {
-    CK_ULONG subject = 0;
+    uint64_t subject = 0;
     struct call in = exchange_parts(exchange);
-    get_ulong(&in, &subject);
+    get_u64(&in, &subject);
     return subject;
 }
 
@@ -68,7 +68,7 @@ bool held_add(struct held *held, const unsigned char *message, size_t length)
     return place != NULL;
 }
 
-bool held_add_call(struct held *held, uint32_t id, const char *signature, const CK_ULONG *numbers, size_t count, const char *rest, size_t rest_length)
+bool held_add_call(struct held *held, uint32_t id, const char *signature, const uint64_t *numbers, size_t count, const char *rest, size_t rest_length)
 {
     size_t length = HEAD + strlen(signature) + count * sizeof(uint64_t) + rest_length;
     struct message place = {.data = claim(held, length), .capacity = length};
@@ -78,7 +78,7 @@ bool held_add_call(struct held *held, uint32_t id, const char *signature, const 
     struct call out = {.id = id, .message = &place};
     call_write_head(&out, signature);
     for (size_t i = 0; i < count; i++) {
-        put_ulong(&out, numbers[i]);
+        put_u64(&out, numbers[i]);
     }
     put_bytes(&out, rest, rest_length);
     return true;
@@ -106,9 +106,9 @@ static CK_RV wrap(struct batch *batch, const struct exchange *exchange)
     memmove(message->data + before, message->data, exchange->request);
     struct call out = {.id = CALL_C_Batch, .message = message};
     call_write_head(&out, REQUEST_C_Batch);
-    put_ulong(&out, batch->session);
+    put_u64(&out, batch->session);
     put_byte(&out, (CK_BYTE) batch->prefetch);
-    put_ulong(&out, batch->subject);
+    put_u64(&out, batch->subject);
     put_u32(&out, batch->held[0].count + batch->held[1].count + 1);
     put_bytes(&out, batch->held[0].data, batch->held[0].length);
     put_bytes(&out, batch->held[1].data, batch->held[1].length);
@@ -131,11 +131,11 @@ static CK_RV unwrap(struct batch *batch, const struct exchange *exchange, size_t
     size_t answer_length;
     size_t prefetched_length;
     CK_ULONG succeeded = 0;
-    CK_ULONG revision = 0;
+    uint64_t revision = 0;
     call_read_head(&in, RESPONSE_C_Batch);
     const unsigned char *answer = get_present_bytes(&in, &answer_length);
     get_ulong(&in, &succeeded);
-    get_ulong(&in, &revision);
+    get_u64(&in, &revision);
     get_ulong(&in, &batch->running);
     get_present_bytes(&in, &prefetched_length);
     call_require(&in, in.at == length, CKR_DEVICE_ERROR);

@@ -31,7 +31,7 @@ struct exchange {
 struct call exchange_parts(const struct exchange *exchange);
 
 /* The first of them, which is a session or a slot. */
-CK_ULONG exchange_subject(const struct exchange *exchange);
+uint64_t exchange_subject(const struct exchange *exchange);
 
 /* Begins to overwrite the request with an answer of our own, and ends that. */
 struct call exchange_answer(const struct exchange *exchange, const char *signature);
@@ -50,7 +50,7 @@ struct held {
 
 /* Both return false if there is no room. */
 bool held_add(struct held *held, const unsigned char *message, size_t length);
-bool held_add_call(struct held *held, uint32_t id, const char *signature, const CK_ULONG *numbers, size_t count, const char *rest, size_t rest_length);
+bool held_add_call(struct held *held, uint32_t id, const char *signature, const uint64_t *numbers, size_t count, const char *rest, size_t rest_length);
 
 void held_wipe(struct held *held);
 
@@ -58,9 +58,9 @@ void held_wipe(struct held *held);
 enum prefetch { PREFETCH_NOTHING, PREFETCH_PROMISE, PREFETCH_HANDLES, PREFETCH_ATTRIBUTES, PREFETCH_RANDOM, PREFETCH_MECHANISMS, PREFETCH_APPLICATION };
 
 struct batch {
-    CK_SESSION_HANDLE session;
+    uint64_t session;
     enum prefetch prefetch;
-    CK_ULONG subject;
+    uint64_t subject;
     /* They run in this order, before the program's call. */
     struct held held[2];
 

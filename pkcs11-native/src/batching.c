@@ -29,12 +29,12 @@ static CK_RV send_opening(struct session *session, const struct exchange *exchan
     call_write_head(&out, REQUEST_C_OpenSession2);
     put_ulong(&out, session->opening.slot);
     put_ulong(&out, session->opening.flags);
-    put_ulong(&out, session->handle);
+    put_u64(&out, session->handle);
     put_ulong(&out, 0);
     struct exchange rewritten = {exchange->backend, exchange->message, exchange->id, out.at, exchange->response};
     struct batch batch = {.prefetch = PREFETCH_APPLICATION};
     CK_RV rv = batch_send(&batch, &rewritten);
-    get_ulong(&batch.prefetched, &session->opening.application);
+    get_u64(&batch.prefetched, &session->opening.application);
     batch_end(&batch, &rewritten);
     session->opened_in = batch.prefetched.rv == CKR_OK ? session->opening.application : 0;
     promised = session->opening;
@@ -70,7 +70,7 @@ static CK_RV open_session(const struct exchange *exchange)
     CK_RV rv = held ? CKR_OK : send_opening(session, exchange);
     if (held || (rv == CKR_OK && exchange_succeeded(exchange))) {
         struct call answer = exchange_answer(exchange, RESPONSE_C_OpenSession);
-        put_ulong(&answer, session->handle);
+        put_u64(&answer, session->handle);
         rv = exchange_answered(exchange, &answer);
     } else {
         session_drop(session);
@@ -211,7 +211,7 @@ CK_RV batching_call(const struct backend *backend, struct message *message, size
     case CALL_C_CloseSession:
         return close_session(&exchange);
     case CALL_C_CloseAllSessions:
-        return close_sessions(&exchange, &(CK_SLOT_ID){exchange_subject(&exchange)});
+        return close_sessions(&exchange, &(CK_SLOT_ID){narrow(exchange_subject(&exchange))});
     case CALL_C_Finalize:
         return close_sessions(&exchange, NULL);
     case CALL_C_Logout:

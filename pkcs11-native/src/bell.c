@@ -2,19 +2,15 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "bell.h"
 
-#include <fcntl.h>
 #include <pthread.h>
 #include <stdatomic.h>
-#include <sys/syscall.h>
-#include <time.h>
-#include <unistd.h>
 
 #include "descriptor.h"
+#include "os.h"
 
 #define WORD_OFFSET 16
 #define FRESH_NANOS ((uint64_t) 10000000)
 #define REMOTE_FRESH_NANOS ((uint64_t) 1000000000)
-#define FIRST_FREE_DESCRIPTOR 3
 
 static pthread_mutex_t lock = PTHREAD_MUTEX_INITIALIZER;
 static struct descriptor file;
@@ -26,7 +22,7 @@ static atomic_ulong epoch = 1;
 /* Keeps the number, so that a thread that is reading gets either bell. */
 static bool replace(int fd)
 {
-    int copy = descriptor_is_ours(&file) && file.fd != fd ? dup3(fd, file.fd, O_CLOEXEC) : fcntl(fd, F_DUPFD_CLOEXEC, FIRST_FREE_DESCRIPTOR);
+    int copy = os_duplicate(fd, descriptor_is_ours(&file) && file.fd != fd ? file.fd : -1);
     return copy >= 0 && descriptor_adopt(&file, copy);
 }
 
@@ -77,9 +73,7 @@ unsigned long bell_epoch(void)
 
 uint64_t bell_time(void)
 {
-    struct timespec now;
-    clock_gettime(CLOCK_BOOTTIME, &now);
-    return (uint64_t) now.tv_sec * 1000000000 + (uint64_t) now.tv_nsec;
+    return os_time();
 }
 
 void bell_expire_stamps(void)
@@ -90,7 +84,7 @@ void bell_expire_stamps(void)
 /* Not mapped, because a truncated file would then kill the program. Not by pread(), in which a thread could be cancelled while it has a lock. */
 static bool read_word(int fd, uint64_t *word)
 {
-    return syscall(SYS_pread64, fd, word, sizeof *word, (off_t) WORD_OFFSET) == sizeof *word;
+    return os_read_at(fd, word, sizeof *word, WORD_OFFSET) == sizeof *word;
 }
 
 bool stamp_is_recent(const struct stamp *stamp)

@@ -106,6 +106,11 @@ static const struct key *find_key(const char *name)
     return NULL;
 }
 
+bool config_is_at_home(const char *path)
+{
+    return path[0] == '~' && (path[1] == '\0' || strchr(OS_SEPARATORS, path[1]) != NULL);
+}
+
 /* Whether a value is a relative path, or a URL with one. */
 static bool is_relative(const char *value)
 {
@@ -118,8 +123,7 @@ static bool is_relative(const char *value)
         }
     }
     value += *value == '"' || *value == '\'';
-    return in_file && *value != '\0' && *value != '/' && strncmp(value, "${", 2) != 0 && strcmp(value, "~") != 0
-        && strncmp(value, "~/", 2) != 0;
+    return in_file && *value != '\0' && !os_is_absolute(value) && strncmp(value, "${", 2) != 0 && !config_is_at_home(value);
 }
 
 static bool has_relative(char *words)

@@ -3,10 +3,10 @@
 #ifndef FERROHSM_CONFIGFILE_H
 #define FERROHSM_CONFIGFILE_H
 
-#include <limits.h>
 #include <stdbool.h>
 
 #include "introduction.h"
+#include "os.h"
 
 /* A value as written, and without its quotes and comment. Both are empty if the file does not set the key. */
 struct config_value {
@@ -45,6 +45,9 @@ char *config_strip(char *text);
 
 /* The value of a setting in which # begins no comment. */
 const char *config_prose_of(const struct config_value *line);
+
+/* Whether it is ~ or begins with ~ and a separator. */
+bool config_is_at_home(const char *path);
 
 /* Reads a value as org.ferrohsm.core.text.Setting does. False if it is too long. */
 bool config_value_of(char value[PATH_MAX], const char *written);

@@ -2,12 +2,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "connection.h"
 
-#include <errno.h>
-#include <sys/socket.h>
 #include <unistd.h>
 
 #include "bell.h"
 #include "functions.h"
+#include "stream.h"
 
 /* Shared memory would cost a short program more than it saves. */
 #define CALLS_BEFORE_MEMORY 64
@@ -26,8 +25,7 @@ bool connection_is_alive(const struct connection *connection)
         return true;
     }
     /* An idle connection only becomes readable when the daemon closes it. */
-    char byte;
-    return descriptor_is_ours(&connection->socket) && recv(connection->socket.fd, &byte, 1, MSG_PEEK | MSG_DONTWAIT) < 0 && errno == EAGAIN;
+    return descriptor_is_ours(&connection->socket) && stream_is_quiet(connection->socket.fd);
 }
 
 static enum frame_option option_for(struct connection *connection, const struct message *message)

@@ -294,7 +294,7 @@ static bool explain(struct connection *connection, size_t call, const unsigned c
     const size_t words = 8 + strlen(RESPONSE_C_FailureReason) + 4;
     if (answered && length > words && protocol_call(answer.data) == CALL_C_FailureReason) {
         size_t count = protocol_call(answer.data + words - 4);
-        debug("%s: %s: %.*s", name_of_call(call), result, (int) (count < length - words ? count : length - words), answer.data + words);
+        debug("%s: %s: %.*s", name_of_call((CK_ULONG) call), result, (int) (count < length - words ? count : length - words), answer.data + words);
     }
     free(answer.data);
     return answered;

@@ -5,9 +5,9 @@
 #include <stdarg.h>
 #include <stdio.h>
 #include <string.h>
-#include <unistd.h>
 
 #include "environment.h"
+#include "os.h"
 #include "utf8.h"
 
 bool debug_wanted(void)
@@ -58,7 +58,5 @@ void debug(const char *format, ...)
     debug_make_printable(line, length);
     line[length++] = '\n';
     /* One write, so that lines of several threads do not mix. */
-    if (write(STDERR_FILENO, line, length) < 0) {
-        return;
-    }
+    os_write_error(line, length);
 }

@@ -35,14 +35,51 @@ uint32_t get_u32(struct call *call)
     return __builtin_bswap32(value);
 }
 
+void get_u64(struct call *call, uint64_t *value)
+{
+    const unsigned char *place = get_bytes(call, sizeof *value);
+    if (place != NULL) {
+        uint64_t wire;
+        memcpy(&wire, place, sizeof wire);
+        *value = __builtin_bswap64(wire);
+    }
+}
+
+/* `value` may be a field of a packed struct. */
 void get_ulong(struct call *call, CK_ULONG *value)
 {
-    const unsigned char *place = get_bytes(call, sizeof(uint64_t));
-    if (place != NULL) {
-        uint64_t wide;
-        memcpy(&wide, place, sizeof wide);
-        *value = __builtin_bswap64(wide);
+    uint64_t wide = 0;
+    get_u64(call, &wide);
+    if (call->rv == CKR_OK) {
+        memcpy(value, &(CK_ULONG){narrow(wide)}, sizeof *value);
     }
+}
+
+static void get_translated(struct call *call, enum handle_kind kind, CK_ULONG *handle)
+{
+    uint64_t inner = 0;
+    if (!ULONG_IS_NARROW) {
+        get_ulong(call, handle);
+        return;
+    }
+    get_u64(call, &inner);
+    if (call->rv == CKR_OK && (call->rv = handles_outer(call->handles, kind, inner, &call->handle)) == CKR_OK) {
+        memcpy(handle, &call->handle, sizeof *handle);
+    }
+}
+
+void get_handle(struct call *call, CK_OBJECT_HANDLE *object)
+{
+    get_translated(call, HANDLE_OBJECT, object);
+}
+
+void get_session(struct call *call, CK_SLOT_ID slot, CK_SESSION_HANDLE *session)
+{
+    if (ULONG_IS_NARROW && call->rv == CKR_OK) {
+        call->handles = handles_of(slot);
+        call_require(call, call->handles != NULL, CKR_HOST_MEMORY);
+    }
+    get_translated(call, HANDLE_SESSION, session);
 }
 
 void get_version(struct call *call, CK_VERSION *version)
@@ -100,24 +137,34 @@ void get_byte_array(struct call *call, CK_ULONG *length)
     } else {
         count = get_u32(call);
     }
-    if (fits(call, values, count, length) && count != 0) {
+    if (fits(call, values, (CK_ULONG) count, length) && count != 0) {
         memcpy(call->output, bytes, count);
+    }
+}
+
+static void get_array(struct call *call, CK_ULONG *count, void (*get)(struct call *, CK_ULONG *))
+{
+    bool values = get_byte(call) != 0;
+    CK_ULONG number = get_u32(call);
+    size_t first = call->at;
+    get_bytes(call, values ? number * sizeof(uint64_t) : 0);
+    if (fits(call, values, number, count)) {
+        CK_ULONG *output = call->output;
+        call->at = first;
+        for (CK_ULONG i = 0; i < number; i++) {
+            get(call, &output[i]);
+        }
     }
 }
 
 void get_ulong_array(struct call *call, CK_ULONG *count)
 {
-    bool values = get_byte(call) != 0;
-    CK_ULONG number = get_u32(call);
-    const unsigned char *bytes = values ? get_bytes(call, number * sizeof(uint64_t)) : NULL;
-    if (fits(call, values, number, count)) {
-        CK_ULONG *output = call->output;
-        for (CK_ULONG i = 0; i < number; i++) {
-            uint64_t wide;
-            memcpy(&wide, bytes + i * sizeof wide, sizeof wide);
-            output[i] = __builtin_bswap64(wide);
-        }
-    }
+    get_array(call, count, get_ulong);
+}
+
+void get_handle_array(struct call *call, CK_ULONG *count)
+{
+    get_array(call, count, get_handle);
 }
 
 void call_read_head(struct call *call, const char *signature)

@@ -4,8 +4,7 @@
 
 #include "codec.h"
 
-_Static_assert(__BYTE_ORDER__ == __ORDER_LITTLE_ENDIAN__ && sizeof(CK_ULONG) == sizeof(uint64_t),
-    "values that p11-kit does not know travel as they lie in the memory of such a host");
+_Static_assert(__BYTE_ORDER__ == __ORDER_LITTLE_ENDIAN__, "values that p11-kit does not know travel as they lie in the memory of such a host");
 
 /* The answer's head and the parts beside the buffer. */
 #define ANSWER_OVERHEAD ((size_t) 256)
@@ -52,14 +51,28 @@ void put_u32(struct call *call, uint32_t value)
     }
 }
 
+void put_u64(struct call *call, uint64_t value)
+{
+    unsigned char *place = claim(call, sizeof value);
+    if (place != NULL) {
+        value = __builtin_bswap64(value);
+        memcpy(place, &value, sizeof value);
+    }
+}
+
 void put_ulong(struct call *call, CK_ULONG value)
 {
-    unsigned char *place = claim(call, sizeof(uint64_t));
-    if (place != NULL) {
-        call->first = call->first == 0 ? value : call->first;
-        uint64_t wide = __builtin_bswap64(value);
-        memcpy(place, &wide, sizeof wide);
+    call->first = call->first == 0 ? value : call->first;
+    put_u64(call, widen(value));
+}
+
+void put_handle(struct call *call, CK_ULONG handle)
+{
+    call->first = call->first == 0 ? handle : call->first;
+    if (ULONG_IS_NARROW) {
+        call->handle = handle;
     }
+    put_u64(call, ULONG_IS_NARROW ? handles_inner(handle, &call->handles) : handle);
 }
 
 void put_bytes(struct call *call, const void *bytes, size_t length)
@@ -70,7 +83,7 @@ void put_bytes(struct call *call, const void *bytes, size_t length)
     }
 }
 
-void put_length_and_bytes(struct call *call, const void *bytes, CK_ULONG length, CK_RV if_bad)
+void put_length_and_bytes(struct call *call, const void *bytes, size_t length, CK_RV if_bad)
 {
     call_require(call, length < ROOM_MAX && (bytes != NULL || length == 0), if_bad);
     if (bytes == NULL) {
@@ -81,7 +94,7 @@ void put_length_and_bytes(struct call *call, const void *bytes, CK_ULONG length,
     }
 }
 
-void put_byte_array(struct call *call, const void *bytes, CK_ULONG length)
+void put_byte_array(struct call *call, const void *bytes, size_t length)
 {
     put_byte(call, 1);
     put_length_and_bytes(call, bytes, length, CKR_ARGUMENTS_BAD);

@@ -11,26 +11,7 @@ bool environment_is_foreign(void);
 /* Reads a variable; NULL if it is unset, empty or untrusted. */
 const char *environment_value(const char *name);
 
-/*
- * Reads a variable that selects code to run. Like LD_PRELOAD, it is ignored if the program has more privileges than its
- * caller, including file capabilities.
- */
-const char *environment_code(const char *name);
-
 /* What says how to reach other servers: proxies, and the identities that clouds give containers. Ends with NULL. */
 extern const char *const environment_network_variables[];
-
-#define MOST_HIDDEN 10
-
-struct hidden_variables {
-    char *entries[MOST_HIDDEN];
-    int count;
-};
-
-/*
- * Hides JAVA_TOOL_OPTIONS and similar variables. They are meant for other programs, and must not affect one that holds keys.
- */
-void environment_hide_java_options(struct hidden_variables *hidden);
-void environment_show(const struct hidden_variables *hidden);
 
 #endif

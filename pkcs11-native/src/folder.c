@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "folder.h"
 
-#include <dlfcn.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -17,12 +16,8 @@ void library_set_path(const char *path)
 
 bool library_path(char path[PATH_MAX])
 {
-    static const char here = 0;
-    Dl_info self;
-    if (given_path != NULL) {
-        return realpath(given_path, path) != NULL;
-    }
-    return dladdr(&here, &self) != 0 && self.dli_fname != NULL && realpath(self.dli_fname, path) != NULL;
+    const char *name = given_path != NULL ? given_path : os_library_name();
+    return name != NULL && realpath(name, path) != NULL;
 }
 
 bool library_folder(char folder[PATH_MAX])

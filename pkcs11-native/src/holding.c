@@ -94,7 +94,7 @@ static bool hold_length_query(struct session *session, const struct exchange *ex
         return false;
     }
     if (role.step == WHOLE && !promises->in_one) {
-        const CK_ULONG handle = session->handle;
+        const uint64_t handle = session->handle;
         if (!held_add_call(&session->held, exchange->id, REQUEST_C_Sign, &handle, 1, NO_DATA_NO_ROOM, sizeof NO_DATA_NO_ROOM)) {
             return false;
         }

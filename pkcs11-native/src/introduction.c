@@ -2,14 +2,12 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "introduction.h"
 
-#include <errno.h>
 #include <stdio.h>
 #include <string.h>
-#include <sys/random.h>
-#include <unistd.h>
 
 #include "debug.h"
 #include "environment.h"
+#include "os.h"
 
 #define INSTANCE "\ninstance="
 #define PURPOSE "purpose="
@@ -43,14 +41,14 @@ void introduction_add_purpose(char settings[SETTINGS_SIZE], const char *configur
 
 bool introduction_write(char lines[INTRODUCTION_SIZE], const char *settings)
 {
-    unsigned long instance[2];
+    unsigned long long instance[2];
     if (getrandom(instance, sizeof instance, 0) != sizeof instance) {
         return false;
     }
     sprintf(lines, "ferrohsm=1\npid=%ld\n", (long) getpid());
-    add_line(lines, "application=", program_invocation_short_name, 255);
+    add_line(lines, "application=", os_program_name(), 255);
     char *end = lines + strlen(lines);
-    end += sprintf(end, "instance=%016lx%016lx\n", instance[0], instance[1]);
+    end += sprintf(end, "instance=%016llx%016llx\n", instance[0], instance[1]);
     strcpy(end, settings);
     introduction_add_purpose(end, "");
     return true;

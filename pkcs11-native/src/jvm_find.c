@@ -9,8 +9,8 @@
 #include <unistd.h>
 
 #include "debug.h"
-#include "environment.h"
 #include "folder.h"
+#include "jvm_environment.h"
 
 #define JAVA "/bin/java"
 

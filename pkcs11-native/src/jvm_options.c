@@ -11,6 +11,7 @@
 #include "debug.h"
 #include "environment.h"
 #include "homefolder.h"
+#include "jvm_environment.h"
 
 #define BLANKS " \t\n"
 

@@ -10,7 +10,7 @@
 #include <sys/mman.h>
 
 #include "debug.h"
-#include "environment.h"
+#include "jvm_environment.h"
 #include "jvm_find.h"
 #include "jvm_guard.h"
 #include "signals.h"

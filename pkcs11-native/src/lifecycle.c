@@ -10,6 +10,7 @@
 #include "ck.h"
 #include "functions.h"
 #include "introduction.h"
+#include "os.h"
 #include "pending.h"
 #include "process.h"
 #include "transport.h"
@@ -76,6 +77,7 @@ static CK_RV finalise(void)
     /* Whatever Java says, this application is done with it. */
     process_set_initialised(false);
     pending_clear();
+    handles_forget_all();
     transport_close();
     return rv;
 }
@@ -105,7 +107,7 @@ static CK_RV initialise(void)
 
 CK_RV C_Initialize(CK_VOID_PTR pInitArgs)
 {
-    CK_RV rv = check_arguments(pInitArgs);
+    CK_RV rv = os_has_ended_threads() ? CKR_FUNCTION_FAILED : check_arguments(pInitArgs);
     if (rv != CKR_OK) {
         return rv;
     }
@@ -123,8 +125,8 @@ CK_RV C_Finalize(CK_VOID_PTR pReserved)
     if (pReserved != NULL) {
         return CKR_ARGUMENTS_BAD;
     }
-    /* A signal handler has interrupted this thread's call, whose locks it would wait for. The exit or the next C_Initialize ends the application. */
-    if (process_mark_call(true)) {
+    /* It would wait for the locks of a call that a signal handler or the exit has interrupted. The exit or the next C_Initialize ends the application. */
+    if (process_mark_call(true) || os_has_ended_threads()) {
         unfinished = process_set_initialised(false) ? process_generation() + 1 : 0;
         return CKR_OK;
     }

@@ -14,7 +14,7 @@
 
 static pthread_mutex_t lock = PTHREAD_MUTEX_INITIALIZER;
 static struct stamp stamp;
-static CK_SLOT_ID slot;
+static uint64_t slot;
 static size_t count;
 static unsigned char rows[MECHANISMS_MAX * ROW];
 
@@ -81,7 +81,7 @@ CK_RV mechanism_cache_call(const struct exchange *exchange)
     CK_RV rv = CKR_OK;
     struct batch batch = {.prefetch = PREFETCH_MECHANISMS};
     struct call in = exchange_parts(exchange);
-    get_ulong(&in, &batch.subject);
+    get_u64(&in, &batch.subject);
     pthread_mutex_lock(&lock);
     bool answered = slot == batch.subject && stamp_is_current(&stamp)
         && (exchange->id == CALL_C_GetMechanismList ? answer_list(exchange, &in, &rv) : answer_info(exchange, &in, &rv));

@@ -11,14 +11,6 @@
 /* A number beyond this is none, and is not followed into the caller's memory. */
 #define COUNT_MAX ((CK_ULONG) 0xffff)
 
-/* The caller's struct may lie at any address. */
-static CK_ULONG ulong_at(const unsigned char *place)
-{
-    CK_ULONG value;
-    memcpy(&value, place, sizeof value);
-    return value;
-}
-
 static const void *pointer_at(const unsigned char *place)
 {
     const void *value;
@@ -40,20 +32,26 @@ static void put_nonce(struct call *call, const void *bytes, CK_ULONG length)
     put_bits(call, bytes, length > LONGEST_NONCE ? length : 8 * length);
 }
 
-/* No program has data below this address: a number that is less points nowhere. */
-#define LOWEST_ADDRESS ((CK_ULONG) 0x400000)
+/* No program on Linux or macOS has data below this address: a number that is less points nowhere. */
+#define LOWEST_ADDRESS ((uintptr_t) 0x400000)
 /* Nor has it any from here on. */
-#define HIGHEST_ADDRESS ((CK_ULONG) 1 << 52)
+#define HIGHEST_ADDRESS ((uintptr_t) 1 << 52)
 
 /*
- * PKCS#11 before 2.40 errata 01 had CK_PKCS5_PBKD2_PARAMS, of the same size as CK_PKCS5_PBKD2_PARAMS2, in which a pointer to
- * the length stood where the length is now; NSS and others still send it.
+ * PKCS#11 before 2.40 errata 01 had CK_PKCS5_PBKD2_PARAMS, in which a pointer to the length stood where CK_PKCS5_PBKD2_PARAMS2 has
+ * the length; NSS and others still send it. Their sizes differ only where a CK_ULONG is narrow.
  */
+static bool has_size_of_old_pbkd2(const CK_MECHANISM *mechanism)
+{
+    return mechanism->mechanism == CKM_PKCS5_PBKD2 && mechanism->ulParameterLen == sizeof(CK_PKCS5_PBKD2_PARAMS);
+}
+
 static void put_password(struct call *call, const void *password, const unsigned char *place)
 {
     CK_ULONG length = ulong_at(place);
-    if (length >= LOWEST_ADDRESS) {
-        call_require(call, length < HIGHEST_ADDRESS && length % sizeof length == 0, CKR_MECHANISM_PARAM_INVALID);
+    uintptr_t address = has_size_of_old_pbkd2(call->mechanism) ? (uintptr_t) pointer_at(place) : 0;
+    if (ULONG_IS_NARROW ? address != 0 : address >= LOWEST_ADDRESS) {
+        call_require(call, address < HIGHEST_ADDRESS && address % sizeof length == 0, CKR_MECHANISM_PARAM_INVALID);
         length = call->rv == CKR_OK ? ulong_at(pointer_at(place)) : 0;
     }
     put_length_and_bytes(call, password, length, CKR_MECHANISM_PARAM_INVALID);
@@ -93,7 +91,7 @@ static void put_prf_field(struct call *call, const CK_PRF_DATA_PARAM *param)
     put_byte(call, format.bLittleEndian);
     put_ulong(call, format.ulWidthInBits);
     put_ulong(call, format.dkmLengthMethod);
-    put_ulong(call, key);
+    put_handle(call, key);
 }
 
 static void put_prf_fields(struct call *call, const CK_PRF_DATA_PARAM *params, CK_ULONG count)
@@ -130,6 +128,9 @@ static void put_struct(struct call *call, const struct layout *layout, const uns
         switch (field->kind) {
         case FIELD_ULONG:
             put_ulong(call, ulong_at(place));
+            break;
+        case FIELD_HANDLE:
+            put_handle(call, ulong_at(place));
             break;
         case FIELD_BYTE:
             put_byte(call, *place);
@@ -196,7 +197,7 @@ static void put_parameter(struct call *call, const struct layout *layout, const 
         put_length_and_bytes(call, parameter, length, CKR_MECHANISM_PARAM_INVALID);
     } else {
         put_byte(call, 1);
-        call_require(call, parameter != NULL && length == layout->size, CKR_MECHANISM_PARAM_INVALID);
+        call_require(call, parameter != NULL && (length == layout->size || has_size_of_old_pbkd2(mechanism)), CKR_MECHANISM_PARAM_INVALID);
         put_struct(call, layout, parameter);
     }
 }
@@ -220,7 +221,7 @@ void put_mechanism(struct call *call, const CK_MECHANISM *mechanism)
 }
 
 /* Bytes that the mechanism may leave out, and the caller may not want. */
-static void get_output(struct call *call, unsigned char *place, CK_ULONG room)
+static void get_output(struct call *call, unsigned char *place, size_t room)
 {
     size_t length = 0;
     const void *bytes = get_length_and_bytes(call, &length);
@@ -234,10 +235,10 @@ static void get_material(struct call *call, CK_SSL3_KEY_MAT_OUT *place, CK_ULONG
 {
     CK_SSL3_KEY_MAT_OUT material;
     memcpy(&material, place, sizeof material);
-    get_ulong(call, &material.hClientMacSecret);
-    get_ulong(call, &material.hServerMacSecret);
-    get_ulong(call, &material.hClientKey);
-    get_ulong(call, &material.hServerKey);
+    get_handle(call, &material.hClientMacSecret);
+    get_handle(call, &material.hServerMacSecret);
+    get_handle(call, &material.hClientKey);
+    get_handle(call, &material.hServerKey);
     get_output(call, material.pIVClient, iv_bits / 8);
     get_output(call, material.pIVServer, iv_bits / 8);
     if (call->rv == CKR_OK) {
@@ -253,7 +254,7 @@ static void get_struct(struct call *call, const struct layout *layout, const uns
         const unsigned char *place = parameter + field->offset;
         if (field->kind == FIELD_HANDLE_OUT) {
             CK_ULONG handle = 0;
-            get_ulong(call, &handle);
+            get_handle(call, &handle);
             if (call->rv == CKR_OK) {
                 memcpy((void *) (uintptr_t) pointer_at(place), &handle, sizeof handle);
             }
@@ -291,7 +292,7 @@ bool parameter_takes_all(const CK_MECHANISM *mechanism)
 void get_derived(struct call *call, CK_OBJECT_HANDLE_PTR phKey)
 {
     CK_OBJECT_HANDLE unwanted = 0;
-    get_ulong(call, phKey == NULL ? &unwanted : phKey);
+    get_handle(call, phKey == NULL ? &unwanted : phKey);
 }
 
 bool parameter_leaves_iv(const CK_MECHANISM *mechanism)

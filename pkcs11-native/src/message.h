@@ -6,6 +6,7 @@
 #include <stddef.h>
 
 #include "ck.h"
+#include "os.h"
 
 /* No message is longer: Java counts its buffers in ints. */
 #define MESSAGE_MAX ((size_t) 0x7fffff00)

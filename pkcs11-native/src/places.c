@@ -4,44 +4,25 @@
 
 #include <stdio.h>
 #include <string.h>
-#include <sys/utsname.h>
-#include <unistd.h>
 
-#include "environment.h"
+#include "configfile.h"
 #include "homefolder.h"
-
-bool places_folder(char path[PATH_MAX], const char *variable, const char *below)
-{
-    char home[PATH_MAX];
-    const char *given = environment_value(variable);
-    if (given != NULL && *given == '/') {
-        return snprintf(path, PATH_MAX, "%s/ferrohsm", given) < PATH_MAX;
-    }
-    return home_folder(home) && snprintf(path, PATH_MAX, "%s/%s/ferrohsm", home, below) < PATH_MAX;
-}
-
-static bool runtime_folder(char path[PATH_MAX])
-{
-    const char *given = environment_value("XDG_RUNTIME_DIR");
-    return snprintf(path, PATH_MAX, "%s/ferrohsm", given != NULL && *given == '/' ? given : "/run") < PATH_MAX;
-}
 
 /* What a name in braces stands for; false if there is nothing, `*known` if it is a name at all. */
 static bool named(char path[PATH_MAX], const char *name, size_t length, bool *known)
 {
-    struct utsname machine;
     *known = true;
     if (length == 6 && strncmp(name, "config", length) == 0) {
-        return places_folder(path, "XDG_CONFIG_HOME", ".config");
+        return default_folder(path, FOLDER_CONFIG);
     }
     if (length == 4 && strncmp(name, "data", length) == 0) {
-        return places_folder(path, "XDG_DATA_HOME", ".local/share");
+        return default_folder(path, FOLDER_DATA);
     }
     if (length == 7 && strncmp(name, "runtime", length) == 0) {
-        return runtime_folder(path);
+        return default_folder(path, FOLDER_RUNTIME);
     }
     if (length == 4 && strncmp(name, "host", length) == 0) {
-        return uname(&machine) == 0 && snprintf(path, PATH_MAX, "%s", machine.nodename) < PATH_MAX;
+        return os_host_name(path);
     }
     *known = false;
     return false;
@@ -81,7 +62,7 @@ bool places_expand(char path[PATH_MAX], const char *value)
 static bool exists(const char *path)
 {
     char whole[PATH_MAX];
-    return *path != '\0' && places_expand(whole, path) && access(whole, F_OK) == 0;
+    return *path != '\0' && places_expand(whole, path) && os_exists(whole);
 }
 
 /* Whether something stands there that looks like a variable of the shell, which nobody fills in. */
@@ -95,21 +76,12 @@ static bool has_variable(const char *path)
     return false;
 }
 
-bool places_absolute(char path[PATH_MAX], const char *given)
-{
-    char here[PATH_MAX];
-    if (*given == '/') {
-        return snprintf(path, PATH_MAX, "%s", given) < PATH_MAX;
-    }
-    return getcwd(here, sizeof here) != NULL && snprintf(path, PATH_MAX, "%s/%s", here, given) < PATH_MAX;
-}
-
 bool places_path(char path[PATH_MAX], const char *written, const char *value, bool in_file)
 {
     char home[PATH_MAX];
     char meant[PATH_MAX];
     char whole[PATH_MAX];
-    bool at_home = strcmp(value, "~") == 0 || strncmp(value, "~/", 2) == 0;
+    bool at_home = config_is_at_home(value);
     if (at_home && !home_folder(home)) {
         return false;
     }
@@ -121,14 +93,14 @@ bool places_path(char path[PATH_MAX], const char *written, const char *value, bo
         if (there) {
             return false;
         }
-        return places_expand(whole, written) && places_absolute(path, whole);
+        return places_expand(whole, written) && os_absolute(path, whole);
     }
     if (meant[0] == '\0' || !places_expand(whole, meant)) {
         return false;
     }
-    bool is_whole = whole[0] == '/';
+    bool is_whole = os_is_absolute(whole);
     if (!there && (has_variable(whole) || (!is_whole && (in_file || meant[0] == '~')))) {
         return false;
     }
-    return places_absolute(path, whole);
+    return os_absolute(path, whole);
 }

@@ -3,21 +3,16 @@
 #ifndef FERROHSM_PLACES_H
 #define FERROHSM_PLACES_H
 
-#include <limits.h>
 #include <stdbool.h>
 
-/* Which files a configuration means, as org.ferrohsm.core.config.Places and Folders read it. All are false where Java will say what is wrong. */
+#include "os.h"
 
-/* The folder that a variable names, if it is absolute, else `below` in the home folder; with /ferrohsm behind it. */
-bool places_folder(char path[PATH_MAX], const char *variable, const char *below);
+/* Which files a configuration means, as org.ferrohsm.core.config.Places and Folders read it. All are false where Java will say what is wrong. */
 
 /* Fills in ${config}, ${data}, ${runtime} and ${host}. */
 bool places_expand(char path[PATH_MAX], const char *value);
 
 /* The absolute path that `value` means; `written` is all that stands there, which once was the name. */
 bool places_path(char path[PATH_MAX], const char *written, const char *value, bool in_file);
-
-/* The path from the working folder on, unless it is absolute. */
-bool places_absolute(char path[PATH_MAX], const char *given);
 
 #endif

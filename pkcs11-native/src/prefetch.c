@@ -3,7 +3,6 @@
 #include "prefetch.h"
 
 #include <string.h>
-#include <sys/random.h>
 
 #include "functions.h"
 
@@ -60,9 +59,9 @@ static bool end_search(struct session *session, const struct exchange *exchange,
 static bool read_attributes(struct session *session, const struct exchange *exchange, CK_RV *rv)
 {
     struct encoded wanted[WANTED_MAX];
-    CK_OBJECT_HANDLE object = 0;
+    uint64_t object = 0;
     struct call in = after_session(exchange);
-    get_ulong(&in, &object);
+    get_u64(&in, &object);
     uint32_t count = get_u32(&in);
     /* A request for a nested template is longer. */
     if (session->prefetched.attributes.length == 0 || object == CK_INVALID_HANDLE || object != session->prefetched.object
@@ -161,7 +160,7 @@ static struct batch batch_for(const struct session *session, const struct exchan
         batch.subject = exchange->id == CALL_C_FindObjectsInit && session->backend->fetches_whole_searches ? WHOLE_SEARCH : 0;
     } else if (exchange->id == CALL_C_GetAttributeValue && (session->backend->shows_changes || asks_for_lengths(exchange))) {
         struct call in = after_session(exchange);
-        get_ulong(&in, &batch.subject);
+        get_u64(&in, &batch.subject);
         batch.prefetch = PREFETCH_ATTRIBUTES;
     } else if (exchange->id == CALL_C_GenerateRandom && random_length(exchange) <= RANDOM_MAX && session->prefetched.random.length < RANDOM_MAX) {
         batch.prefetch = PREFETCH_RANDOM;

@@ -31,7 +31,7 @@ struct prefetched {
         size_t count;
         unsigned char *handles;
     } search;
-    CK_OBJECT_HANDLE object;
+    uint64_t object;
     struct stock attributes;
     struct stock random;
 };

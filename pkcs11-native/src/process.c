@@ -5,6 +5,8 @@
 #include <pthread.h>
 #include <stdatomic.h>
 
+#include "os.h"
+
 static atomic_ulong generation;
 /* The generation that is initialised, plus one; 0 for none. */
 static atomic_ulong ready;

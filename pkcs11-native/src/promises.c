@@ -37,6 +37,7 @@ static void keep_fields(struct shape *shape, struct call *in, const struct layou
     for (size_t i = 0; i < layout->count; i++) {
         switch (layout->fields[i].kind) {
         case FIELD_ULONG:
+        case FIELD_HANDLE:
             keep(shape, in, sizeof(uint64_t));
             break;
         case FIELD_BYTE:

@@ -5,6 +5,7 @@
 
 #include <stdbool.h>
 #include <stddef.h>
+#include <stdint.h>
 
 #include "message.h"
 
@@ -62,6 +63,6 @@ void protocol_await(int fd, struct spin_state *spin);
 CK_RV protocol_receive(int fd, struct message *message, size_t *response, int *descriptor);
 
 /* Returns a message's CALL_* id. */
-size_t protocol_call(const unsigned char *message);
+uint32_t protocol_call(const unsigned char *message);
 
 #endif

@@ -5,7 +5,6 @@
 #include <errno.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/random.h>
 
 #include "functions.h"
 
@@ -13,7 +12,7 @@
 #define PLACE_BITS 10
 #define COUNTER_BITS 35
 #define PLACES ((size_t) 1 << PLACE_BITS)
-#define COUNTS ((CK_ULONG) 1 << COUNTER_BITS)
+#define COUNTS ((uint64_t) 1 << COUNTER_BITS)
 #define MARKER (COUNTS << PLACE_BITS)
 
 #define PRELUDE_MAX 128
@@ -22,13 +21,13 @@
 /* A place keeps its memory for the life of the process, so that looking a session up needs no lock. */
 static struct session *_Atomic table[PLACES];
 static atomic_size_t places_made;
-static atomic_ulong handles_made;
+static _Atomic uint64_t handles_made;
 /* Random, so that one process's handles mean nothing in another. */
-static atomic_ulong first_count;
+static _Atomic uint64_t first_count;
 
 static void choose_first_count(void)
 {
-    CK_ULONG count;
+    uint64_t count;
     first_count = getrandom(&count, sizeof count, GRND_NONBLOCK) == sizeof count ? count : bell_time();
 }
 
@@ -167,7 +166,7 @@ static size_t free_place(void)
 
 struct session *session_create(const struct backend *backend, const struct opening *opening)
 {
-    CK_ULONG made = handles_made++;
+    uint64_t made = handles_made++;
     size_t place = made < COUNTS ? free_place() : PLACES;
     if (place == PLACES) {
         return NULL;
@@ -180,7 +179,7 @@ struct session *session_create(const struct backend *backend, const struct openi
     return session;
 }
 
-struct session *session_lock(CK_SESSION_HANDLE handle)
+struct session *session_lock(uint64_t handle)
 {
     struct session *session = table[handle % PLACES];
     if (handle == 0 || session == NULL || session->handle != handle || !lock(session)) {
@@ -218,17 +217,17 @@ static struct prelude write_prelude(const struct session *session, const struct 
 {
     struct prelude prelude;
     if (session->unopened) {
-        const CK_ULONG open[] = {session->opening.slot, session->opening.flags, session->handle, session->opening.application};
+        const uint64_t open[] = {session->opening.slot, session->opening.flags, session->handle, session->opening.application};
         held_add_call(calls, CALL_C_OpenSession2, REQUEST_C_OpenSession2, open, 4, NULL, 0);
     }
     if (session->cancelled != 0) {
-        const CK_ULONG cancel[] = {session->handle, session->cancelled};
+        const uint64_t cancel[] = {session->handle, session->cancelled};
         held_add_call(calls, CALL_C_SessionCancel, REQUEST_C_SessionCancel, cancel, 2, NULL, 0);
     }
     prelude.cancel = calls->count;
     prelude.advances = prefetched_must_advance(&session->prefetched, exchange);
     if (prelude.advances) {
-        const CK_ULONG handle = session->handle;
+        const uint64_t handle = session->handle;
         const uint32_t room = __builtin_bswap32(session->prefetched.search.taken);
         held_add_call(calls, CALL_C_FindObjects, REQUEST_C_FindObjects, &handle, 1, (const char *) &room, sizeof room);
     }
@@ -262,7 +261,7 @@ static CK_RV send_alone(struct session *session, struct batch *batch)
     }
     struct call info = {.id = CALL_C_GetSessionInfo, .message = &message};
     call_write_head(&info, REQUEST_C_GetSessionInfo);
-    put_ulong(&info, session->handle);
+    put_u64(&info, session->handle);
     struct exchange exchange = {session->backend, &message, CALL_C_Batch, info.at, &info.end};
     info.rv = session_send(session, batch, &exchange);
     batch_end(batch, &exchange);
@@ -290,7 +289,7 @@ CK_RV session_flush(struct session *session)
     return session->unopened || session->held_operation != 0 || (session->cancelled & ~CKF_FIND_OBJECTS) != 0 ? rv : CKR_OK;
 }
 
-bool sessions_are_open_in(CK_ULONG application)
+bool sessions_are_open_in(uint64_t application)
 {
     for (size_t i = 0; i < places_made && i < PLACES; i++) {
         const struct session *session = table[i];
@@ -301,7 +300,7 @@ bool sessions_are_open_in(CK_ULONG application)
     return false;
 }
 
-bool sessions_slot_of(CK_SESSION_HANDLE handle, CK_SLOT_ID *slot)
+bool sessions_slot_of(uint64_t handle, CK_SLOT_ID *slot)
 {
     const struct session *session = table[handle % PLACES];
     *slot = session == NULL ? 0 : session->slot;

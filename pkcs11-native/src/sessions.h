@@ -23,18 +23,18 @@
 struct opening {
     CK_SLOT_ID slot;
     CK_FLAGS flags;
-    CK_ULONG application; /* the daemon's number for us, so that a restarted daemon refuses the session */
+    uint64_t application; /* the daemon's number for us, so that a restarted daemon refuses the session */
 };
 
 struct session {
     /* Held while the session's batch travels, so that no other thread's call overtakes it. */
     pthread_mutex_t lock;
-    atomic_ulong handle;
-    atomic_ulong slot;      /* that of `opening`, for readers without the lock */
+    _Atomic uint64_t handle;
+    _Atomic CK_SLOT_ID slot; /* that of `opening`, for readers without the lock */
     atomic_bool unopened;   /* its C_OpenSession is held */
     atomic_bool holding;    /* calls of an operation are */
     atomic_bool searching;  /* it has what a search has found */
-    atomic_ulong opened_in; /* the application in which the daemon has opened it, or 0 */
+    _Atomic uint64_t opened_in; /* the application in which the daemon has opened it, or 0 */
 
     const struct backend *backend;
     struct opening opening;
@@ -58,7 +58,7 @@ struct session {
 
 /* Both return the session locked, or NULL. A new one has a handle that was never used before. */
 struct session *session_create(const struct backend *backend, const struct opening *opening);
-struct session *session_lock(CK_SESSION_HANDLE handle);
+struct session *session_lock(uint64_t handle);
 void session_unlock(struct session *session);
 
 /* Drops a locked session, with what it holds. It must still be unlocked. */
@@ -80,10 +80,10 @@ CK_RV session_send(struct session *session, struct batch *batch, const struct ex
 CK_RV session_flush(struct session *session);
 
 /* Whether the daemon has a session of this application. */
-bool sessions_are_open_in(CK_ULONG application);
+bool sessions_are_open_in(uint64_t application);
 
 /* False if the session is not listed. */
-bool sessions_slot_of(CK_SESSION_HANDLE handle, CK_SLOT_ID *slot);
+bool sessions_slot_of(uint64_t handle, CK_SLOT_ID *slot);
 
 /* Flushes the sessions of a slot, or all if `slot` is NULL; or of those only the ones that the daemon has not opened yet. */
 void sessions_flush(const CK_SLOT_ID *slot, bool only_unopened);

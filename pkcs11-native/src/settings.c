@@ -6,14 +6,14 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <unistd.h>
 
 #include "configfile.h"
 #include "debug.h"
 #include "environment.h"
+#include "homefolder.h"
 #include "places.h"
 
-#define MACHINE_FILE "/etc/ferrohsm/ferrohsm.conf"
+#define FILE_NAME "/ferrohsm.conf"
 #define MACHINE_SOCKET "/run/ferrohsm/daemon.sock"
 #define STORE_IN_FILE "sqlite:"
 #define USUAL_TIMEOUT 15
@@ -21,20 +21,21 @@
 #define LONGEST_CALL 86400
 #define FILE_MAX ((size_t) 1 << 20)
 
+static bool has_file(char path[PATH_MAX], enum default_folder folder)
+{
+    return default_folder(path, folder) && strlen(path) + sizeof FILE_NAME <= PATH_MAX && os_exists(strcat(path, FILE_NAME));
+}
+
 /* Finds the configuration file: FERROHSM_CONF, else the user's, else the machine's. Empty if there is none. */
 static bool find_file(struct settings *settings, char path[PATH_MAX])
 {
     const char *named = environment_value("FERROHSM_CONF");
     if (named != NULL) {
-        return places_absolute(settings->named_file, named) && snprintf(path, PATH_MAX, "%s", settings->named_file) < PATH_MAX;
+        return os_absolute(settings->named_file, named) && snprintf(path, PATH_MAX, "%s", settings->named_file) < PATH_MAX;
     }
-    if (places_folder(path, "XDG_CONFIG_HOME", ".config") && strlen(path) + sizeof "/ferrohsm.conf" <= PATH_MAX) {
-        strcat(path, "/ferrohsm.conf");
-        if (access(path, F_OK) == 0) {
-            return true;
-        }
+    if (!has_file(path, FOLDER_CONFIG) && !has_file(path, FOLDER_MACHINE)) {
+        path[0] = '\0';
     }
-    snprintf(path, PATH_MAX, "%s", access(MACHINE_FILE, F_OK) == 0 ? MACHINE_FILE : "");
     return true;
 }
 
@@ -48,7 +49,8 @@ static bool read_file(struct settings *settings, struct config_file *values)
     if (path[0] == '\0') {
         return true;
     }
-    FILE *file = fopen(path, "re");
+    int fd = os_open(path, true);
+    FILE *file = fd < 0 ? NULL : fdopen(fd, "rb");
     char *text = malloc(FILE_MAX + 1);
     if (file == NULL || text == NULL) {
         debug("cannot read the configuration file %s: %s", path, strerror(errno));
@@ -139,6 +141,24 @@ const char *settings_store_file(const struct settings *settings)
     return strncmp(settings->store, STORE_IN_FILE, scheme) == 0 ? settings->store + scheme : NULL;
 }
 
+bool settings_lack_store(const struct settings *settings)
+{
+    char place[PATH_MAX];
+    struct os_file found;
+    const char *file = settings_store_file(settings);
+    if (file == NULL || !settings->plain || os_stat(file, &found) || errno != ENOENT) {
+        return false;
+    }
+    snprintf(place, sizeof place, "%s", file);
+    for (char *name; (name = strrchr(place, '/')) != NULL;) {
+        *name = '\0';
+        if (os_stat(place, &found)) {
+            return os_is_writable_folder(place);
+        }
+    }
+    return false;
+}
+
 static bool take_seconds(const char *name, const char *value, unsigned long least, unsigned long most, unsigned *seconds)
 {
     char *end;
@@ -212,7 +232,7 @@ static bool take(struct settings *settings, const struct config_file *values)
     const char *written;
     const char *mode = above("FERROHSM_MODE", &values->mode, &written);
     settings->plain = !values->odd && (values->profile.value[0] == '\0' || strcmp(values->profile.value, "default") == 0);
-    if (!values->relative || getcwd(settings->folder, sizeof settings->folder) == NULL) {
+    if (!values->relative || !os_working_folder(settings->folder)) {
         snprintf(settings->folder, sizeof settings->folder, "/");
     }
     settings->odd = values->odd;

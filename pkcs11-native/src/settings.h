@@ -3,11 +3,11 @@
 #ifndef FERROHSM_SETTINGS_H
 #define FERROHSM_SETTINGS_H
 
-#include <limits.h>
 #include <stdbool.h>
 
 #include "configfile.h"
 #include "fingerprint.h"
+#include "os.h"
 
 enum mode { MODE_AUTO, MODE_EMBEDDED, MODE_DAEMON };
 
@@ -51,5 +51,8 @@ void settings_report_unused(const struct settings *settings);
 
 /* The path of a store in a file, NULL for any other. */
 const char *settings_store_file(const struct settings *settings);
+
+/* Whether the store is missing but could be created. Otherwise C_Initialize must open it, or report the problem. */
+bool settings_lack_store(const struct settings *settings);
 
 #endif

@@ -17,13 +17,11 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include "daemonvariables.h"
 #include "debug.h"
-#include "environment.h"
 #include "folder.h"
-#include "homefolder.h"
 
 #define LISTENER 3
-#define MOST_VARIABLES 40
 
 /* Everything that the child needs, prepared in advance because few calls are safe after a fork. */
 struct plan {
@@ -32,44 +30,10 @@ struct plan {
     char folder[PATH_MAX];
     char store[PATH_MAX + 1];
     char *arguments[5];
-    char *variables[MOST_VARIABLES + 1];
-    int count;
-    char text[20 * PATH_MAX];
-    size_t used;
+    struct daemon_variables variables;
     int listener;
     int log;
 };
-
-static void add(struct plan *plan, const char *name, const char *value)
-{
-    size_t left = sizeof plan->text - plan->used;
-    int length = value == NULL ? 0 : snprintf(plan->text + plan->used, left, "%s=%s", name, value);
-    if (length > 0 && (size_t) length < left && plan->count < MOST_VARIABLES) {
-        plan->variables[plan->count++] = plan->text + plan->used;
-        plan->used += (size_t) length + 1;
-    }
-}
-
-/* GIT_DIR of a hook, LD_LIBRARY_PATH of a program and the secrets of a build must not live on in a daemon. */
-static void add_environment(struct plan *plan, const struct settings *settings, const struct java *java)
-{
-    char home[PATH_MAX];
-    char starter[100];
-    static const char *const same[] = {"XDG_CONFIG_HOME", "XDG_DATA_HOME", "XDG_RUNTIME_DIR", "FERROHSM_JAVA_OPTIONS", "SSH_AUTH_SOCK"};
-    add(plan, "PATH", "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin");
-    add(plan, "HOME", home_folder(home) ? home : NULL);
-    for (size_t i = 0; i < sizeof same / sizeof same[0]; i++) {
-        add(plan, same[i], environment_value(same[i]));
-    }
-    add(plan, "FERROHSM_CONF", settings->named_file[0] == '\0' ? NULL : settings->named_file);
-    add(plan, "FERROHSM_STORE", settings->store_named ? settings->store : NULL);
-    add(plan, "FERROHSM_JAVA_HOME", java->home);
-    snprintf(starter, sizeof starter, "%.60s[%ld]", program_invocation_short_name, (long) getpid());
-    add(plan, "FERROHSM_STARTED_BY", starter);
-    for (const char *const *name = environment_network_variables; *name != NULL; name++) {
-        add(plan, *name, environment_value(*name));
-    }
-}
 
 static bool make_plan(struct plan *plan, const struct settings *settings, const struct java *java, const char *socket)
 {
@@ -91,7 +55,7 @@ static bool make_plan(struct plan *plan, const struct settings *settings, const 
     plan->arguments[1] = command;
     plan->arguments[2] = option;
     plan->arguments[3] = plan->socket;
-    add_environment(plan, settings, java);
+    daemon_variables_fill(&plan->variables, settings, java->home, POSIX_PATH, POSIX_VARIABLES);
     return true;
 }
 
@@ -197,7 +161,7 @@ static void become_daemon(const struct plan *plan)
     place(listener, LISTENER);
     close_from(LISTENER + 1);
     log_process_id(getpid(), plan->store);
-    execve(plan->program, plan->arguments, plan->variables);
+    execve(plan->program, plan->arguments, plan->variables.entries);
     _exit(127);
 }
 

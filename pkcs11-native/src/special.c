@@ -17,8 +17,8 @@ CK_RV C_GetAttributeValue(
 {
     struct call call;
     call_begin(&call, CALL_C_GetAttributeValue, REQUEST_C_GetAttributeValue);
-    put_ulong(&call, hSession);
-    put_ulong(&call, hObject);
+    put_handle(&call, hSession);
+    put_handle(&call, hObject);
     put_attribute_buffer(&call, pTemplate, ulCount);
     call_run(&call, RESPONSE_C_GetAttributeValue);
     get_attribute_array(&call, pTemplate, ulCount);
@@ -30,9 +30,9 @@ CK_RV C_EncryptInit(CK_SESSION_HANDLE hSession, CK_MECHANISM_PTR pMechanism, CK_
     bool left = parameter_leaves_iv(pMechanism);
     struct call call;
     call_begin(&call, CALL_C_EncryptInit, left ? REQUEST_C_EncryptInit GIVEN_BACK : REQUEST_C_EncryptInit);
-    put_ulong(&call, hSession);
+    put_handle(&call, hSession);
     put_mechanism_or_cancel(&call, pMechanism);
-    put_ulong(&call, hKey);
+    put_handle(&call, hKey);
     call_run(&call, left ? RESPONSE_C_EncryptInit GIVEN_BACK : RESPONSE_C_EncryptInit);
     if (left) {
         get_parameter(&call, pMechanism);
@@ -46,10 +46,10 @@ CK_RV C_WrapKey(CK_SESSION_HANDLE hSession, CK_MECHANISM_PTR pMechanism, CK_OBJE
     bool left = parameter_leaves_iv(pMechanism);
     struct call call;
     call_begin(&call, CALL_C_WrapKey, left ? REQUEST_C_WrapKey GIVEN_BACK : REQUEST_C_WrapKey);
-    put_ulong(&call, hSession);
+    put_handle(&call, hSession);
     put_mechanism(&call, pMechanism);
-    put_ulong(&call, hWrappingKey);
-    put_ulong(&call, hKey);
+    put_handle(&call, hWrappingKey);
+    put_handle(&call, hKey);
     put_byte_buffer(&call, pWrappedKey, pulWrappedKeyLen);
     call_run(&call, left ? RESPONSE_C_WrapKey GIVEN_BACK : RESPONSE_C_WrapKey);
     get_byte_array(&call, pulWrappedKeyLen);
@@ -68,7 +68,7 @@ CK_RV C_SignMessageNext(CK_SESSION_HANDLE hSession, CK_VOID_PTR pParameter, CK_U
     CK_ULONG *length = last ? pulSignatureLen : &none;
     struct call call;
     call_begin(&call, CALL_C_SignMessageNext, REQUEST_C_SignMessageNext);
-    put_ulong(&call, hSession);
+    put_handle(&call, hSession);
     put_byte_array(&call, pParameter, ulParameterLen);
     put_byte_array(&call, pData, ulDataLen);
     put_byte(&call, last);
@@ -94,7 +94,7 @@ CK_RV C_AsyncComplete(CK_SESSION_HANDLE hSession, CK_UTF8CHAR_PTR pFunctionName,
     CK_OBJECT_HANDLE object = 0;
     struct call call;
     call_begin(&call, CALL_C_AsyncComplete, REQUEST_C_AsyncComplete);
-    put_ulong(&call, hSession);
+    put_handle(&call, hSession);
     put_name(&call, pFunctionName);
     if (call.rv == CKR_OK) {
         pending_find(hSession, pFunctionName, &buffer);
@@ -104,7 +104,7 @@ CK_RV C_AsyncComplete(CK_SESSION_HANDLE hSession, CK_UTF8CHAR_PTR pFunctionName,
     put_byte_buffer(&call, buffer.output, &length);
     call_run(&call, RESPONSE_C_AsyncComplete);
     get_byte_array(&call, &length);
-    get_ulong(&call, &object);
+    get_handle(&call, &object);
     CK_RV rv = call_end(&call);
     if (rv == CKR_PENDING || !call.sent) {
         return rv;
@@ -124,12 +124,15 @@ CK_RV C_AsyncGetID(CK_SESSION_HANDLE hSession, CK_UTF8CHAR_PTR pFunctionName, CK
     struct call call;
     call_begin(&call, CALL_C_AsyncGetID, REQUEST_C_AsyncGetID);
     call_require(&call, pulID != NULL, CKR_ARGUMENTS_BAD);
-    put_ulong(&call, hSession);
+    put_handle(&call, hSession);
     put_name(&call, pFunctionName);
     call_run(&call, RESPONSE_C_AsyncGetID);
-    get_ulong(&call, pulID);
+    uint64_t id = 0;
+    get_u64(&call, &id);
     CK_RV rv = call_end(&call);
     if (rv == CKR_OK) {
+        /* The token also knows the call by the first 32 bits of its id. */
+        *pulID = (CK_ULONG) (ULONG_IS_NARROW ? id >> 32 : id);
         pending_forget(hSession, pFunctionName);
     }
     return rv;
@@ -141,9 +144,9 @@ CK_RV C_AsyncJoin(
     CK_ULONG length = ulData;
     struct call call;
     call_begin(&call, CALL_C_AsyncJoin, REQUEST_C_AsyncJoin);
-    put_ulong(&call, hSession);
+    put_handle(&call, hSession);
     put_name(&call, pFunctionName);
-    put_ulong(&call, ulID);
+    put_u64(&call, ulID);
     put_byte_buffer(&call, pData, &length);
     call_run(&call, RESPONSE_C_AsyncJoin);
     get_byte_array(&call, &length);

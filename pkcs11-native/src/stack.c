@@ -5,32 +5,20 @@
 #include <pthread.h>
 #include <stdint.h>
 
+#include "os.h"
+
 #define USUAL_SIZE ((size_t) 1 << 20)
 
 /* The calling thread's stack. Cached, because finding the main thread's means reading a file. */
 static _Thread_local uintptr_t lowest;
 static _Thread_local uintptr_t highest;
 
-static void find(void)
-{
-    pthread_attr_t attributes;
-    void *start;
-    size_t size;
-    if (pthread_getattr_np(pthread_self(), &attributes) == 0) {
-        if (pthread_attr_getstack(&attributes, &start, &size) == 0) {
-            lowest = (uintptr_t) start;
-            highest = lowest + size;
-        }
-        pthread_attr_destroy(&attributes);
-    }
-}
-
 /* A coroutine's stack is outside these bounds. */
 bool stack_has(size_t size)
 {
     uintptr_t here = (uintptr_t) __builtin_frame_address(0);
     if (highest == 0) {
-        find();
+        os_stack(&lowest, &highest);
     }
     return here > lowest && here <= highest && here - lowest >= size;
 }

@@ -11,18 +11,9 @@
 #include <sys/un.h>
 #include <unistd.h>
 
-#define BACKLOG 4096
+#include "os/sockets.h"
 
-static int new_socket(void)
-{
-    int fd = socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0);
-    if (fd >= 0 && fd <= STDERR_FILENO) {
-        int higher = fcntl(fd, F_DUPFD_CLOEXEC, STDERR_FILENO + 1);
-        close(fd);
-        fd = higher;
-    }
-    return fd;
-}
+#define BACKLOG 4096
 
 /*
  * An address holds only 107 bytes. A longer path goes through a descriptor of its folder, returned in `folder` (otherwise
@@ -67,7 +58,7 @@ int unix_connect(const char *path, int *fd)
     int folder = -1;
     *fd = -1;
     errno = 0;
-    if (!address_of(&address, path, &folder) || (*fd = new_socket()) < 0
+    if (!address_of(&address, path, &folder) || (*fd = os_socket(AF_UNIX, true)) < 0
         || connect(*fd, (struct sockaddr *) &address, sizeof address) != 0) {
         *fd = close_failed(*fd, folder);
         return errno == 0 ? ENOENT : errno;
@@ -83,7 +74,7 @@ int unix_listen(const char *path)
     struct sockaddr_un address;
     int folder = -1;
     int fd = -1;
-    if (!address_of(&address, path, &folder) || (fd = new_socket()) < 0
+    if (!address_of(&address, path, &folder) || (fd = os_socket(AF_UNIX, true)) < 0
         || bind(fd, (struct sockaddr *) &address, sizeof address) != 0 || listen(fd, BACKLOG) != 0) {
         return close_failed(fd, folder);
     }

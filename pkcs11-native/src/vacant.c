@@ -30,7 +30,7 @@ static const struct {
 #define MECHANISMS (sizeof mechanisms / sizeof mechanisms[0])
 
 /* Reads a number from the request, after its id and signature. */
-static CK_ULONG number_at(const struct message *message, size_t signature, size_t place)
+static uint64_t number_at(const struct message *message, size_t signature, size_t place)
 {
     uint64_t wide;
     memcpy(&wide, message->data + 8 + signature + place, sizeof wide);
@@ -120,7 +120,7 @@ static void put_mechanisms(struct call *answer, uint32_t room)
     }
 }
 
-static void answer_mechanism(struct call *answer, CK_ULONG type)
+static void answer_mechanism(struct call *answer, uint64_t type)
 {
     size_t i = 0;
     while (i < MECHANISMS && mechanisms[i].type != type) {
@@ -137,7 +137,7 @@ static void answer_mechanism(struct call *answer, CK_ULONG type)
 }
 
 /* Answers a query about a slot, or reports that the slot is invalid. */
-static void answer_for(struct call *answer, uint32_t id, CK_ULONG slot, CK_ULONG more)
+static void answer_for(struct call *answer, uint32_t id, uint64_t slot, uint64_t more)
 {
     if (slot != SLOT) {
         put_error(answer, CKR_SLOT_ID_INVALID);

@@ -13,6 +13,8 @@ enum attribute_kind {
     KIND_BYTE_ARRAY,
     KIND_BYTE,
     KIND_ULONG,
+    KIND_LITTLE_ENDIAN,
+    KIND_BIG_ENDIAN,
     KIND_DATE,
     KIND_MECHANISM_TYPE_ARRAY,
     KIND_ATTRIBUTE_ARRAY
@@ -22,6 +24,7 @@ enum attribute_kind attribute_kind(CK_ATTRIBUTE_TYPE type);
 
 enum field_kind {
     FIELD_ULONG,
+    FIELD_HANDLE,
     FIELD_BYTE,
     FIELD_BYTES,  /* a pointer at `offset`, its length at `length` */
     FIELD_BYTES_BACK, /* the same, and the bytes may come back changed */

@@ -29,7 +29,7 @@ void check_rv(CK_RV got, CK_RV wanted, const char *text, const char *file, int l
 {
     if (got != wanted) {
         failures++;
-        printf("%s:%d: 0x%lx instead of 0x%lx: %s\n", file, line, got, wanted, text);
+        printf("%s:%d: 0x%lx instead of 0x%lx: %s\n", file, line, (unsigned long) got, (unsigned long) wanted, text);
     }
 }
 

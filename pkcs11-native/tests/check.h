@@ -12,6 +12,9 @@
 #define CHECK(condition) check_that((condition), #condition, __FILE__, __LINE__)
 #define CHECK_RV(expression, rv) check_rv((expression), (rv), #expression, __FILE__, __LINE__)
 
+/* The tests also run where a CK_ULONG has 32 bits, and cannot hold a value that is too large for the wire. */
+#define WIDE (sizeof(CK_ULONG) == 8)
+
 void check_run(const char *name, void (*test)(void));
 void check_that(bool condition, const char *text, const char *file, int line);
 void check_rv(CK_RV got, CK_RV wanted, const char *text, const char *file, int line);

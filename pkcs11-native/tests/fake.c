@@ -79,7 +79,7 @@ void fake_answer_raw(const char *digits)
 void fake_error(CK_RV rv)
 {
     char digits[20];
-    snprintf(digits, sizeof digits, "%016lx", rv);
+    snprintf(digits, sizeof digits, "%016lx", (unsigned long) rv);
     fake_answer(0, "u", digits);
 }
 

@@ -149,7 +149,7 @@ static void slots_are_listed_by_the_two_call_rule(void)
     fake_answer(CALL_C_GetSlotList, "au", "01 00000002 0000000000000005 ffffffffffffffff");
     count = 3;
     CHECK_RV(C_GetSlotList(CK_TRUE, slots, &count), CKR_OK);
-    CHECK(count == 2 && slots[0] == 5 && slots[1] == ~0UL && slots[2] == 9);
+    CHECK(count == 2 && slots[0] == 5 && slots[1] == CK_UNAVAILABLE_INFORMATION && slots[2] == 9);
     CHECK(fake_requested("01 00000003"));
     fake_answer(CALL_C_GetSlotList, "au", "00 00000002");
     count = 1;

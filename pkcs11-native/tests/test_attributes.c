@@ -28,7 +28,7 @@ static void a_null_pointer_asks_for_the_length(void)
                  "40000600 01 00000010 00000000" OK),
         CKR_OK);
     CHECK(fake_requested("0000000000000001 0000000000000002 00000003 00000011 00000000 00000000 00000000 40000600 00000000"));
-    CHECK(template[0].ulValueLen == 3 && template[1].ulValueLen == 8 && template[2].ulValueLen == 16);
+    CHECK(template[0].ulValueLen == 3 && template[1].ulValueLen == sizeof(CK_ULONG) && template[2].ulValueLen == 2 * sizeof(CK_ULONG));
 }
 
 static void values_that_fit_are_copied(void)
@@ -47,8 +47,24 @@ static void values_that_fit_are_copied(void)
         CKR_OK);
     CHECK(template[0].ulValueLen == 3 && memcmp(value, "\xaa\xbb\xcc\xee", 4) == 0);
     CHECK(class == CKO_PRIVATE_KEY && token == CK_TRUE);
-    CHECK(mechanisms[0] == CKM_ECDSA && mechanisms[1] == 0 && template[3].ulValueLen == 8);
+    CHECK(mechanisms[0] == CKM_ECDSA && mechanisms[1] == 0 && template[3].ulValueLen == sizeof(CK_ULONG));
     CHECK(memcmp(date.year, "2026", 4) == 0 && memcmp(date.day, "30", 2) == 0);
+}
+
+static void numbers_have_the_size_of_a_ulong_however_they_travel(void)
+{
+    CK_ULONG numbers[5] = {0, 0, 0, 0, 77};
+    CK_ATTRIBUTE template[] = {{CKA_PARAMETER_SET, &numbers[0], sizeof *numbers}, {CKA_HSS_LEVELS, &numbers[1], sizeof *numbers},
+        {CKA_KEY_GEN_MECHANISM, &numbers[2], sizeof *numbers}, {CKA_VALUE_LEN, &numbers[3], sizeof *numbers}, {CKA_PROFILE_ID, NULL, 0}};
+    CHECK_RV(get(template, 5,
+                 "00000005 0000061d 01 00000008 00000008 0200000000000000 00000617 01 00000008 00000008 0000000000000003"
+                 "00000166 01 00000008 ffffffffffffffff 00000161 01 00000008 0000000100000001 00000601 01 00000008 ffffffff" OK),
+        CKR_OK);
+    CHECK(fake_requested("0000000000000001 0000000000000002 00000005"
+                         "0000061d 00000008 00000617 00000008 00000166 00000008 00000161 00000008 00000601 00000000"));
+    CHECK(numbers[0] == CKP_ML_DSA_65 && numbers[1] == 3 && numbers[2] == NONE && numbers[4] == 77);
+    CHECK(numbers[3] == (WIDE ? (CK_ULONG) 0x100000001 : NONE));
+    CHECK(template[0].ulValueLen == sizeof *numbers && template[4].ulValueLen == sizeof *numbers);
 }
 
 static void a_sensitive_value_is_unavailable_and_the_others_are_still_read(void)
@@ -152,9 +168,10 @@ static void a_length_that_the_value_does_not_have_is_a_device_error(void)
 
 static void a_type_that_the_wire_cannot_carry_is_unknown(void)
 {
-    CK_ATTRIBUTE template[] = {{0x1234567890, value, sizeof value}};
+    CK_ATTRIBUTE_TYPE type = WIDE ? (CK_ULONG) 0x1234567890 : NONE;
+    CK_ATTRIBUTE template[] = {{type, value, sizeof value}};
     CHECK_RV(get(template, 1, "00000001 ffffffff 00 0000000000000012"), CKR_ATTRIBUTE_TYPE_INVALID);
-    CHECK(template[0].ulValueLen == NONE && template[0].type == 0x1234567890);
+    CHECK(template[0].ulValueLen == NONE && template[0].type == type);
 }
 
 static void impossible_templates_are_arguments_bad_and_nothing_is_sent(void)
@@ -203,6 +220,7 @@ int main(void)
     fake_initialise();
     RUN(a_null_pointer_asks_for_the_length);
     RUN(values_that_fit_are_copied);
+    RUN(numbers_have_the_size_of_a_ulong_however_they_travel);
     RUN(a_sensitive_value_is_unavailable_and_the_others_are_still_read);
     RUN(a_value_that_does_not_fit_is_unavailable_and_too_small);
     RUN(sensitive_weighs_more_than_too_small);

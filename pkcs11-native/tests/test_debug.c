@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 /* Text from outside stays text under FERROHSM_DEBUG. The C library's own UTF-8 decoder and character classes are the judge. */
 #include <locale.h>
+#include <stdint.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
@@ -51,7 +52,7 @@ static const char *said_about(CK_MECHANISM *mechanism, CK_ATTRIBUTE *attribute, 
 
 static void arguments_that_the_library_itself_refuses_are_explained(void)
 {
-    CK_ULONG wide = 1;
+    uint64_t wide = 1;
     CK_OBJECT_HANDLE key;
     CK_MECHANISM plain = {CKM_AES_KEY_GEN, NULL, 0};
     CK_ATTRIBUTE right = {CKA_SIGN, &wide, 1};

@@ -16,15 +16,16 @@ static CK_BYTE bytes[16] = {0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15
 static CK_BYTE output[64];
 static CK_ULONG length;
 static CK_OBJECT_HANDLE handle;
-static FILE *written;
+static char now[65536];
+static char *written = now;
 
 static void record(const char *name)
 {
-    fprintf(written, "%s ", name);
+    written += sprintf(written, "%s ", name);
     for (size_t i = 0; i < fake.request_length; i++) {
-        fprintf(written, "%02x", fake.request[i]);
+        written += sprintf(written, "%02x", fake.request[i]);
     }
-    fputc('\n', written);
+    *written++ = '\n';
 }
 
 static void session_calls(void)
@@ -143,9 +144,8 @@ static void crypto_calls(void)
     record("C_EncapsulateKey");
 }
 
-static void record_all(FILE *file)
+static void record_all(void)
 {
-    written = file;
     fake_initialise();
     fake_error(CKR_FUNCTION_FAILED);
     session_calls();
@@ -153,14 +153,11 @@ static void record_all(FILE *file)
     crypto_calls();
     fake_finalise();
     record("C_Finalize");
-    fclose(written);
 }
 
 static void requests_are_the_golden_bytes(void)
 {
-    static char now[65536];
-    static char golden[65536];
-    record_all(fmemopen(now, sizeof now, "w"));
+    static char golden[sizeof now];
     FILE *file = fopen(GOLDEN, "r");
     CHECK(file != NULL && fread(golden, 1, sizeof golden - 1, file) > 0);
     if (file != NULL) {
@@ -174,8 +171,10 @@ static void requests_are_the_golden_bytes(void)
 
 int main(int argc, char **argv)
 {
+    record_all();
     if (argc == 2 && strcmp(argv[1], "write") == 0) {
-        record_all(fopen(GOLDEN, "w"));
+        FILE *file = fopen(GOLDEN, "w");
+        CHECK(file != NULL && fputs(now, file) >= 0 && fclose(file) == 0);
     }
     RUN(requests_are_the_golden_bytes);
     return check_result();

@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: The FerroHSM authors
 // SPDX-License-Identifier: Apache-2.0
+#include <stddef.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -30,11 +31,10 @@ static void no_function_of_any_list_is_missing(void)
     size_t sizes[] = {sizeof(CK_FUNCTION_LIST_3_2), sizeof(CK_FUNCTION_LIST_3_0), sizeof(CK_FUNCTION_LIST)};
     CHECK_RV(C_GetInterfaceList(list, &count), CKR_OK);
     for (int i = 0; i < 3; i++) {
-        void *const *functions = list[i].pFunctionList;
-        size_t number = sizes[i] / sizeof(void *);
-        CHECK(number >= 69);
-        for (size_t k = 1; k < number; k++) {
-            CHECK(functions[k] != NULL);
+        size_t first = offsetof(CK_FUNCTION_LIST, C_Initialize);
+        CHECK(sizes[i] >= first + 68 * sizeof(void *) && first == (WIDE ? 8 : 2));
+        for (size_t at = first; at < sizes[i]; at += sizeof(void *)) {
+            CHECK(memcmp((const char *) list[i].pFunctionList + at, &(void *){NULL}, sizeof(void *)) != 0);
         }
     }
 }

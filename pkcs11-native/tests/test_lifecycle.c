@@ -10,6 +10,7 @@
 #include "fake.h"
 #include "functionlists.h"
 #include "functions.h"
+#include "os.h"
 
 typedef CK_RV (*any_function)(
     CK_ULONG, CK_ULONG, CK_ULONG, CK_ULONG, CK_ULONG, CK_ULONG, CK_ULONG, CK_ULONG, CK_ULONG, CK_ULONG);
@@ -138,7 +139,8 @@ static void the_initialize_message_names_the_application_and_its_process(void)
 {
     char wanted[400];
     fake_initialise();
-    int length = snprintf(wanted, sizeof wanted, "ferrohsm=1\npid=%ld\napplication=test_lifecycle\ninstance=", (long) getpid());
+    int length = snprintf(wanted, sizeof wanted, "ferrohsm=1\npid=%ld\napplication=%s\ninstance=", (long) getpid(), os_program_name());
+    CHECK(strncmp(os_program_name(), "test_lifecycle", 14) == 0);
     size_t head = 8 + 5 + 1 + 4 + 41 + 1 + 1 + 4;
     CHECK(fake.request_length == head + (size_t) length + 32 + 2);
     CHECK(memcmp(fake.request + 18, "PRIVATE-GNOME-KEYRING-PKCS11-PROTOCOL-V-1", 41) == 0);

@@ -168,7 +168,7 @@ static void wrong_parameter_lengths_are_param_invalid(void)
     CHECK_RV(init(CKM_RSA_PKCS_PSS, NULL, sizeof pss), CKR_MECHANISM_PARAM_INVALID);
     CHECK_RV(init(CKM_AES_CBC, NULL, 16), CKR_MECHANISM_PARAM_INVALID);
     CHECK_RV(init(CKM_AES_CBC, bytes, CK_UNAVAILABLE_INFORMATION), CKR_MECHANISM_PARAM_INVALID);
-    CHECK_RV(init(CKM_AES_MAC_GENERAL, bytes, 4), CKR_MECHANISM_PARAM_INVALID);
+    CHECK_RV(init(CKM_AES_MAC_GENERAL, bytes, WIDE ? 4 : 8), CKR_MECHANISM_PARAM_INVALID);
 }
 
 static void impossible_pointers_within_a_parameter_are_param_invalid(void)
@@ -198,7 +198,7 @@ static void no_mechanism_cancels_at_init_and_is_arguments_bad_elsewhere(void)
 static void a_type_that_the_wire_cannot_carry_is_mechanism_invalid(void)
 {
     CHECK_RV(init(0xffffffff, NULL, 0), CKR_MECHANISM_INVALID);
-    CHECK_RV(init(0x100000001, NULL, 0), CKR_MECHANISM_INVALID);
+    CHECK_RV(init(WIDE ? (CK_ULONG) 0x100000001 : 0xffffffff, NULL, 0), CKR_MECHANISM_INVALID);
 }
 
 static void additional_keys_get_their_handles_where_the_parameter_says(void)

@@ -85,9 +85,9 @@ static void a_joined_call_has_the_buffer_that_it_was_joined_with(void)
     CK_ASYNC_DATA result = {0};
     CK_ULONG id = 0;
     CHECK_RV(pend(9), CKR_PENDING);
-    fake_answer(CALL_C_AsyncGetID, "u", "0000000000000077");
+    fake_answer(CALL_C_AsyncGetID, "u", "0000007700000000");
     CHECK_RV(C_AsyncGetID(9, sign, &id), CKR_OK);
-    CHECK(id == 0x77);
+    CHECK(id == (WIDE ? (CK_ULONG) 0x7700000000 : 0x77));
     CHECK_RV(complete(9, sign, &result, "01 00000001 aa 0000000000000000"), CKR_OK);
     CHECK(result.pValue == NULL);
     fake_answer(CALL_C_AsyncJoin, "ay", "00 00000003");

@@ -33,11 +33,19 @@ static void values_are_written_as_their_kind(void)
     CHECK(fake_requested("0000000000000005 00000001 00000110 01 00000008 00000008 3230323631313330"));
 }
 
-static void an_attribute_that_p11_kit_does_not_know_keeps_the_hosts_layout(void)
+static void a_number_that_p11_kit_does_not_know_travels_as_eight_bytes(void)
 {
     CK_ULONG set = CKP_ML_DSA_65;
     CHECK_RV(create(CKA_PARAMETER_SET, &set, sizeof set), CKR_OK);
     CHECK(fake_requested("0000000000000005 00000001 0000061d 01 00000008 00000008 0200000000000000"));
+    CHECK_RV(create(CKA_TRUST_SERVER_AUTH, &(CK_TRUST){CKT_TRUSTED}, sizeof(CK_TRUST)), CKR_OK);
+    CHECK(fake_requested("0000000000000005 00000001 0000062c 01 00000008 00000008 0000000000000001"));
+}
+
+static void unavailable_information_is_all_ones(void)
+{
+    CHECK_RV(create(CKA_KEY_GEN_MECHANISM, &(CK_ULONG){NONE}, sizeof(CK_ULONG)), CKR_OK);
+    CHECK(fake_requested("0000000000000005 00000001 00000166 01 00000008 ffffffffffffffff"));
 }
 
 static void empty_values_reach_the_other_side_as_empty(void)
@@ -76,10 +84,11 @@ static void a_template_that_contains_itself_is_refused(void)
 static void lengths_that_a_type_cannot_have_are_value_invalid(void)
 {
     CHECK_RV(create(CKA_TOKEN, bytes, 3), CKR_ATTRIBUTE_VALUE_INVALID);
-    CHECK_RV(create(CKA_CLASS, bytes, 4), CKR_ATTRIBUTE_VALUE_INVALID);
+    CHECK_RV(create(CKA_CLASS, bytes, WIDE ? 4 : 8), CKR_ATTRIBUTE_VALUE_INVALID);
+    CHECK_RV(create(CKA_PARAMETER_SET, bytes, WIDE ? 4 : 8), CKR_ATTRIBUTE_VALUE_INVALID);
     CHECK_RV(create(CKA_CLASS, bytes, 9), CKR_ATTRIBUTE_VALUE_INVALID);
     CHECK_RV(create(CKA_START_DATE, bytes, 7), CKR_ATTRIBUTE_VALUE_INVALID);
-    CHECK_RV(create(CKA_ALLOWED_MECHANISMS, bytes, 12), CKR_ATTRIBUTE_VALUE_INVALID);
+    CHECK_RV(create(CKA_ALLOWED_MECHANISMS, bytes, 10), CKR_ATTRIBUTE_VALUE_INVALID);
     CHECK_RV(create(CKA_WRAP_TEMPLATE, bytes, 25), CKR_ATTRIBUTE_VALUE_INVALID);
 }
 
@@ -87,7 +96,7 @@ static void impossible_lengths_and_pointers_are_arguments_bad(void)
 {
     CHECK_RV(create(CKA_VALUE, bytes, NONE), CKR_ARGUMENTS_BAD);
     CHECK_RV(create(CKA_VALUE, bytes, 0x7fffffff), CKR_ARGUMENTS_BAD);
-    CHECK_RV(create(CKA_VALUE, bytes, 1UL << 62), CKR_ARGUMENTS_BAD);
+    CHECK_RV(create(CKA_VALUE, bytes, NONE / 4 * 3), CKR_ARGUMENTS_BAD);
     CHECK_RV(create(CKA_VALUE, NULL, 1), CKR_ARGUMENTS_BAD);
     CHECK_RV(create(CKA_TOKEN, NULL, 1), CKR_ARGUMENTS_BAD);
     CHECK_RV(create(CKA_WRAP_TEMPLATE, NULL, sizeof(CK_ATTRIBUTE)), CKR_ARGUMENTS_BAD);
@@ -102,13 +111,13 @@ static void impossible_counts_are_arguments_bad(void)
     CHECK_RV(C_CreateObject(5, &attribute, 0x10000, &handle), CKR_ARGUMENTS_BAD);
     CHECK_RV(C_CreateObject(5, NULL, 1, &handle), CKR_ARGUMENTS_BAD);
     CHECK_RV(C_FindObjectsInit(5, NULL, NONE), CKR_ARGUMENTS_BAD);
-    CHECK_RV(C_SetAttributeValue(5, 1, &attribute, ~0UL / sizeof attribute + 2), CKR_ARGUMENTS_BAD);
+    CHECK_RV(C_SetAttributeValue(5, 1, &attribute, (CK_ULONG) (NONE / sizeof attribute + 2)), CKR_ARGUMENTS_BAD);
     CHECK_RV(C_GenerateKeyPair(5, &mechanism, &attribute, 1, NULL, 3, &handle, &handle), CKR_ARGUMENTS_BAD);
 }
 
 static void a_type_that_the_wire_cannot_carry_is_type_invalid(void)
 {
-    CHECK_RV(create(0x100000000, bytes, 1), CKR_ATTRIBUTE_TYPE_INVALID);
+    CHECK_RV(create((CK_ULONG) 0x100000003, bytes, 1), WIDE ? CKR_ATTRIBUTE_TYPE_INVALID : CKR_OK);
 }
 
 static void no_template_at_all_is_a_template_without_attributes(void)
@@ -162,7 +171,8 @@ int main(void)
 {
     fake_initialise();
     RUN(values_are_written_as_their_kind);
-    RUN(an_attribute_that_p11_kit_does_not_know_keeps_the_hosts_layout);
+    RUN(a_number_that_p11_kit_does_not_know_travels_as_eight_bytes);
+    RUN(unavailable_information_is_all_ones);
     RUN(empty_values_reach_the_other_side_as_empty);
     RUN(templates_within_templates_are_followed);
     RUN(a_template_that_contains_itself_is_refused);

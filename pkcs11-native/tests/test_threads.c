@@ -2,13 +2,15 @@
 // SPDX-License-Identifier: Apache-2.0
 #include <pthread.h>
 #include <string.h>
-#include <sys/wait.h>
 #include <unistd.h>
 
 #include "check.h"
 #include "fake.h"
 #include "message.h"
 #include "threadmessage.h"
+
+#ifndef _WIN32
+#include <sys/wait.h>
 
 /* Runs `body` in a child process; its exit code, or 255 if it did not exit by itself. */
 static int in_child(int (*body)(void))
@@ -76,6 +78,7 @@ static void a_thread_of_a_forked_child_ends_without_the_transport(void)
     CHECK(in_child(starts_a_thread_and_ends_this_one) == 0);
     fake_finalise();
 }
+#endif
 
 static void *calls(void *argument)
 {
@@ -123,10 +126,12 @@ static void an_unusually_large_message_is_given_back(void)
 
 int main(void)
 {
+#ifndef _WIN32
     RUN(a_process_forked_before_initialize_can_initialize);
     RUN(a_forked_child_is_not_initialised_until_it_initialises_itself);
     RUN(a_child_of_a_finalised_process_can_initialize);
     RUN(a_thread_of_a_forked_child_ends_without_the_transport);
+#endif
     RUN(each_thread_has_its_own_message_and_says_good_bye);
     RUN(nothing_of_a_request_stays_in_the_message);
     RUN(an_unusually_large_message_is_given_back);

@@ -42,12 +42,12 @@ static struct call get_array(struct answer *answer, struct call *in)
 
 static bool decode_batch(struct answer *answer, struct call in)
 {
-    CK_ULONG revision;
+    uint64_t revision;
     in.id = CALL_C_Batch;
     call_read_head(&in, RESPONSE_C_Batch);
     answer->last = get_array(answer, &in);
     get_ulong(&in, &answer->succeeded);
-    get_ulong(&in, &revision);
+    get_u64(&in, &revision);
     get_ulong(&in, &answer->running);
     struct call prefetched = get_array(answer, &in);
     answer->prefetched = prefetched.at < prefetched.end;

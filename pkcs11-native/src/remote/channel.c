@@ -3,7 +3,6 @@
 #include "channel.h"
 
 #include <errno.h>
-#include <poll.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -235,14 +234,14 @@ static enum attachment introduce(struct channel *channel, const struct destinati
     put_ulong(&out, VERSION);
     put_byte_array(&out, to->credential, strlen(to->credential));
     if (to->resumes != 0) {
-        snprintf(resume, sizeof resume, "resume=%lu\n", to->resumes);
+        snprintf(resume, sizeof resume, "resume=%lu\n", (unsigned long) to->resumes);
     }
     put_byte(&out, 1);
     put_u32(&out, (uint32_t) (strlen(to->introduction) + strlen(resume)));
     put_bytes(&out, to->introduction, strlen(to->introduction));
     put_bytes(&out, resume, strlen(resume));
     put_ulong(&out, to->move);
-    put_ulong(&out, to->count);
+    put_u64(&out, to->count);
     put_byte(&out, join);
     enum attachment result = ATTACHED;
     enum delivery delivery = channel_call(channel, 0, request, out.at, &answer);
@@ -269,7 +268,7 @@ static void attach(void *argument)
     const struct destination *to = attaching->destination;
     int fd = tcp_connect(&to->address);
     if (fd < 0 || !descriptor_adopt(&channel->socket, fd)) {
-        channel_fail(channel, strerror(errno));
+        channel_fail(channel, os_socket_error(errno));
     } else if ((channel->tls = tls_library.open(fd, to->ca, to->name, channel->reason)) == NULL) {
         attaching->result = NODE_UNTRUSTED;
     } else {

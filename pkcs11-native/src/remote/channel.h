@@ -52,7 +52,7 @@ struct destination {
     char *ca;
     char introduction[INTRODUCTION_SIZE];
     CK_ULONG move;
-    CK_ULONG count;
+    uint64_t count;
     /* The earlier move whose application it resumes, or 0. */
     CK_ULONG resumes;
     /* The node that has the application, if that matters and is known, and the fingerprint of the credential that it has accepted. */

@@ -2,14 +2,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "client.h"
 
-#include <dirent.h>
 #include <errno.h>
-#include <fcntl.h>
 #include <stdatomic.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <unistd.h>
 
 #include "debug.h"
 #include "family.h"
@@ -73,7 +70,7 @@ static void after_fork(void)
 static void in_child(void)
 {
     for (size_t i = 0; i < MOST_TOKENS && clients[i] != NULL; i++) {
-        condition_init(&clients[i]->changed);
+        os_condition_init(&clients[i]->changed);
         forget_application(clients[i]);
         pool_in_child(&clients[i]->pool);
     }
@@ -95,9 +92,9 @@ static bool open_client(size_t token, const char *path)
         }
         pthread_mutex_init(&client->nodes.lock, NULL);
         pthread_mutex_init(&client->pool.lock, NULL);
-        condition_init(&client->pool.given_back);
+        os_condition_init(&client->pool.given_back);
         pthread_mutex_init(&client->lock, NULL);
-        condition_init(&client->changed);
+        os_condition_init(&client->changed);
         client->pool.nodes = &client->nodes;
         clients[token] = client;
     }
@@ -116,24 +113,14 @@ static int by_bytes(const void *one, const void *other)
     return strcmp(one, other);
 }
 
-/* False if it is no folder. */
-static bool list(const char *path, struct listing *listing)
+static void add_name(void *argument, const char *name, bool readable)
 {
-    DIR *folder = opendir(path);
-    if (folder == NULL) {
-        listing->readable = errno == ENOTDIR;
-        return false;
+    struct listing *listing = argument;
+    const char *suffix = strrchr(name, '.');
+    if (name[0] != '.' && suffix != NULL && strcmp(suffix, SUFFIX) == 0 && listing->count++ < MOST_TOKENS) {
+        snprintf(listing->names[listing->count - 1], sizeof *listing->names, "%s", name);
+        listing->readable &= readable;
     }
-    listing->readable = true;
-    for (const struct dirent *entry; (entry = readdir(folder)) != NULL;) {
-        const char *suffix = strrchr(entry->d_name, '.');
-        if (entry->d_name[0] != '.' && suffix != NULL && strcmp(suffix, SUFFIX) == 0 && listing->count++ < MOST_TOKENS) {
-            strcpy(listing->names[listing->count - 1], entry->d_name);
-            listing->readable &= faccessat(dirfd(folder), entry->d_name, R_OK, AT_EACCESS) == 0;
-        }
-    }
-    closedir(folder);
-    return true;
 }
 
 static bool open_folder(const char *path, struct listing *listing)
@@ -155,8 +142,9 @@ static bool open_folder(const char *path, struct listing *listing)
 
 static bool open_all(const char *path)
 {
-    struct listing listing = {0};
-    bool is_folder = list(path, &listing);
+    struct listing listing = {.readable = true};
+    bool is_folder = os_list(path, add_name, &listing);
+    listing.readable &= is_folder || errno == ENOTDIR;
     /* A process that has dropped its privileges keeps the tokens that it had, in their slots. */
     if (in_folder && count > 0 && !listing.readable && strcmp(path, opened_path) == 0) {
         for (size_t i = 0; i < count; i++) {

@@ -50,7 +50,7 @@ static bool check(struct nodes *nodes, const struct place *place, const char *se
     debug_make_printable(channel.reason, strlen(channel.reason));
     debug_make_printable(channel.node, strlen(channel.node));
     if (ready) {
-        CK_ULONG now = (CK_ULONG) time(NULL);
+        unsigned long now = (unsigned long) time(NULL);
         printf("%s: ready, round trip %.1f ms, credential valid for %lu more days, node %s%s\n", node.label, milliseconds,
             channel.credential_ends > now ? (channel.credential_ends - now) / DAY : 0, channel.node, place->node.standby ? ", standby" : "");
     } else {

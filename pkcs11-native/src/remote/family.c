@@ -4,7 +4,6 @@
 
 #include <stdatomic.h>
 #include <string.h>
-#include <sys/mman.h>
 
 #include "bell.h"
 #include "fingerprint.h"
@@ -37,8 +36,7 @@ static struct family {
 void family_begin(void)
 {
     if (family == NULL) {
-        void *memory = mmap(NULL, sizeof *family, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
-        family = memory == MAP_FAILED ? NULL : memory;
+        family = os_shared_memory(sizeof *family);
     }
 }
 

@@ -2,11 +2,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "nodes.h"
 
-#include <netdb.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/random.h>
 
 #include "bell.h"
 #include "fingerprint.h"
@@ -18,6 +16,7 @@
 
 bool nodes_open(struct nodes *nodes, size_t token, const char *path)
 {
+    os_network_start();
     pthread_mutex_lock(&nodes->lock);
     if (strcmp(path, nodes->source.path) != 0) {
         nodes->known.count = 0;

@@ -20,7 +20,7 @@ struct object {
     unsigned char template[];
 };
 
-static struct object *add(struct objects *objects, struct owner *owner, CK_OBJECT_HANDLE handle, size_t length)
+static struct object *add(struct objects *objects, struct owner *owner, uint64_t handle, size_t length)
 {
     struct object *object = table_find(&objects->table, handle) != NULL ? NULL : table_add(&objects->table, handle, sizeof *object + length);
     if (object != NULL) {
@@ -60,7 +60,7 @@ static bool forget(struct objects *objects, struct object *object)
     return was_kept;
 }
 
-bool objects_keep(struct objects *objects, struct owner *owner, CK_OBJECT_HANDLE handle, bool is_private, struct call template)
+bool objects_keep(struct objects *objects, struct owner *owner, uint64_t handle, bool is_private, struct call template)
 {
     size_t length = template.end - template.at;
     struct object *object = length == 0 || length > KEPT_MAX - objects->kept_bytes ? NULL : add(objects, owner, handle, length);
@@ -71,18 +71,18 @@ bool objects_keep(struct objects *objects, struct owner *owner, CK_OBJECT_HANDLE
     return object != NULL;
 }
 
-void objects_note(struct objects *objects, struct owner *owner, CK_OBJECT_HANDLE handle)
+void objects_note(struct objects *objects, struct owner *owner, uint64_t handle)
 {
     add(objects, owner, handle, 0);
 }
 
-bool objects_stop_keeping(struct objects *objects, CK_OBJECT_HANDLE handle)
+bool objects_stop_keeping(struct objects *objects, uint64_t handle)
 {
     struct object *object = table_find(&objects->table, handle);
     return object != NULL && stop_keeping(objects, object);
 }
 
-bool objects_forget(struct objects *objects, CK_OBJECT_HANDLE handle)
+bool objects_forget(struct objects *objects, uint64_t handle)
 {
     struct object *object = table_find(&objects->table, handle);
     return object != NULL && forget(objects, object);
@@ -121,7 +121,7 @@ void objects_write(const struct objects *objects, struct script *script)
         if (object->length > 0) {
             struct call out = script_begin(script, CALL_C_CreateObject2, REQUEST_C_CreateObject2, &object->owner->session, 1);
             put_bytes(&out, object->template, object->length);
-            put_ulong(&out, object->row.handle);
+            put_u64(&out, object->row.handle);
             script_end(script, &out);
         }
     }

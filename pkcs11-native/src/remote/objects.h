@@ -17,22 +17,22 @@ struct objects {
 
 /* The objects of one session. */
 struct owner {
-    CK_SESSION_HANDLE session;
+    uint64_t session;
     struct object *first;
 };
 
 /* Those that return a bool tell whether objects_write now writes something else. */
 
 /* Keeps an object with the template of its C_CreateObject, if there is room. */
-bool objects_keep(struct objects *objects, struct owner *owner, CK_OBJECT_HANDLE handle, bool is_private, struct call template);
+bool objects_keep(struct objects *objects, struct owner *owner, uint64_t handle, bool is_private, struct call template);
 
 /* Notes an object that is not kept, unless it is known. */
-void objects_note(struct objects *objects, struct owner *owner, CK_OBJECT_HANDLE handle);
+void objects_note(struct objects *objects, struct owner *owner, uint64_t handle);
 
 /* A changed object is no longer what its template would create. */
-bool objects_stop_keeping(struct objects *objects, CK_OBJECT_HANDLE handle);
+bool objects_stop_keeping(struct objects *objects, uint64_t handle);
 
-bool objects_forget(struct objects *objects, CK_OBJECT_HANDLE handle);
+bool objects_forget(struct objects *objects, uint64_t handle);
 void objects_forget_owned(struct objects *objects, struct owner *owner);
 void objects_forget_private(struct objects *objects);
 void objects_forget_unkept(struct objects *objects);

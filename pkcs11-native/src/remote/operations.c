@@ -214,7 +214,7 @@ void operations_abandon(struct operations *operations, const struct exchange *ex
     }
 }
 
-CK_FLAGS operations_replay(struct operations *operations, CK_SESSION_HANDLE session, CK_ULONG move, struct script *script)
+CK_FLAGS operations_replay(struct operations *operations, uint64_t session, CK_ULONG move, struct script *script)
 {
     if (operations->move != move) {
         operations->move = move;
@@ -227,7 +227,7 @@ CK_FLAGS operations_replay(struct operations *operations, CK_SESSION_HANDLE sess
     CK_FLAGS flag = operations->behind & -operations->behind;
     if (flag != 0) {
         /* The node may have some of it from an earlier attempt. */
-        script_add(script, CALL_C_SessionCancel, REQUEST_C_SessionCancel, (CK_ULONG[]){session, flag}, 2);
+        script_add(script, CALL_C_SessionCancel, REQUEST_C_SessionCancel, (uint64_t[]){session, flag}, 2);
         const struct operation *operation = find(operations, flag);
         if (operation != NULL) {
             script_add_all(script, &operation->calls);

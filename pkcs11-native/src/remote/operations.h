@@ -25,7 +25,7 @@ void operations_note(struct operations *operations, const struct exchange *excha
 void operations_abandon(struct operations *operations, const struct exchange *exchange);
 
 /* Writes the calls that bring one operation up to date on that move's node, and returns its flag; 0 if none is behind. */
-CK_FLAGS operations_replay(struct operations *operations, CK_SESSION_HANDLE session, CK_ULONG move, struct script *script);
+CK_FLAGS operations_replay(struct operations *operations, uint64_t session, CK_ULONG move, struct script *script);
 void operations_replayed(struct operations *operations, CK_FLAGS flag, bool succeeded);
 
 void operations_clear(struct operations *operations);

@@ -4,7 +4,6 @@
 
 #include <stdlib.h>
 #include <string.h>
-#include <sys/socket.h>
 
 #include "bell.h"
 #include "debug.h"
@@ -219,7 +218,7 @@ void pool_close(struct pool *pool)
     destination_clear(&pool->current);
     for (const struct link *link = pool->links; link != NULL; link = link->next) {
         if (link->in_use && link->move != 0 && descriptor_is_ours(&link->channel.socket)) {
-            shutdown(link->channel.socket.fd, SHUT_RDWR);
+            os_shutdown(link->channel.socket.fd);
         }
     }
     release_and_sweep(pool);
@@ -228,7 +227,7 @@ void pool_close(struct pool *pool)
 /* Otherwise the node would not notice when the parent exits. TLS is not usable yet, so the next pool_close frees the rest. */
 void pool_in_child(struct pool *pool)
 {
-    condition_init(&pool->given_back);
+    os_condition_init(&pool->given_back);
     for (struct link *link = pool->links; link != NULL; link = link->next) {
         descriptor_close(&link->channel.socket);
         link->in_use = false;

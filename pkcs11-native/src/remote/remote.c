@@ -17,7 +17,7 @@
 #include "trip.h"
 
 /* Below the handles of sessions.c. */
-#define SESSION_MARKER ((CK_SESSION_HANDLE) 1 << 44)
+#define SESSION_MARKER ((uint64_t) 1 << 44)
 
 /* What was opened last, and by which process. The lifecycle's lock guards them. */
 static char opened_path[PATH_MAX];
@@ -120,8 +120,8 @@ static CK_RV log_in_without_pin(const struct exchange *exchange)
 /* A session that is not batched needs a handle of our own too, or no other node could open it. */
 static CK_RV open_session(const struct exchange *exchange)
 {
-    static atomic_ulong made;
-    CK_SESSION_HANDLE handle = SESSION_MARKER | made++ % SESSION_MARKER;
+    static _Atomic uint64_t made;
+    uint64_t handle = SESSION_MARKER | made++ % SESSION_MARKER;
     CK_SLOT_ID slot = 0;
     CK_FLAGS flags = 0;
     struct call in = exchange_parts(exchange);
@@ -131,14 +131,14 @@ static CK_RV open_session(const struct exchange *exchange)
     call_write_head(&out, REQUEST_C_OpenSession2);
     put_ulong(&out, slot);
     put_ulong(&out, flags);
-    put_ulong(&out, handle);
+    put_u64(&out, handle);
     put_ulong(&out, 0);
     CK_RV rv = forward(&(struct exchange){exchange->backend, exchange->message, out.id, out.at, exchange->response});
     if (rv != CKR_OK || !exchange_succeeded(exchange)) {
         return rv;
     }
     struct call answer = exchange_answer(exchange, RESPONSE_C_OpenSession);
-    put_ulong(&answer, handle);
+    put_u64(&answer, handle);
     return exchange_answered(exchange, &answer);
 }
 

@@ -3,7 +3,6 @@
 #include "remotefile.h"
 
 #include <errno.h>
-#include <fcntl.h>
 #include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -70,8 +69,8 @@ static bool read_bytes(struct reader *reader, int fd, unsigned char bytes[FILE_M
 {
     ssize_t got = 1;
     while ((got > 0 || (got < 0 && errno == EINTR)) && *length <= FILE_MAX) {
-        got = pread(fd, bytes + *length, FILE_MAX + 1 - *length, (off_t) *length);
-        got = got < 0 && errno == ESPIPE ? read(fd, bytes + *length, FILE_MAX + 1 - *length) : got;
+        got = os_read_at(fd, bytes + *length, FILE_MAX + 1 - *length, *length);
+        got = got < 0 && errno == ESPIPE ? read(fd, bytes + *length, (unsigned) (FILE_MAX + 1 - *length)) : got;
         *length += got > 0 ? (size_t) got : 0;
     }
     if (got < 0) {
@@ -279,13 +278,13 @@ static bool take_file(struct reader *reader, int fd, bool is_ca)
 static bool take_ca_file(struct reader *reader, const struct remote_file *previous)
 {
     char *path = reader->file->ca_path;
-    const char *slash = reader->ca_file[0] == '/' ? NULL : strrchr(reader->path, '/');
+    const char *slash = os_is_absolute(reader->ca_file) ? NULL : strrchr(reader->path, '/');
     int folder = slash == NULL ? 0 : (int) (slash + 1 - reader->path);
     if (snprintf(path, PATH_MAX, "%.*s%s", folder, reader->path, reader->ca_file) >= PATH_MAX) {
         return refuse(reader, "has a ca-file whose path is too long");
     }
     reader->path = path;
-    int fd = open(path, O_RDONLY | O_CLOEXEC | O_NOCTTY);
+    int fd = os_open(path, true);
     if (fd < 0 && previous != NULL && strcmp(previous->ca_path, path) == 0) {
         reader->certificates.pem = text_copy(previous->ca);
         return reader->certificates.pem != NULL || take_certificates(reader, FOUND_NO_MEMORY);

@@ -3,9 +3,10 @@
 #ifndef FERROHSM_REMOTEFILE_H
 #define FERROHSM_REMOTEFILE_H
 
-#include <limits.h>
 #include <stdbool.h>
 #include <stddef.h>
+
+#include "os.h"
 
 /* The file that `ferrohsm client remote` writes (docs/spec/remote.md). */
 

@@ -38,7 +38,7 @@ bool requests_next(struct requests *requests, struct request *request)
     request->last = in->at == in->end;
     request->id = get_u32(&request->rest);
     get_length_and_bytes(&request->rest, &signature);
-    get_ulong(&request->rest, &request->subject);
+    get_u64(&request->rest, &request->subject);
     return true;
 }
 
@@ -78,14 +78,14 @@ static void written(struct script *script, const struct call *out)
     script->failed |= out->rv != CKR_OK;
 }
 
-struct call script_begin(struct script *script, uint32_t id, const char *signature, const CK_ULONG *numbers, size_t count)
+struct call script_begin(struct script *script, uint32_t id, const char *signature, const uint64_t *numbers, size_t count)
 {
     struct call out = writer(script);
     out.id = id;
     put_u32(&out, 0);
     call_write_head(&out, signature);
     for (size_t i = 0; i < count; i++) {
-        put_ulong(&out, numbers[i]);
+        put_u64(&out, numbers[i]);
     }
     return out;
 }
@@ -97,7 +97,7 @@ void script_end(struct script *script, const struct call *call)
     written(script, call);
 }
 
-void script_add(struct script *script, uint32_t id, const char *signature, const CK_ULONG *numbers, size_t count)
+void script_add(struct script *script, uint32_t id, const char *signature, const uint64_t *numbers, size_t count)
 {
     struct call call = script_begin(script, id, signature, numbers, count);
     script_end(script, &call);

@@ -15,7 +15,7 @@ struct request {
     const unsigned char *bytes;
     size_t length;
     /* The first part, which for most calls is the session, and the others. */
-    CK_ULONG subject;
+    uint64_t subject;
     struct call rest;
     bool last;
 };
@@ -39,11 +39,11 @@ struct script {
 };
 
 /* Adds a call that begins with `count` numbers. The caller may put further parts before it ends the call. */
-struct call script_begin(struct script *script, uint32_t id, const char *signature, const CK_ULONG *numbers, size_t count);
+struct call script_begin(struct script *script, uint32_t id, const char *signature, const uint64_t *numbers, size_t count);
 void script_end(struct script *script, const struct call *call);
 
 /* Adds a call that has only numbers. */
-void script_add(struct script *script, uint32_t id, const char *signature, const CK_ULONG *numbers, size_t count);
+void script_add(struct script *script, uint32_t id, const char *signature, const uint64_t *numbers, size_t count);
 void script_add_request(struct script *script, const struct request *request);
 void script_add_all(struct script *script, const struct script *others);
 

@@ -17,7 +17,7 @@
 #define PROBE SECOND
 
 /* Never reset, so that a number names one application for the life of the process. */
-static atomic_ulong moves;
+static _Atomic CK_ULONG moves;
 
 /* What came of trying an address. */
 struct visit {

@@ -37,7 +37,7 @@ struct search {
     bool avoids_home;
     /* For C_Attach. */
     char introduction[INTRODUCTION_SIZE];
-    CK_ULONG count;
+    uint64_t count;
     /* Gives a node the state, and notes which version of it that was. */
     enum attachment (*restore)(struct channel *channel, struct search *search);
     void *argument;

@@ -20,15 +20,15 @@
 static struct slot {
     /* Whether a node has told the token's slot there, and which that is. */
     atomic_bool known;
-    atomic_ulong at_node;
+    _Atomic CK_SLOT_ID at_node;
     _Atomic uint64_t absent_until;
     /* Whether it has appeared since C_Initialize, and no C_WaitForSlotEvent has said so. */
     atomic_bool appeared;
 } slots[MOST_TOKENS];
 
-static void overwrite(struct message *message, size_t at, CK_ULONG number)
+static void overwrite(struct message *message, size_t at, uint64_t number)
 {
-    put_ulong(&(struct call){.message = message, .at = at}, number);
+    put_u64(&(struct call){.message = message, .at = at}, number);
 }
 
 /* Sends a call that has a flag or flags, and perhaps room for one number. Returns the number in its answer. */
@@ -139,7 +139,7 @@ static CK_RV list_slots(const struct exchange *exchange, uint64_t limit)
             known += is_present(token, share_of(token, limit));
         }
         if (!only_present || slots[token].known) {
-            listed[count++] = token;
+            listed[count++] = (CK_SLOT_ID) token;
         }
     }
     struct call answer = exchange_answer(exchange, RESPONSE_C_GetSlotList);
@@ -162,7 +162,7 @@ static CK_RV wait_for_event(const struct exchange *exchange, uint64_t limit)
                                                                   : ask(token, CALL_C_WaitForSlotEvent, share_of(token, limit), &(CK_ULONG){0});
             if (rv == CKR_OK) {
                 struct call answer = exchange_answer(exchange, RESPONSE_C_WaitForSlotEvent);
-                put_ulong(&answer, token);
+                put_u64(&answer, token);
                 return exchange_answered(exchange, &answer);
             }
             if (rv == CKR_CRYPTOKI_NOT_INITIALIZED) {
@@ -207,7 +207,7 @@ static CK_RV call_about_slot(const struct exchange *exchange, const struct reque
     return rv;
 }
 
-static bool has_session(struct client *client, CK_SESSION_HANDLE session)
+static bool has_session(struct client *client, uint64_t session)
 {
     pthread_mutex_lock(&client->lock);
     bool has = state_operations(&client->state, session) != NULL;
@@ -226,7 +226,7 @@ static void name_slot(const struct exchange *exchange, size_t token)
     }
 }
 
-static CK_RV call_in_session(const struct exchange *exchange, CK_SESSION_HANDLE session, uint64_t limit)
+static CK_RV call_in_session(const struct exchange *exchange, uint64_t session, uint64_t limit)
 {
     for (size_t token = 0; token < clients_count(); token++) {
         if (has_session(clients_get(token), session)) {

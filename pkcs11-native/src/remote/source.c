@@ -3,10 +3,8 @@
 #include "source.h"
 
 #include <errno.h>
-#include <fcntl.h>
 #include <stdio.h>
 #include <string.h>
-#include <sys/stat.h>
 #include <unistd.h>
 
 #include "debug.h"
@@ -18,29 +16,32 @@
 #define READING_STACK ((size_t) 64 << 10)
 
 /* Not the time of the last change of status: a file that another has replaced must not look new. */
-static uint64_t version_of(int folder, const char *path)
+static uint64_t version_from(const struct os_file *file)
 {
-    struct stat file;
     struct fingerprint version;
-    if (fstatat(folder, path, &file, AT_EMPTY_PATH) != 0 || !S_ISREG(file.st_mode)) {
-        return 0;
-    }
-    const uint64_t parts[] = {file.st_dev, file.st_ino, (uint64_t) file.st_size, (uint64_t) file.st_mtim.tv_sec, (uint64_t) file.st_mtim.tv_nsec};
+    const uint64_t parts[] = {file->device, file->inode, file->size, file->seconds, file->nanos};
     fingerprint_begin(&version);
     fingerprint_add(&version, parts, sizeof parts);
-    return version.value;
+    return file->is_regular ? version.value : 0;
+}
+
+static uint64_t version_of(int fd)
+{
+    struct os_file found;
+    return os_fstat(fd, &found) ? version_from(&found) : 0;
 }
 
 static uint64_t ca_version_of(const struct remote_file *file)
 {
-    return file == NULL ? 0 : version_of(AT_FDCWD, file->ca_path);
+    struct os_file found;
+    return file != NULL && os_stat(file->ca_path, &found) ? version_from(&found) : 0;
 }
 
 /* `previous` gives the CA if its file can no longer be read. */
 static bool take(struct source *source, int fd, const char *path, const struct remote_file *previous)
 {
     char problem[PROBLEM_SIZE];
-    source->version = version_of(fd, "");
+    source->version = version_of(fd);
     struct remote_file *read = remote_file_read(fd, path, previous, problem);
     if (read == NULL) {
         debug("%s", problem);
@@ -55,7 +56,7 @@ static bool take(struct source *source, int fd, const char *path, const struct r
 
 static void keep(struct source *source, int fd)
 {
-    int copy = fcntl(fd, F_DUPFD_CLOEXEC, STDERR_FILENO + 1);
+    int copy = os_duplicate(fd, -1);
     descriptor_close(&source->kept);
     if (copy >= 0) {
         descriptor_adopt(&source->kept, copy);
@@ -68,7 +69,7 @@ static void keep(struct source *source, int fd)
 /* A process that could open the file itself takes nothing from relatives, which may have fewer privileges. */
 static void do_without_path(struct source *source)
 {
-    if (descriptor_is_ours(&source->kept) && version_of(source->kept.fd, "") != source->version) {
+    if (descriptor_is_ours(&source->kept) && version_of(source->kept.fd) != source->version) {
         take(source, source->kept.fd, source->path, source->file);
     }
     if (source->opened_by != getpid() || source->opened_as != geteuid()) {
@@ -81,7 +82,7 @@ bool source_open(struct source *source, size_t token, const char *path)
     bool same = source->file != NULL && strcmp(path, source->path) == 0;
     family_begin();
     source->token = token;
-    int fd = open(path, O_RDONLY | O_CLOEXEC | O_NOCTTY);
+    int fd = os_open(path, true);
     if (fd < 0 && same) {
         do_without_path(source);
         return true;
@@ -108,12 +109,12 @@ static void refresh(void *argument)
 {
     const struct refreshing *refreshing = argument;
     struct source *source = refreshing->source;
-    int fd = open(source->path, O_RDONLY | O_CLOEXEC | O_NOCTTY | O_NONBLOCK);
+    int fd = os_open(source->path, false);
     if (fd < 0) {
         do_without_path(source);
         return;
     }
-    uint64_t version = version_of(fd, "");
+    uint64_t version = version_of(fd);
     bool changed = version != source->version || ca_version_of(source->file) != source->ca_version;
     /* A pipe can be read only once. */
     if (version != 0 && (changed || !refreshing->only_if_changed)) {

@@ -10,7 +10,7 @@
 /* More handles than a node gives in answers that are lost or late. */
 #define COUNT_GAP ((CK_ULONG) 1 << 24)
 /* Below the handles of sessions.c and remote.c. */
-#define PASSING_SESSION ((CK_SESSION_HANDLE) 1)
+#define PASSING_SESSION ((uint64_t) 1)
 
 struct session {
     struct row row;
@@ -67,15 +67,15 @@ static void close_all(struct state *state)
 static void open_session(struct state *state, struct request *request)
 {
     CK_FLAGS flags = 0;
-    CK_SESSION_HANDLE handle = 0;
+    uint64_t handle = 0;
     get_ulong(&request->rest, &flags);
-    get_ulong(&request->rest, &handle);
+    get_u64(&request->rest, &handle);
     struct session *session = table_find(&state->sessions, handle) != NULL ? NULL : table_add(&state->sessions, handle, sizeof *session);
     if (session != NULL) {
         session->flags = flags;
         session->owner.session = handle;
         session->operations.unkept = &state->unkept_operations;
-        state->slot = request->subject;
+        state->slot = narrow(request->subject);
         state->version++;
     }
 }
@@ -83,9 +83,9 @@ static void open_session(struct state *state, struct request *request)
 static void keep_object(struct state *state, struct session *session, struct request *request, struct answer *answer)
 {
     struct call entry;
-    CK_OBJECT_HANDLE handle = 0;
+    uint64_t handle = 0;
     if (answer_next(answer, ENTRY_READABLE, &(size_t){0}, &entry)) {
-        get_ulong(&entry, &handle);
+        get_u64(&entry, &handle);
         bool is_private = get_byte(&entry) != 0;
         state->version += entry.rv == CKR_OK && objects_keep(&state->objects, &session->owner, handle, is_private, request->rest);
     }
@@ -102,8 +102,8 @@ static void note_made(struct state *state, struct session *session, const struct
         get_bytes(&in, in.end - in.at - sizeof(uint64_t));
     }
     while (handles-- > 0) {
-        CK_OBJECT_HANDLE handle = 0;
-        get_ulong(&in, &handle);
+        uint64_t handle = 0;
+        get_u64(&in, &handle);
         /* Keys that come back in the parameter count as one, which lasts as long as their session. */
         handle = handle == 0 && request->id == CALL_C_DeriveKey3 ? session->row.handle : handle;
         if (handle != 0 && table_find(&state->stored, handle) == NULL) {
@@ -114,8 +114,8 @@ static void note_made(struct state *state, struct session *session, const struct
 
 static void change_object(struct state *state, struct request *request)
 {
-    CK_OBJECT_HANDLE handle = 0;
-    get_ulong(&request->rest, &handle);
+    uint64_t handle = 0;
+    get_u64(&request->rest, &handle);
     struct stored *stored = table_find(&state->stored, handle);
     state->version += (request->id == CALL_C_DestroyObject ? objects_forget : objects_stop_keeping)(&state->objects, handle);
     if (stored != NULL && request->id == CALL_C_DestroyObject) {
@@ -183,8 +183,8 @@ static void note_call(struct state *state, struct request *request, struct answe
 static void note_stored(struct state *state, struct call *entry)
 {
     while (entry->end - entry->at >= STORED_SIZE) {
-        CK_OBJECT_HANDLE handle = 0;
-        get_ulong(entry, &handle);
+        uint64_t handle = 0;
+        get_u64(entry, &handle);
         const unsigned char *id = get_bytes(entry, OBJECT_ID_SIZE);
         bool is_private = get_byte(entry) != 0;
         struct stored *stored = table_find(&state->stored, handle);
@@ -196,7 +196,7 @@ static void note_stored(struct state *state, struct call *entry)
     }
 }
 
-static void note_count(struct state *state, CK_ULONG count)
+static void note_count(struct state *state, uint64_t count)
 {
     state->counted = true;
     state->count = count > state->count ? count : state->count;
@@ -206,8 +206,8 @@ void state_note(struct state *state, const struct exchange *exchange, struct ans
 {
     struct call entry;
     for (size_t cursor = 0; answer_next(answer, ENTRY_COUNT, &cursor, &entry);) {
-        CK_ULONG count = 0;
-        get_ulong(&entry, &count);
+        uint64_t count = 0;
+        get_u64(&entry, &count);
         note_count(state, count);
     }
     for (size_t cursor = 0; answer_next(answer, ENTRY_STORED, &cursor, &entry);) {
@@ -241,18 +241,18 @@ bool state_would_lose(const struct state *state)
     return state->objects.unkept > 0 || state->unkept_operations > 0;
 }
 
-struct operations *state_operations(struct state *state, CK_SESSION_HANDLE handle)
+struct operations *state_operations(struct state *state, uint64_t handle)
 {
     struct session *session = table_find(&state->sessions, handle);
     return session == NULL ? NULL : &session->operations;
 }
 
-static void write_opening(const struct state *state, struct script *script, CK_SESSION_HANDLE handle, CK_FLAGS flags)
+static void write_opening(const struct state *state, struct script *script, uint64_t handle, CK_FLAGS flags)
 {
-    script_add(script, CALL_C_OpenSession2, REQUEST_C_OpenSession2, (CK_ULONG[]){state->slot, flags, handle, 0}, 4);
+    script_add(script, CALL_C_OpenSession2, REQUEST_C_OpenSession2, (uint64_t[]){state->slot, flags, handle, 0}, 4);
 }
 
-static void write_stored(const struct state *state, struct script *script, CK_SESSION_HANDLE session)
+static void write_stored(const struct state *state, struct script *script, uint64_t session)
 {
     const struct stored *stored = table_next(&state->stored, NULL);
     for (size_t left = state->stored.count, count; left > 0; left -= count) {
@@ -261,7 +261,7 @@ static void write_stored(const struct state *state, struct script *script, CK_SE
         put_byte(&out, 1);
         put_u32(&out, (uint32_t) (count * STORED_SIZE));
         for (size_t i = 0; i < count; i++, stored = table_next(&state->stored, stored)) {
-            put_ulong(&out, stored->row.handle);
+            put_u64(&out, stored->row.handle);
             put_bytes(&out, stored->id, OBJECT_ID_SIZE);
             put_byte(&out, stored->is_private);
         }
@@ -271,7 +271,7 @@ static void write_stored(const struct state *state, struct script *script, CK_SE
 
 void state_write(const struct state *state, struct script *script)
 {
-    CK_SESSION_HANDLE any = PASSING_SESSION;
+    uint64_t any = PASSING_SESSION;
     for (const struct session *session = table_next(&state->sessions, NULL); session != NULL; session = table_next(&state->sessions, session)) {
         any = session->row.handle;
         write_opening(state, script, any, session->flags);
@@ -286,7 +286,7 @@ void state_write(const struct state *state, struct script *script)
         return;
     }
     if (state->logged_in) {
-        struct call out = script_begin(script, CALL_C_Login, REQUEST_C_Login, (CK_ULONG[]){any, CKU_USER}, 2);
+        struct call out = script_begin(script, CALL_C_Login, REQUEST_C_Login, (uint64_t[]){any, CKU_USER}, 2);
         put_byte_array(&out, "", 0);
         script_end(script, &out);
     }
@@ -299,21 +299,21 @@ bool state_lose_object(struct state *state, const struct request *request)
     if (request->id != CALL_C_CreateObject2) {
         return false;
     }
-    CK_OBJECT_HANDLE handle = 0;
+    uint64_t handle = 0;
     struct call in = request->rest;
     in.at = in.end - sizeof(uint64_t);
-    get_ulong(&in, &handle);
+    get_u64(&in, &handle);
     /* The version stays, since the node lacks it too. */
     objects_forget(&state->objects, handle);
     return true;
 }
 
-CK_ULONG state_next_count(const struct state *state)
+uint64_t state_next_count(const struct state *state)
 {
     return state->counted ? state->count + COUNT_GAP : 0;
 }
 
-void state_moved(struct state *state, CK_ULONG count, bool resumed)
+void state_moved(struct state *state, uint64_t count, bool resumed)
 {
     note_count(state, count);
     if (!resumed) {

@@ -24,7 +24,7 @@ struct state {
     /* The calls under way that open a session. While there are any, closing the last session may not end the login. */
     int openings;
     bool counted;
-    CK_ULONG count;
+    uint64_t count;
     /* It changes with what state_write writes. */
     unsigned long version;
 };
@@ -36,7 +36,7 @@ void state_note(struct state *state, const struct exchange *exchange, struct ans
 bool state_close_sessions(struct state *state, const struct exchange *exchange);
 
 /* The operations of a session; NULL if it is not open. */
-struct operations *state_operations(struct state *state, CK_SESSION_HANDLE session);
+struct operations *state_operations(struct state *state, uint64_t session);
 
 bool state_has_objects(const struct state *state);
 
@@ -50,10 +50,10 @@ void state_write(const struct state *state, struct script *script);
 bool state_lose_object(struct state *state, const struct request *request);
 
 /* A count for C_Attach beyond all handles that earlier nodes can have given. */
-CK_ULONG state_next_count(const struct state *state);
+uint64_t state_next_count(const struct state *state);
 
 /* Notes that a node has taken the state with that count, and whether it still had the session objects. */
-void state_moved(struct state *state, CK_ULONG count, bool resumed);
+void state_moved(struct state *state, uint64_t count, bool resumed);
 
 void state_clear(struct state *state);
 

@@ -3,11 +3,6 @@
 #include "tcp.h"
 
 #include <errno.h>
-#include <fcntl.h>
-#include <netinet/tcp.h>
-#include <poll.h>
-#include <sys/socket.h>
-#include <unistd.h>
 
 #include "bell.h"
 
@@ -29,12 +24,7 @@ static const struct {
 
 int tcp_connect(const union address *address)
 {
-    int fd = socket(address->any.sa_family, SOCK_STREAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0);
-    if (fd >= 0 && fd <= STDERR_FILENO) {
-        int higher = fcntl(fd, F_DUPFD_CLOEXEC, STDERR_FILENO + 1);
-        close(fd);
-        fd = higher;
-    }
+    int fd = os_socket(address->any.sa_family, false);
     if (fd < 0) {
         return -1;
     }

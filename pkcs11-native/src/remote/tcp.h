@@ -3,9 +3,10 @@
 #ifndef FERROHSM_TCP_H
 #define FERROHSM_TCP_H
 
-#include <netinet/in.h>
 #include <stdbool.h>
 #include <stdint.h>
+
+#include "os/sockets.h"
 
 /* TCP sockets that do not block. Times are those of bell_time. */
 

@@ -1,9 +1,7 @@
 // SPDX-FileCopyrightText: The FerroHSM authors
 // SPDX-License-Identifier: Apache-2.0
 /* libferrohsm-tls.so, with an OpenSSL that shares nothing with the host's (docs/adr/0037-the-network-client-in-c.md). */
-#pragma GCC visibility push(default)
 #include "tls.h"
-#pragma GCC visibility pop
 
 #include <errno.h>
 #include <openssl/err.h>
@@ -15,7 +13,8 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/socket.h>
+
+#include "os/sockets.h"
 
 struct tls {
     SSL *ssl;
@@ -92,13 +91,13 @@ static int transferred(BIO *bio, ssize_t count, int direction)
 static int socket_write(BIO *bio, const char *bytes, int length)
 {
     const struct tls *tls = BIO_get_data(bio);
-    return transferred(bio, send(tls->fd, bytes, (size_t) length, MSG_NOSIGNAL), BIO_FLAGS_WRITE);
+    return transferred(bio, os_send(tls->fd, bytes, (size_t) length), BIO_FLAGS_WRITE);
 }
 
 static int socket_read(BIO *bio, char *bytes, int room)
 {
     const struct tls *tls = BIO_get_data(bio);
-    return transferred(bio, recv(tls->fd, bytes, (size_t) room, 0), BIO_FLAGS_READ);
+    return transferred(bio, os_receive(tls->fd, bytes, (size_t) room), BIO_FLAGS_READ);
 }
 
 static long socket_control(BIO *bio, int command, long number, void *pointer)
@@ -294,7 +293,7 @@ static ssize_t failure(const struct tls *tls, char reason[TLS_REASON_SIZE])
         return TLS_UNTRUSTED;
     }
     const char *text = error == SSL_ERROR_SSL ? ERR_reason_error_string(ERR_peek_error()) : NULL;
-    snprintf(reason, TLS_REASON_SIZE, "%s", tls->socket_error != 0 ? strerror(tls->socket_error) : text != NULL ? text : "it closed the connection");
+    snprintf(reason, TLS_REASON_SIZE, "%s", tls->socket_error != 0 ? os_socket_error(tls->socket_error) : text != NULL ? text : "it closed the connection");
     return TLS_BROKEN;
 }
 

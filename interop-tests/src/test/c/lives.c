@@ -121,6 +121,13 @@ static void main_exits_and_finalises_then(void)
     exits(NULL);
 }
 
+static void main_exits_and_threads_go_on_until_it_finalises(void)
+{
+    atexit(finalises);
+    RUN(threads_with_small_stacks_sign);
+    exit(check_result());
+}
+
 /* The threads, which have been in Java, end when the library has been closed. */
 static void the_library_is_closed_and_loaded_again(void)
 {
@@ -144,7 +151,8 @@ static const struct {
     const char *name;
     void (*live)(void);
 } ENDS[] = {{"exit-in-a-thread", main_waits_for_a_thread_that_exits}, {"exit-after-main", main_leaves_and_a_thread_exits},
-    {"finalize-at-exit", main_exits_and_finalises_then}, {"dlclose", the_library_is_closed_and_loaded_again}};
+    {"finalize-at-exit", main_exits_and_finalises_then}, {"finalize-during-calls", main_exits_and_threads_go_on_until_it_finalises},
+    {"dlclose", the_library_is_closed_and_loaded_again}};
 
 static void say_so(void)
 {

@@ -5,7 +5,6 @@
  * has a token whose user PIN is user-1234.
  */
 #include <dlfcn.h>
-#include <limits.h>
 #include <stdint.h>
 #include <string.h>
 
@@ -66,7 +65,7 @@ static void slots_and_sessions_that_are_not_there_are_named_so(void)
     CK_SESSION_INFO info;
     CK_SESSION_HANDLE unused;
     CHECK_RV(p11->C_GetSlotInfo(NOWHERE, &slot), CKR_SLOT_ID_INVALID);
-    CHECK_RV(p11->C_GetSlotInfo(ULONG_MAX, &slot), CKR_SLOT_ID_INVALID);
+    CHECK_RV(p11->C_GetSlotInfo(CK_UNAVAILABLE_INFORMATION, &slot), CKR_SLOT_ID_INVALID);
     CHECK_RV(p11->C_OpenSession(NOWHERE, CKF_SERIAL_SESSION, NULL, NULL, &unused), CKR_SLOT_ID_INVALID);
     CHECK_RV(p11->C_OpenSession(0, CKF_RW_SESSION, NULL, NULL, &unused), CKR_SESSION_PARALLEL_NOT_SUPPORTED);
     CHECK_RV(p11->C_GetSessionInfo(NOWHERE, &info), CKR_SESSION_HANDLE_INVALID);
@@ -105,7 +104,7 @@ static void keys_are_made(void)
 static void attributes_of_a_wrong_kind_or_length_are_refused(void)
 {
     CK_ULONG length = 32, data_class = CKO_DATA;
-    uint32_t narrow = 32;
+    uint16_t narrow = 32;
     CK_BYTE three[3] = {1, 1, 1};
     CK_OBJECT_HANDLE made;
     const struct {
@@ -117,8 +116,8 @@ static void attributes_of_a_wrong_kind_or_length_are_refused(void)
         {{CKA_ENCRYPT, NULL, 1}, CKR_ARGUMENTS_BAD},
         {{CKA_VALUE_LEN, &narrow, sizeof narrow}, CKR_ATTRIBUTE_VALUE_INVALID},
         {{CKA_LABEL, NULL, 5}, CKR_ARGUMENTS_BAD},
-        {{CKA_LABEL, data, ULONG_MAX}, CKR_ARGUMENTS_BAD},
-        {{CKA_LABEL, data, (CK_ULONG) 1 << 40}, CKR_ARGUMENTS_BAD},
+        {{CKA_LABEL, data, CK_UNAVAILABLE_INFORMATION}, CKR_ARGUMENTS_BAD},
+        {{CKA_LABEL, data, CK_UNAVAILABLE_INFORMATION / 4 * 3}, CKR_ARGUMENTS_BAD},
         {{CKA_START_DATE, three, sizeof three}, CKR_ATTRIBUTE_VALUE_INVALID},
         {{CKA_CLASS, &data_class, sizeof data_class}, CKR_TEMPLATE_INCONSISTENT},
         {{CKA_LOCAL, &yes, 1}, CKR_ATTRIBUTE_READ_ONLY},
@@ -142,23 +141,23 @@ static void templates_that_cannot_be_are_bad_arguments(void)
     CK_ATTRIBUTE template[] = {{CKA_TOKEN, &yes, 1}};
     CK_MECHANISM generate = mechanism(CKM_AES_KEY_GEN, NULL, 0);
     CK_OBJECT_HANDLE made;
-    CHECK_RV(p11->C_CreateObject(session, template, ULONG_MAX, &made), CKR_ARGUMENTS_BAD);
+    CHECK_RV(p11->C_CreateObject(session, template, CK_UNAVAILABLE_INFORMATION, &made), CKR_ARGUMENTS_BAD);
     CHECK_RV(p11->C_CreateObject(session, NULL, 1, &made), CKR_ARGUMENTS_BAD);
     CHECK_RV(p11->C_CreateObject(session, template, 1, NULL), CKR_ARGUMENTS_BAD);
-    CHECK_RV(p11->C_GenerateKey(session, &generate, template, ULONG_MAX, &made), CKR_ARGUMENTS_BAD);
+    CHECK_RV(p11->C_GenerateKey(session, &generate, template, CK_UNAVAILABLE_INFORMATION, &made), CKR_ARGUMENTS_BAD);
     CHECK_RV(p11->C_GenerateKey(session, NULL, template, 1, &made), CKR_ARGUMENTS_BAD);
     CHECK_RV(p11->C_FindObjectsInit(session, NULL, 1), CKR_ARGUMENTS_BAD);
-    CHECK_RV(p11->C_FindObjectsInit(session, template, ULONG_MAX), CKR_ARGUMENTS_BAD);
+    CHECK_RV(p11->C_FindObjectsInit(session, template, CK_UNAVAILABLE_INFORMATION), CKR_ARGUMENTS_BAD);
     CHECK_RV(p11->C_GetAttributeValue(session, aes, NULL, 1), CKR_ARGUMENTS_BAD);
-    CHECK_RV(p11->C_GetAttributeValue(session, aes, template, ULONG_MAX), CKR_ARGUMENTS_BAD);
+    CHECK_RV(p11->C_GetAttributeValue(session, aes, template, CK_UNAVAILABLE_INFORMATION), CKR_ARGUMENTS_BAD);
 }
 
 static void parameters_of_a_wrong_length_or_value_are_refused(void)
 {
     CK_RSA_PKCS_PSS_PARAMS pss = {CKM_SHA256, CKG_MGF1_SHA256, 32}, other = {CKM_SHA512, CKG_MGF1_SHA256, 32},
-                           long_salt = {CKM_SHA256, CKG_MGF1_SHA256, ULONG_MAX};
+                           long_salt = {CKM_SHA256, CKG_MGF1_SHA256, CK_UNAVAILABLE_INFORMATION};
     CK_GCM_PARAMS short_tag = {iv, 12, 96, NULL, 0, 8}, no_tag = {iv, 12, 96, NULL, 0, 0}, no_iv = {NULL, 12, 96, NULL, 0, 128},
-                  huge_aad = {iv, 12, 96, data, ULONG_MAX, 128}, no_aad = {iv, 12, 96, NULL, 16, 128};
+                  huge_aad = {iv, 12, 96, data, CK_UNAVAILABLE_INFORMATION, 128}, no_aad = {iv, 12, 96, NULL, 16, 128};
     CK_AES_CTR_PARAMS wide = {129, {0}};
     const struct {
         CK_MECHANISM mechanism;
@@ -168,7 +167,7 @@ static void parameters_of_a_wrong_length_or_value_are_refused(void)
         {mechanism(CKM_RSA_PKCS_PSS, &pss, sizeof pss - 1), true, CKR_MECHANISM_PARAM_INVALID},
         {mechanism(CKM_RSA_PKCS_PSS, &pss, 0), true, CKR_MECHANISM_PARAM_INVALID},
         {mechanism(CKM_RSA_PKCS_PSS, NULL, sizeof pss), true, CKR_MECHANISM_PARAM_INVALID},
-        {mechanism(CKM_RSA_PKCS_PSS, &pss, ULONG_MAX), true, CKR_MECHANISM_PARAM_INVALID},
+        {mechanism(CKM_RSA_PKCS_PSS, &pss, CK_UNAVAILABLE_INFORMATION), true, CKR_MECHANISM_PARAM_INVALID},
         {mechanism(CKM_RSA_PKCS_PSS, &long_salt, sizeof long_salt), true, CKR_MECHANISM_PARAM_INVALID},
         {mechanism(CKM_SHA256_RSA_PKCS_PSS, &other, sizeof other), true, CKR_MECHANISM_PARAM_INVALID},
         {mechanism(CKM_SHA256_RSA_PKCS, data, sizeof data), true, CKR_MECHANISM_PARAM_INVALID},
@@ -181,7 +180,7 @@ static void parameters_of_a_wrong_length_or_value_are_refused(void)
         {mechanism(CKM_AES_CBC, iv, 15), false, CKR_MECHANISM_PARAM_INVALID},
         {mechanism(CKM_AES_CBC, NULL, 0), false, CKR_MECHANISM_PARAM_INVALID},
         {mechanism(CKM_AES_CBC, NULL, 16), false, CKR_MECHANISM_PARAM_INVALID},
-        {mechanism(CKM_AES_CBC_PAD, iv, ULONG_MAX), false, CKR_MECHANISM_PARAM_INVALID},
+        {mechanism(CKM_AES_CBC_PAD, iv, CK_UNAVAILABLE_INFORMATION), false, CKR_MECHANISM_PARAM_INVALID},
         {mechanism(CKM_AES_CTR, &wide, sizeof wide), false, CKR_MECHANISM_PARAM_INVALID},
         {mechanism(CKM_DES_CBC, iv, 8), false, CKR_MECHANISM_INVALID},
         {mechanism(NOWHERE, NULL, 0), false, CKR_MECHANISM_INVALID},

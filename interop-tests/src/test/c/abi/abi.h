@@ -5,6 +5,7 @@
 
 #include <stdbool.h>
 #include <stddef.h>
+#include <stdint.h>
 
 #include "ck.h"
 
@@ -84,7 +85,7 @@ extern CK_ULONG room;
 #define SO_PIN "so-1234"
 
 /* The value of a word of arguments; a name that is not known ends the program. */
-CK_ULONG value_of(const char *word);
+uintptr_t value_of(const char *word);
 /* Makes the objects and ciphertexts that the words name, in a session in which the user is logged in. */
 void make_values(CK_SESSION_HANDLE home);
 

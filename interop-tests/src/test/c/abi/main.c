@@ -16,9 +16,9 @@
 #define LONGEST 256
 #define USUAL_CALLS "-"
 
-/* Every parameter of every function is an integer or a pointer, which the 64 bit ABIs of Linux pass alike. */
-typedef CK_RV (*entry)(CK_ULONG, CK_ULONG, CK_ULONG, CK_ULONG, CK_ULONG, CK_ULONG, CK_ULONG, CK_ULONG, CK_ULONG, CK_ULONG,
-    CK_ULONG, CK_ULONG);
+/* Every parameter of every function is an integer or a pointer, which the 64 bit ABIs of Linux and Windows pass alike. */
+typedef CK_RV (*entry)(uintptr_t, uintptr_t, uintptr_t, uintptr_t, uintptr_t, uintptr_t, uintptr_t, uintptr_t, uintptr_t, uintptr_t,
+    uintptr_t, uintptr_t);
 
 CK_FUNCTION_LIST *p11;
 CK_FUNCTION_LIST_3_2 *newer;
@@ -71,7 +71,7 @@ static void apply(const char *changes, char *word)
 
 static CK_RV call(size_t function, const char *changes)
 {
-    CK_ULONG a[MOST_ARGUMENTS] = {0};
+    uintptr_t a[MOST_ARGUMENTS] = {0};
     char copy[LONGEST], *state;
     snprintf(copy, sizeof copy, "%s", functions[function].arguments);
     size_t count = 0;
@@ -241,7 +241,7 @@ static CK_RV find_entries(void *library)
     newer = newest == NULL ? NULL : newest->pFunctionList;
     const char *list = newer == NULL ? (const char *) p11 : (const char *) newer;
     size_t oldest = index_of("C_WaitForSlotEvent", strlen("C_WaitForSlotEvent")) + 1;
-    memcpy(entries, list + sizeof(void *), (newer == NULL ? oldest : function_count) * sizeof entries[0]);
+    memcpy(entries, list + offsetof(CK_FUNCTION_LIST, C_Initialize), (newer == NULL ? oldest : function_count) * sizeof entries[0]);
     return rv;
 }
 

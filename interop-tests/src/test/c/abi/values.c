@@ -117,7 +117,7 @@ static CK_ULONG extent_of(const struct value *value)
     return value->extent;
 }
 
-CK_ULONG value_of(const char *word)
+uintptr_t value_of(const char *word)
 {
     if (strcmp(word, "count") == 0) {
         return extent;
@@ -146,7 +146,7 @@ CK_ULONG value_of(const char *word)
             if (values[i].address == read_label) {
                 read_label[0].ulValueLen = sizeof out;
             }
-            return (CK_ULONG) values[i].address;
+            return (uintptr_t) values[i].address;
         }
     }
     fprintf(stderr, "no such word: %s\n", word);

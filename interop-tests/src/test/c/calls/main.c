@@ -4,10 +4,11 @@
  * calls LIBRARY: makes the calls that its input names, a line each, in one session of the first slot's user, whose PIN is
  * user-1234; answers each with the return value in hexadecimal and what the call gave: bytes in hexadecimal or handles.
  *
- * A line's words are numbers, bytes in hexadecimal after an x, attributes TYPE:HEX, or a mechanism's parameter: "-" for none or
- * items apart by commas, which lie one after the other in memory: nNUMBER, bHEX for a pointer to bytes, iHEX for the bytes, pN
- * for a pointer to what the next N items make, oN for a pointer to room for N bytes, h for a handle. What the call puts into the
- * last two stands behind the handles it returns, with commas between.
+ * A line's words are numbers, bytes in hexadecimal after an x, attributes TYPE:HEX or TYPE=NUMBER, or a mechanism's parameter:
+ * "-" for none or items apart by commas, which lie one after the other in memory: nNUMBER, bHEX for a pointer to bytes, iHEX for
+ * the bytes, fHEX for fields of one byte and the gap after them, pN for a pointer to what the next N items make, s for the size
+ * of that, oN for a pointer to room for N bytes, h for a handle. What the call puts into the last two stands behind the handles it
+ * returns, with commas between.
  */
 #include <dlfcn.h>
 #include <stdio.h>

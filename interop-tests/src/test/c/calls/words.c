@@ -7,6 +7,8 @@
 
 #include "calls.h"
 
+#define ALIGNMENT _Alignof(CK_MECHANISM)
+
 /* What was allocated for the line at hand. */
 static void *allocated[8 * MOST_WORDS];
 static size_t allocations;
@@ -83,39 +85,40 @@ void answer_handles(CK_RV rv, CK_OBJECT_HANDLE one, CK_OBJECT_HANDLE other)
 
 CK_ULONG number(const char *word)
 {
-    return strtoul(word, NULL, 0);
+    return (CK_ULONG) strtoull(word, NULL, 0);
 }
 
 /* Packs the items up to the end, or as many as a p counts, into memory of their own; gives how long that is. */
 static CK_ULONG pack(char **state, CK_BYTE **place, CK_ULONG most)
 {
-    CK_ULONG length = 0;
+    CK_ULONG length = 0, nested_length = 0;
     *place = allocate(PARAMETER_BYTES);
     for (char *item; most-- != 0 && (item = strtok_r(NULL, ",", state)) != NULL;) {
-        Bytes value = {NULL, 0};
-        CK_ULONG word = number(item + 1);
+        CK_ULONG word = item[0] == 's' ? nested_length : number(item + 1);
+        CK_BYTE *pointer = NULL;
+        Bytes value = {(CK_BYTE *) &pointer, sizeof pointer};
         if (item[0] == 'p') {
-            CK_BYTE *nested;
-            pack(state, &nested, word);
-            word = (CK_ULONG) nested;
+            nested_length = pack(state, &pointer, word);
         } else if (item[0] == 'o') {
-            outputs[output_count++] = (Bytes) {word == 0 ? NULL : allocate(word), word};
-            word = (CK_ULONG) outputs[output_count - 1].data;
-        } else if (item[0] == 'h') {
-            outputs[output_count++] = (Bytes) {*place + length, 0};
-            word = 0;
-        } else if (item[0] != 'n') {
+            pointer = word == 0 ? NULL : allocate(word);
+            outputs[output_count++] = (Bytes) {pointer, word};
+        } else if (item[0] == 'b') {
+            pointer = bytes(item + 1).data;
+        } else if (item[0] == 'i' || item[0] == 'f') {
             value = bytes(item + 1);
-            word = (CK_ULONG) value.data;
+        } else {
+            value = (Bytes) {(CK_BYTE *) &word, sizeof word};
         }
-        CK_ULONG size = item[0] == 'i' ? value.length : sizeof word;
-        if (length + size > PARAMETER_BYTES) {
+        if (item[0] == 'h') {
+            outputs[output_count++] = (Bytes) {*place + length, 0};
+        }
+        if (length + value.length > PARAMETER_BYTES) {
             exit(7);
         }
-        if (size != 0) {
-            memcpy(*place + length, item[0] == 'i' ? (void *) value.data : (void *) &word, size);
+        if (value.length != 0) {
+            memcpy(*place + length, value.data, value.length);
         }
-        length += size;
+        length += item[0] == 'f' ? (value.length + ALIGNMENT - 1) / ALIGNMENT * ALIGNMENT : value.length;
     }
     return length;
 }
@@ -136,7 +139,11 @@ CK_ATTRIBUTE *template(char **words, size_t count)
 {
     CK_ATTRIBUTE *rows = allocate((count + 1) * sizeof *rows);
     for (size_t i = 0; i < count; i++) {
-        Bytes value = bytes(strchr(words[i], ':') + 1);
+        const char *sign = strpbrk(words[i], ":=");
+        Bytes value = *sign == ':' ? bytes(sign + 1) : (Bytes) {allocate(sizeof(CK_ULONG)), sizeof(CK_ULONG)};
+        if (*sign == '=') {
+            *(CK_ULONG *) value.data = number(sign + 1);
+        }
         rows[i] = (CK_ATTRIBUTE) {number(words[i]), value.data, value.length};
     }
     return rows;

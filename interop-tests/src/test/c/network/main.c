@@ -2,65 +2,15 @@
 // SPDX-License-Identifier: Apache-2.0
 /* network LIBRARY SCENARIO: uses a cluster while the test causes failures, which the program asks for with lines "? EVENT". */
 #include <dlfcn.h>
-#include <netinet/in.h>
-#include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/mman.h>
-#include <sys/socket.h>
-#include <sys/syscall.h>
-#include <time.h>
-#include <unistd.h>
 
 #include "network.h"
 
 CK_FUNCTION_LIST_3_2 *p11;
 CK_SLOT_ID slot;
 CK_SESSION_HANDLE session;
-atomic_long connects;
-atomic_long sends;
-atomic_long bytes_sent;
-atomic_int last_socket;
-atomic_long skipped_seconds;
-atomic_bool clock_stopped;
-atomic_int last_port;
-atomic_int *family_port;
-atomic_int readings_to_signal;
-
-int clock_gettime(clockid_t clock, struct timespec *time)
-{
-    static atomic_long last;
-    int result = (int) syscall(SYS_clock_gettime, clock, time);
-    if (clock == CLOCK_BOOTTIME) {
-        if (clock_stopped) {
-            time->tv_sec = last + 1;
-            time->tv_nsec = 0;
-        } else {
-            last = time->tv_sec;
-        }
-        time->tv_sec += skipped_seconds;
-        if (readings_to_signal > 0 && --readings_to_signal == 0) {
-            raise(SIGUSR1);
-        }
-    }
-    return result;
-}
-
-int connect(int fd, __CONST_SOCKADDR_ARG address, socklen_t length)
-{
-    connects++;
-    last_socket = fd;
-    *family_port = last_port = ntohs(address.__sockaddr_in__->sin_port);
-    return (int) syscall(SYS_connect, fd, address.__sockaddr__, length);
-}
-
-ssize_t send(int fd, const void *bytes, size_t length, int flags)
-{
-    sends++;
-    bytes_sent += (long) length;
-    return sendto(fd, bytes, length, flags, NULL, 0);
-}
 
 void cause(const char *event)
 {
@@ -157,7 +107,7 @@ int main(int argc, char **argv)
         return 2;
     }
     p11 = newest->pFunctionList;
-    family_port = mmap(NULL, sizeof *family_port, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
+    watch(library);
     if (strcmp(argv[2], "driver") == 0) {
         check_run("driver", drive);
         return check_result();

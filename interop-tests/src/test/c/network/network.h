@@ -33,6 +33,12 @@ extern atomic_bool clock_stopped;
 /* If positive, the library gets SIGUSR1 when it reads the clock for the time that makes this 0. */
 extern atomic_int readings_to_signal;
 
+/* Makes the variables above work for this library. */
+void watch(void *library);
+
+/* Waits until the node has closed last_socket. */
+void await_hangup(void);
+
 /* Has the test do something to the node in use (Site.cause), and waits until it has. */
 void cause(const char *event);
 

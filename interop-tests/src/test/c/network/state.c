@@ -1,7 +1,6 @@
 // SPDX-FileCopyrightText: The FerroHSM authors
 // SPDX-License-Identifier: Apache-2.0
 /* What a move takes along, and what it does not. */
-#include <poll.h>
 #include <string.h>
 
 #include "network.h"
@@ -207,7 +206,7 @@ static void lost_answers(void)
     CHECK(find("in-session", NULL) == 1);
     /* A connection that is found closed has not taken the call, so that is no repeat. */
     cause("unplug");
-    CHECK(poll(&(struct pollfd){.fd = last_socket, .events = POLLRDHUP}, 1, -1) == 1);
+    await_hangup();
     CHECK_RV(create_key(session, "web-first", CKK_AES, CK_TRUE, &made), CKR_OK);
 
     CK_MECHANISM gcm = {CKM_AES_GCM, &(CK_GCM_PARAMS){(CK_BYTE[12]){1, 2, 3}, 12, 96, NULL, 0, 128}, sizeof(CK_GCM_PARAMS)};

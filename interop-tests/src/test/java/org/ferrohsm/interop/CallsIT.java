@@ -48,6 +48,13 @@ class CallsIT {
     }
 
     @Test
+    void handles_and_numbers_keep_their_meaning_in_parameters_and_templates() {
+        Home home = new Home(folder, BY_THE_SPECIFICATION);
+        home.newToken("handles");
+        assertEquals("", runs(home, "handles"));
+    }
+
+    @Test
     void the_sanitizers_report_nothing_about_the_functions_of_3_0_and_3_2() throws IOException {
         Home home = watched(BY_THE_SPECIFICATION);
         newTokenWithAlice(home);

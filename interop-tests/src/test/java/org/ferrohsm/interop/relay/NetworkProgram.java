@@ -19,7 +19,7 @@ import org.ferrohsm.interop.fixture.Home;
 import org.ferrohsm.interop.fixture.Product;
 import org.ferrohsm.interop.fixture.Sanitized;
 
-/** The C program in src/test/c/network. The property {@code network.sanitizer}, asan or tsan, runs it with that one. */
+/** The C program in src/test/c/network. The property {@code network.sanitizer}, asan, tsan or none, runs it with that one. */
 final class NetworkProgram implements Driver {
     static final String SANITIZER = System.getProperty("network.sanitizer", "");
 
@@ -30,8 +30,9 @@ final class NetworkProgram implements Driver {
 
     NetworkProgram(Home machine, String scenario, String usualSanitizer) throws IOException {
         String sanitizer = SANITIZER.isEmpty() ? usualSanitizer : SANITIZER;
-        Sanitized built =
-                sanitizer.isEmpty() ? new Sanitized(Product.built().library(), "") : Sanitized.with(sanitizer);
+        Sanitized built = sanitizer.isEmpty() || sanitizer.equals("none")
+                ? new Sanitized(Product.built().library(), "")
+                : Sanitized.with(sanitizer);
         ProcessBuilder command = new ProcessBuilder(
                         "timeout",
                         "-s",

@@ -29,8 +29,8 @@ final class CkHeader {
             "CK_CHAR", "unsigned char",
             "CK_UTF8CHAR", "unsigned char",
             "CK_BBOOL", "unsigned char",
-            "CK_ULONG", "unsigned long",
-            "CK_LONG", "long");
+            "CK_ULONG", "unsigned FERROHSM_LONG",
+            "CK_LONG", "FERROHSM_LONG");
 
     private static final Set<String> CALLBACKS =
             Set.of("CK_NOTIFY", "CK_CREATEMUTEX", "CK_DESTROYMUTEX", "CK_LOCKMUTEX", "CK_UNLOCKMUTEX");
@@ -65,6 +65,18 @@ final class CkHeader {
                 #ifndef FERROHSM_CK_H
                 #define FERROHSM_CK_H
 
+                /* FERROHSM_WINDOWS_ABI gives tests on Linux the types and the packing of Windows. */
+                #ifdef FERROHSM_WINDOWS_ABI
+                #define FERROHSM_LONG int
+                #else
+                #define FERROHSM_LONG long
+                #endif
+                #if defined _WIN32 || defined FERROHSM_WINDOWS_ABI
+                #pragma pack(push, 1)
+                #else
+                #pragma pack(push)
+                #endif
+
                 typedef void *CK_VOID_PTR;
                 typedef CK_VOID_PTR *CK_VOID_PTR_PTR;
                 """);
@@ -72,7 +84,7 @@ final class CkHeader {
         types(structs, functions).forEach(type -> type(out, "CK_ULONG", type));
         out.append("typedef CK_ULONG CK_RV;\n\n");
         for (Constant constant : Tables.constants(spec)) {
-            out.append("#define %s %sUL%n".formatted(constant.name(), constant.value()));
+            out.append("#define %s ((CK_ULONG) %s)%n".formatted(constant.name(), constant.value()));
         }
         out.append("""
 
@@ -103,7 +115,7 @@ final class CkHeader {
             upTo(functions, last).forEach(function -> out.append("    CK_%s %s;%n".formatted(function, function)));
             out.append("};\n");
         });
-        out.append("\n#endif\n");
+        out.append("\n#pragma pack(pop)\n\n#endif\n");
         Tables.write(output.resolve("ck.h"), out.toString());
     }
 

@@ -114,6 +114,11 @@ final class EntryPoints {
                 .formatted(call.entry()));
     }
 
+    /** Handles are translated where a CK_ULONG is too narrow for them. */
+    private static String numberKind(Declaration parameter) {
+        return parameter.type().contains("_HANDLE") ? "handle" : "ulong";
+    }
+
     /** One entry point: its parameters are handed out to the parts of the signatures, from left to right. */
     private final class Body {
         private final Call call;
@@ -124,6 +129,7 @@ final class EntryPoints {
         private final List<String> puts = new ArrayList<>();
         private final List<String> gets = new ArrayList<>();
         private String outputLength = "";
+        private String outputKind = "";
         private String takeBack = "";
         private boolean info;
 
@@ -169,7 +175,7 @@ final class EntryPoints {
         private void put(String part) {
             Declaration first = parameters.removeFirst();
             switch (part) {
-                case "u" -> puts.add("put_ulong(&call, %s)".formatted(first.name()));
+                case "u" -> puts.add("put_%s(&call, %s)".formatted(numberKind(first), first.name()));
                 case "y" -> puts.add("put_byte(&call, %s)".formatted(first.name()));
                 case "s" -> puts.add("put_space_string(&call, %s, 32)".formatted(first.name()));
                 case "ay" -> puts.add("put_byte_array(&call, %s, %s)".formatted(first.name(), next()));
@@ -198,6 +204,7 @@ final class EntryPoints {
         /** The room is what pulLength points to, or, where a call gets it by value, must all be there. */
         private void buffer(Declaration output, String item) {
             Declaration room = parameters.removeFirst();
+            outputKind = numberKind(output);
             boolean byValue = !room.type().endsWith("_PTR");
             if (byValue) {
                 checks.add("%s != NULL || %s == 0".formatted(output.name(), room.name()));
@@ -218,8 +225,10 @@ final class EntryPoints {
                     }
                 }
                 case "au" ->
-                    gets.add("get_ulong_array(&call, %s)"
-                            .formatted(outputLength.isEmpty() ? required(parameters.removeFirst()) : outputLength));
+                    gets.add("get_%s_array(&call, %s)"
+                            .formatted(
+                                    outputKind,
+                                    outputLength.isEmpty() ? required(parameters.removeFirst()) : outputLength));
                 case "m", "P" -> gets.add(takeBack);
                 case "u" -> gets.add(number(parameters.removeFirst()));
                 case "info" -> info(parameters.removeFirst());
@@ -242,8 +251,11 @@ final class EntryPoints {
          */
         private String number(Declaration place) {
             String without = WITHOUT_HANDLE.get(call.name());
+            if (place.type().equals("CK_SESSION_HANDLE_PTR")) {
+                return "get_session(&call, slotID, %s)".formatted(required(place));
+            }
             if (without == null) {
-                return "get_ulong(&call, %s)".formatted(required(place));
+                return "get_%s(&call, %s)".formatted(numberKind(place), required(place));
             }
             checks.add("%s != NULL || %s".formatted(place.name(), without));
             return "get_derived(&call, %s)".formatted(place.name());

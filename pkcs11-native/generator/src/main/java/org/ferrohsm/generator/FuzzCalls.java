@@ -75,6 +75,7 @@ final class FuzzCalls {
         if (!type.endsWith("_PTR")) {
             String value = switch (type) {
                 case "CK_NOTIFY" -> "NULL";
+                case "CK_SESSION_HANDLE" -> "hostile_session(in)";
                 case "CK_BBOOL", "CK_BYTE" -> "input_byte(in)";
                 default -> "input_ulong(in)";
             };

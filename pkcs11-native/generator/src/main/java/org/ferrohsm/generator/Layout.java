@@ -19,6 +19,8 @@ record Layout(String struct, List<Field> fields) {
     enum Kind {
         /** A CK_ULONG, as u64. */
         ULONG,
+        /** A CK_OBJECT_HANDLE, as u64. */
+        HANDLE,
         /** A CK_BYTE or CK_BBOOL. */
         BYTE,
         /** A pointer and the length beside it. */
@@ -105,7 +107,7 @@ record Layout(String struct, List<Field> fields) {
 
     static Layout of(String name, Map<String, Group> structs) {
         if (NUMBERS.contains(name)) {
-            return new Layout(name, List.of(new Field(Kind.ULONG, "value", "")));
+            return new Layout(name, List.of(new Field(number(name), "value", "")));
         }
         Group struct = structs.get(name);
         if (struct == null) {
@@ -171,7 +173,11 @@ record Layout(String struct, List<Field> fields) {
         if (member.type().endsWith("_PTR")) {
             throw new IllegalArgumentException(struct.name() + "." + member.name() + ": a pointer without a length");
         }
-        return member.type().equals("CK_BYTE") || member.type().equals("CK_BBOOL") ? Kind.BYTE : Kind.ULONG;
+        return member.type().equals("CK_BYTE") || member.type().equals("CK_BBOOL") ? Kind.BYTE : number(member.type());
+    }
+
+    private static Kind number(String type) {
+        return type.equals("CK_OBJECT_HANDLE") ? Kind.HANDLE : Kind.ULONG;
     }
 
     /** The pointer that {@code member} is, or is the length of; null if neither. */

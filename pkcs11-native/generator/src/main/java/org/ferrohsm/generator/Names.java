@@ -14,7 +14,9 @@ final class Names {
     static void write(Path spec, Definitions definitions, Path output) throws IOException {
         StringBuilder out = new StringBuilder("#include \"names.h\"\n");
         Map<Long, String> calls = new TreeMap<>();
-        definitions.calls().forEach(call -> calls.put((long) call.id(), '"' + call.name() + '"'));
+        definitions.calls().stream()
+                .filter(Definitions.Call::onWire)
+                .forEach(call -> calls.put((long) call.id(), '"' + call.name() + '"'));
         WireTables.lookup(out, "const char *name_of_call(CK_ULONG type)", calls, "\"a call\"");
         WireTables.lookup(
                 out, "const char *name_of_result(CK_RV type)", named(spec, "CKR"), "\"an unknown return value\"");

@@ -75,6 +75,9 @@ final class WireClasses {
     }
 
     private static String attributeKind(Definitions definitions) {
+        Map<Long, String> kinds = new TreeMap<>(definitions.attributeKinds());
+        // On the wire, these are bytes.
+        kinds.values().removeIf(kind -> kind.endsWith("_ENDIAN"));
         return PACKAGE + """
                 /** How the value of an attribute is written, generated from attributes.def. */
                 public enum AttributeKind {
@@ -92,7 +95,7 @@ final class WireClasses {
                         };
                     }
                 }
-                """.formatted(cases(definitions.attributeKinds()));
+                """.formatted(cases(kinds));
     }
 
     private static String parameterLayout(Definitions definitions) {
@@ -174,7 +177,7 @@ final class WireClasses {
 
     private static String factory(Layout.Kind kind) {
         return switch (kind) {
-            case ULONG, BYTES_OUT -> "ulong";
+            case ULONG, HANDLE, BYTES_OUT -> "ulong";
             case BYTE -> "single";
             case ARRAY -> "array";
             case TEMPLATE -> "template";

@@ -58,8 +58,7 @@ final class WireTables {
     private static String row(String struct, Layout.Field field) {
         String offset = Layout.isNumber(struct) ? "0" : "offsetof(%s, %s)".formatted(struct, field.name());
         return switch (field.kind()) {
-            case ULONG -> "FIELD_ULONG, %s, 0, NULL".formatted(offset);
-            case BYTE -> "FIELD_BYTE, %s, 0, NULL".formatted(offset);
+            case ULONG, HANDLE, BYTE -> "FIELD_%s, %s, 0, NULL".formatted(field.kind(), offset);
             case BYTES -> "FIELD_BYTES, %s, offsetof(%s, %s), NULL".formatted(offset, struct, field.length());
             case BYTES_BACK, BITS, NONCE, PASSWORD, PRF_FIELDS ->
                 "FIELD_%s, %s, offsetof(%s, %s), NULL".formatted(field.kind(), offset, struct, field.length());

@@ -5,13 +5,12 @@
 
 #include <stdbool.h>
 #include <stddef.h>
-
-#include "ck.h"
+#include <stdint.h>
 
 /* A hash table by handle. Its rows begin with this struct, and belong to the caller. */
 struct row {
     struct row *next;
-    CK_ULONG handle;
+    uint64_t handle;
 };
 
 /* Initially all zeros. */
@@ -21,10 +20,10 @@ struct table {
     size_t count;
 };
 
-void *table_find(const struct table *table, CK_ULONG handle);
+void *table_find(const struct table *table, uint64_t handle);
 
 /* Adds a row of `size` bytes that are zero but for the handle; NULL if memory is short. */
-void *table_add(struct table *table, CK_ULONG handle, size_t size);
+void *table_add(struct table *table, uint64_t handle, size_t size);
 
 /* Removes and frees a row. */
 void table_remove(struct table *table, void *row);

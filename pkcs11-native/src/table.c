@@ -2,15 +2,14 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "table.h"
 
-#include <stdint.h>
 #include <stdlib.h>
 
 #define FIRST_SIZE ((size_t) 16)
 
 /* Fibonacci hashing, because handles may differ in their high bits only. */
-static size_t bucket_of(const struct table *table, CK_ULONG handle)
+static size_t bucket_of(const struct table *table, uint64_t handle)
 {
-    return (handle * UINT64_C(0x9e3779b97f4a7c15)) >> (64 - __builtin_ctzl(table->size));
+    return (handle * UINT64_C(0x9e3779b97f4a7c15)) >> (64 - __builtin_ctzll(table->size));
 }
 
 static void insert(struct table *table, struct row *row)
@@ -36,7 +35,7 @@ static bool grow(struct table *table)
     return true;
 }
 
-void *table_find(const struct table *table, CK_ULONG handle)
+void *table_find(const struct table *table, uint64_t handle)
 {
     struct row *row = table->count == 0 ? NULL : table->buckets[bucket_of(table, handle)];
     while (row != NULL && row->handle != handle) {
@@ -45,7 +44,7 @@ void *table_find(const struct table *table, CK_ULONG handle)
     return row;
 }
 
-void *table_add(struct table *table, CK_ULONG handle, size_t size)
+void *table_add(struct table *table, uint64_t handle, size_t size)
 {
     struct row *row = table->count < table->size || grow(table) ? calloc(1, size) : NULL;
     if (row != NULL) {

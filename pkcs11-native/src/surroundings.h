@@ -1,0 +1,11 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+#ifndef FERROHSM_SURROUNDINGS_H
+#define FERROHSM_SURROUNDINGS_H
+
+#include "fingerprint.h"
+
+/* Adds what the system hands down from this process to a daemon that it starts, such as its sandbox and its limits. */
+void surroundings_add(struct fingerprint *identity);
+
+#endif
