@@ -98,24 +98,36 @@ static HMODULE load_java(const char *home)
     return LoadLibraryA(path);
 }
 
-static void add_options(const char *root, bool own_java)
+static void add_options(const char *root, bool is_daemon, bool own_java)
 {
+    const char *jar = is_daemon ? "ferrohsm-pkcs11-bridge.jar" : "ferrohsm-cli.jar";
     /* The unsigned copy loads faster, but Oracle's JDK only takes ciphers from signed jars. */
     if (own_java) {
-        add_option("-Djava.class.path=%s\\lib\\java\\unsigned\\bcprov.jar;%s\\lib\\java\\ferrohsm-cli.jar", root, root);
+        add_option("-Djava.class.path=%s\\lib\\java\\unsigned\\bcprov.jar;%s\\lib\\java\\%s", root, root, jar);
     } else {
-        add_option("-Djava.class.path=%s\\lib\\java\\ferrohsm-cli.jar", root);
+        add_option("-Djava.class.path=%s\\lib\\java\\%s", root, jar);
     }
     add_option("-Dferrohsm.home=%s", root);
     static const char *const native[] = {"ferrohsm.native.dir", "java.library.path", "org.sqlite.lib.path", "org.sqlite.tmpdir"};
     for (size_t i = 0; i < ARRAYSIZE(native); i++) {
         add_option("-D%s=%s\\lib\\native", native[i], root);
     }
-    static const char *const fixed[] = {"-Xlog:disable", "-XX:-UsePerfData", "-XX:+DisableAttachMechanism", "--enable-native-access=ALL-UNNAMED",
-        "-Dfile.encoding=UTF-8", "-Djdk.console=java.base", "-Dslf4j.provider=org.slf4j.nop.NOPServiceProvider", "-Dslf4j.internal.verbosity=WARN",
-        "-Dpicocli.disable.closures=true", "-Dpicocli.converters.excludes=java.sql.*"};
+    static const char *const fixed[] = {"-Xlog:disable", "-XX:-UsePerfData", "-XX:+DisableAttachMechanism", "-XX:-CreateCoredumpOnCrash",
+        "--enable-native-access=ALL-UNNAMED", "-Dfile.encoding=UTF-8", "-Djdk.console=java.base", "-Dslf4j.provider=org.slf4j.nop.NOPServiceProvider",
+        "-Dslf4j.internal.verbosity=WARN", "-Dpicocli.disable.closures=true", "-Dpicocli.converters.excludes=java.sql.*"};
     for (size_t i = 0; i < ARRAYSIZE(fixed); i++) {
         add_option("%s", fixed[i]);
+    }
+    /* A crash report lies beside the daemon's log, and not in the folder of the program that started it. */
+    const char *local = getenv("LOCALAPPDATA");
+    if (is_daemon && local != NULL) {
+        add_option("-XX:ErrorFile=%.*s\\FerroHSM\\run\\crash-%%p.txt", PATH_SIZE, local);
+    }
+    /* Short commands end before the optimising compiler pays off. */
+    if (!is_daemon) {
+        add_option("-XX:Tier4InvocationThreshold=50000");
+        add_option("-XX:Tier4CompileThreshold=100000");
+        add_option("-XX:Tier4BackEdgeThreshold=200000");
     }
     const char *given = getenv("FERROHSM_JAVA_OPTIONS");
     /* Java refuses two collectors. */
@@ -143,7 +155,7 @@ static void unset_java_options(void)
     }
 }
 
-static JNIEnv *start_java(const char *root)
+static JNIEnv *start_java(const char *root, bool is_daemon)
 {
     unset_java_options();
     char home[PATH_SIZE + 16];
@@ -160,7 +172,7 @@ static JNIEnv *start_java(const char *root)
         fail(own_java ? "cannot load Java from %s: install FerroHSM again, and leave this program in its folder bin"
                       : "FERROHSM_JAVA_HOME is %s, which is not a 64-bit Java 17 or newer: correct or unset it", home);
     }
-    add_options(root, own_java);
+    add_options(root, is_daemon, own_java);
     JavaVMInitArgs settings = {.version = JNI_VERSION_10, .nOptions = option_count, .options = options};
     JavaVM *vm;
     void *env;
@@ -188,13 +200,20 @@ int wmain(int count, wchar_t **words)
 {
     char root[PATH_SIZE];
     find_root(root);
-    JNIEnv *env = start_java(root);
-    jclass type = (*env)->FindClass(env, "org/ferrohsm/cli/Main");
+    bool is_daemon = count > 1 && wcscmp(words[1], L"daemon") == 0;
+    int skipped = is_daemon ? 2 : 1;
+    JNIEnv *env = start_java(root, is_daemon);
+    jclass type = (*env)->FindClass(env, is_daemon ? "org/ferrohsm/bridge/server/Daemon" : "org/ferrohsm/cli/Main");
     jmethodID method = type == NULL ? NULL : (*env)->GetStaticMethodID(env, type, "main", "([Ljava/lang/String;)V");
-    jobjectArray arguments = method == NULL ? NULL : to_java(env, count - 1, words + 1);
+    jobjectArray arguments = method == NULL ? NULL : to_java(env, count - skipped, words + skipped);
     if (arguments != NULL) {
-        /* It ends the process, with the command's exit code. */
+        /* A failure ends the process, with its exit code. */
         (*env)->CallStaticVoidMethod(env, type, method, arguments);
+    }
+    if (arguments != NULL && !(*env)->ExceptionCheck(env)) {
+        JavaVM *vm;
+        (*env)->GetJavaVM(env, &vm);
+        return (*vm)->DestroyJavaVM(vm) == JNI_OK ? 0 : CANNOT_START;
     }
     (*env)->ExceptionDescribe(env);
     fail("the command in %s did not run: install FerroHSM again", root);

@@ -15,17 +15,18 @@ import org.ferrohsm.core.config.ConfigKey;
 import org.ferrohsm.core.config.ConfigValues;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.platform.Host;
 import org.ferrohsm.platform.PrivateFiles;
 
 /** A test token's store and keys in files, with a configuration file for other programs. */
 final class TokenFolder {
     /** The cheapest that a store in a file allows. */
-    private static final Map<ConfigKey, String> SETTINGS = Map.of(
-            ConfigKey.PIN_MEMORY, "19456",
-            ConfigKey.PIN_PASSES, "2",
-            ConfigKey.PIN_LANES, "1",
-            // No daemon outlives the test.
-            ConfigKey.MODE, "embedded");
+    private static final Map<ConfigKey, String> SETTINGS = Map.ofEntries(
+            Map.entry(ConfigKey.PIN_MEMORY, "19456"),
+            Map.entry(ConfigKey.PIN_PASSES, "2"),
+            Map.entry(ConfigKey.PIN_LANES, "1"),
+            // No daemon outlives the test. On Windows and macOS the PKCS#11 library needs one.
+            Host.isLinux() ? Map.entry(ConfigKey.MODE, "embedded") : Map.entry(ConfigKey.DAEMON_LINGER, "0"));
 
     private final Path folder;
     private final Path file;

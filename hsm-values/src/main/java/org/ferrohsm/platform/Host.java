@@ -4,6 +4,7 @@ package org.ferrohsm.platform;
 
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.Optional;
 
 /** The machine that this process runs on. */
@@ -16,6 +17,24 @@ public final class Host {
     static final Platform PLATFORM = IS_WINDOWS ? new WindowsPlatform() : new PosixPlatform(IS_LINUX);
 
     private Host() {}
+
+    public static boolean isLinux() {
+        return IS_LINUX;
+    }
+
+    public static boolean isWindows() {
+        return IS_WINDOWS;
+    }
+
+    /** The command in an installation. */
+    public static Path launcher(Path home) {
+        return home.resolve(IS_WINDOWS ? "bin/ferrohsm.exe" : "bin/ferrohsm");
+    }
+
+    /** The PKCS#11 library in an installation. */
+    public static Path library(Path home) {
+        return home.resolve("lib").resolve(System.mapLibraryName("ferrohsm-pkcs11"));
+    }
 
     public static boolean has(Feature feature) {
         return IS_LINUX;

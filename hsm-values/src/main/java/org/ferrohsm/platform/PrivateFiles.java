@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Set;
@@ -42,6 +43,11 @@ public final class PrivateFiles {
                 : confirmed(Files.createDirectories(folder, Host.PLATFORM.privateAttribute(true)));
     }
 
+    /** Whether the path itself is private and belongs to this account. */
+    public static boolean isOwn(Path path) throws IOException {
+        return Host.PLATFORM.isOwn(path);
+    }
+
     /** An empty file in {@code java.io.tmpdir}. */
     public static Path createTempFile(String prefix) throws IOException {
         return confirmed(Files.createTempFile(prefix, null, Host.PLATFORM.privateAttribute(false)));
@@ -70,8 +76,9 @@ public final class PrivateFiles {
         if (Host.PLATFORM.inheritsAccess() && Files.exists(to)) {
             try {
                 copyAccess(from, to);
-            } catch (AccessDeniedException e) {
-                // It belongs to another user of a shared store, whose process has done this.
+            } catch (AccessDeniedException | NoSuchFileException e) {
+                // It belongs to another user of a shared store, whose process has done this, or it has just been
+                // deleted.
             }
         }
     }

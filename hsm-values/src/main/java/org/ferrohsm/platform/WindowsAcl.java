@@ -124,6 +124,11 @@ record WindowsAcl(UserPrincipal self, UserPrincipal owner, List<AclEntry> entrie
                 && granting().anyMatch(entry -> entry.principal().equals(self));
     }
 
+    /** Whether a file of that owner may get this one's contents. An owner can always let itself in. */
+    boolean admitsOwner(UserPrincipal other) {
+        return isTrusted(other) || other.equals(owner) || !isWithin(Limit.NO_OTHER_WRITER);
+    }
+
     private Stream<AclEntry> granting() {
         return entries.stream()
                 .filter(entry ->

@@ -8,11 +8,11 @@ import java.nio.channels.FileChannel;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
+import java.nio.file.OpenOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.AclEntry;
-import java.nio.file.attribute.AclFileAttributeView;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileAttribute;
 import java.util.List;
@@ -138,6 +138,25 @@ final class WindowsPlatform implements Platform {
                 throw new FileSystemException(
                         path.toString(), null, "its volume does not keep other users out: choose a local folder");
             }
+            if (Files.isRegularFile(path)) {
+                requireNoReader(path);
+            }
+        }
+    }
+
+    /** Whoever has opened the file under its first ACL could go on reading it. Windows refuses this open while there is a reader. */
+    private static void requireNoReader(Path file) throws IOException {
+        try {
+            // The compiler's warning about this class cannot be turned off.
+            OpenOption alone = (OpenOption) Class.forName("com.sun.nio.file.ExtendedOpenOption")
+                    .getField("NOSHARE_READ")
+                    .get(null);
+            FileChannel.open(file, StandardOpenOption.WRITE, alone).close();
+        } catch (ReflectiveOperationException | FileSystemException e) {
+            throw new FileSystemException(
+                    file.toString(),
+                    null,
+                    "another program may have opened it before it was private: choose a private folder");
         }
     }
 
@@ -159,10 +178,17 @@ final class WindowsPlatform implements Platform {
 
     @Override
     public void copyAccess(Path from, Path to) throws IOException {
-        List<AclEntry> wanted = WindowsAcl.view(from).getAcl();
-        AclFileAttributeView view = WindowsAcl.view(to);
-        if (!view.getAcl().equals(wanted)) {
-            view.setAcl(wanted);
+        WindowsAcl wanted = WindowsAcl.of(from);
+        WindowsAcl found = WindowsAcl.of(to);
+        if (!wanted.admitsOwner(found.owner())) {
+            throw new FileSystemException(
+                    to.toString(),
+                    null,
+                    "it belongs to " + found.owner().getName() + ", who cannot write to " + from.getFileName()
+                            + ": move the store to a folder that only you can write to, and this file too if you trust that user");
+        }
+        if (!found.entries().equals(wanted.entries())) {
+            WindowsAcl.view(to).setAcl(wanted.entries());
         }
     }
 

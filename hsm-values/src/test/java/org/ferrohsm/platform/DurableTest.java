@@ -14,6 +14,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Objects;
+import java.util.concurrent.Callable;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -55,6 +57,21 @@ class DurableTest {
 
             assertEquals("text", Files.readString(file));
         }
+    }
+
+    @Test
+    void two_writers_can_replace_one_file() throws Exception {
+        Path file = folder.resolve("file");
+        Callable<String> writer = () -> {
+            for (int i = 0; i < 20; i++) {
+                Durable.replace(file, new byte[] {'x'});
+            }
+            return Files.readString(file);
+        };
+        FutureTask<String> other = new FutureTask<>(writer);
+        new Thread(other).start();
+
+        assertEquals("xx", writer.call() + other.get());
     }
 
     @Test

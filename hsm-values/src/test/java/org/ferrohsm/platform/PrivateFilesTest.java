@@ -7,15 +7,19 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.AclEntry;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -38,6 +42,34 @@ class PrivateFilesTest {
             Access access = Access.of(made);
             assertTrue(access.isWithin(Access.Limit.PRIVATE), made + ": " + access.description());
         }
+    }
+
+    @Test
+    @EnabledOnOs(OS.WINDOWS)
+    void a_file_that_got_a_wider_acl_is_made_private_unless_it_has_a_reader() throws IOException {
+        Path file = folder.resolve("key");
+        try (FileChannel writer = PrivateFiles.create(file)) {
+            letEveryoneRead(file);
+            Host.PLATFORM.confirmPrivate(file);
+            assertTrue(writer.isOpen() && Access.of(file).isWithin(Access.Limit.PRIVATE));
+
+            letEveryoneRead(file);
+            try (FileChannel reader = FileChannel.open(file)) {
+                assertEquals(0, reader.size());
+                assertTrue(assertThrows(IOException.class, () -> Host.PLATFORM.confirmPrivate(file))
+                        .toString()
+                        .contains("before it was private"));
+            }
+        }
+    }
+
+    private static void letEveryoneRead(Path file) throws IOException {
+        List<AclEntry> entries = new ArrayList<>(WindowsAcl.privateEntries(false));
+        entries.add(AclEntry.newBuilder(entries.get(0))
+                .setPrincipal(
+                        file.getFileSystem().getUserPrincipalLookupService().lookupPrincipalByName("Everyone"))
+                .build());
+        WindowsAcl.view(file).setAcl(entries);
     }
 
     @Test

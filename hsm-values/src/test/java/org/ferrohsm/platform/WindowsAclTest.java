@@ -82,6 +82,16 @@ class WindowsAclTest {
     }
 
     @Test
+    void another_user_may_own_the_log_only_of_a_store_that_others_can_write() {
+        WindowsAcl own = seenByAnn(ANN, allow(ANN, WRITE_DATA), allow(USERS, READ_DATA));
+
+        assertFalse(own.admitsOwner(BOB));
+        assertTrue(own.admitsOwner(ANN) && own.admitsOwner(ADMINISTRATORS));
+        assertTrue(seenByAnn(BOB, allow(BOB, WRITE_DATA)).admitsOwner(BOB));
+        assertTrue(seenByAnn(ANN, allow(BOB, WRITE_DATA)).admitsOwner(BOB));
+    }
+
+    @Test
     void a_missing_acl_admits_everybody() {
         assertFalse(seenByAnn(ANN).isWithin(NO_WORLD_WRITE));
     }

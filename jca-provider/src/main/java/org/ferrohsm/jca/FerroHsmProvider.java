@@ -5,6 +5,7 @@ package org.ferrohsm.jca;
 import java.security.AuthProvider;
 import java.security.InvalidParameterException;
 import java.security.Provider;
+import java.security.SecureRandom;
 import java.security.Security;
 import java.util.LinkedHashSet;
 import java.util.Set;
@@ -33,6 +34,12 @@ public final class FerroHsmProvider extends AuthProvider implements AutoCloseabl
     private static final String VERSION = "0.1";
     private static final String SECURE_RANDOM = "SecureRandom";
     private static final String DEFAULT_HANDLER = "auth.login.defaultCallbackHandler";
+
+    static {
+        // Java's DRBG, the default on Windows, seeds itself once with the first provider's SHA-1. That must not be
+        // ours, because opening a token takes random numbers.
+        new SecureRandom().nextBytes(new byte[1]);
+    }
 
     private final transient TokenSource source;
     private transient @Nullable Service secureRandom;

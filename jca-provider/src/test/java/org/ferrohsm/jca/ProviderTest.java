@@ -41,6 +41,7 @@ import javax.security.auth.callback.CallbackHandler;
 import javax.security.auth.callback.PasswordCallback;
 import javax.security.auth.login.FailedLoginException;
 import javax.security.auth.login.LoginException;
+import org.ferrohsm.core.ChildJvm;
 import org.ferrohsm.core.boot.HsmConfig;
 import org.ferrohsm.core.boot.HsmRuntime;
 import org.ferrohsm.core.ck.Ckm;
@@ -265,6 +266,29 @@ class ProviderTest {
             assertFalse(new SecureRandom().getProvider().getName().equals("FerroHSM"));
         } finally {
             Security.removeProvider("FerroHSM");
+        }
+    }
+
+    @Test
+    void the_first_provider_opens_its_token_where_the_default_random_source_is_a_drbg() throws Exception {
+        TestProcess.Result result = TestProcess.run(
+                folder,
+                ChildJvm.command(
+                        "-Djava.security.egd=file:/dev/./urandom",
+                        StandsFirst.class.getName(),
+                        token.configFile().toString()));
+        assertEquals(0, result.status(), result.output());
+        assertTrue(result.output().contains("DRBG"), result.output());
+    }
+
+    static final class StandsFirst {
+        private StandsFirst() {}
+
+        public static void main(String[] arguments) throws Exception {
+            Provider first = new FerroHsmProvider().configure(arguments[0]);
+            Security.insertProviderAt(first, 1);
+            TestToken.keyStore(first);
+            System.out.println(new SecureRandom().getAlgorithm());
         }
     }
 

@@ -6,7 +6,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.ferrohsm.cli.command.Hsm;
 import org.ferrohsm.cli.command.Invocation;
@@ -64,7 +63,7 @@ public final class Doctor extends Verb {
         List<Finding> findings = new ArrayList<>(installation.findings());
         findings.addAll(Contents.engines(new Engines()));
         try {
-            ConfigValues values = ConfigValues.load(invocation.surroundings(), Map.of());
+            ConfigValues values = invocation.settings();
             Optional<Path> remote = values.remote();
             if (remote.isPresent()) {
                 findings.addAll(installation.tls());

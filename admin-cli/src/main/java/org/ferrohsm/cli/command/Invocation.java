@@ -104,7 +104,7 @@ public final class Invocation implements AutoCloseable {
      * @throws org.ferrohsm.core.fault.HsmException if it is not right
      */
     public HsmConfig config() {
-        ConfigValues values = ConfigValues.load(surroundings(), Map.of());
+        ConfigValues values = settings();
         if (values.remote().isPresent()) {
             throw Fault.ARGUMENTS_BAD.because(
                     "`remote` or FERROHSM_REMOTE names " + values.remote().get()
@@ -113,6 +113,11 @@ public final class Invocation implements AutoCloseable {
         HsmConfig config = HsmConfig.of(values);
         Invocation holder = shell == null || options.secrets.isGiven() ? this : shell;
         return holder.options.secrets.isGiven() ? config.withSecrets(holder::secrets) : config;
+    }
+
+    /** Unlike {@link #config}, this also works on a network client, which can still call the HTTP service. */
+    public ConfigValues settings() {
+        return ConfigValues.load(surroundings(), Map.of());
     }
 
     /** What {@code --secret} names, on a line each; empty without the option. The caller does not close it. */

@@ -34,7 +34,7 @@ final class PrivateDaemonLookup {
 
     Optional<Hsm> find() {
         String home = System.getProperty("ferrohsm.home");
-        if (home == null || !Host.has(Feature.PRIVATE_DAEMON) || !isWorthwhile()) {
+        if (home == null || !Host.has(Feature.DAEMON) || !isWorthwhile()) {
             return Optional.empty();
         }
         try {

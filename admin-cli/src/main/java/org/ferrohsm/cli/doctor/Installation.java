@@ -9,14 +9,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Properties;
-import org.ferrohsm.platform.Feature;
+import org.ferrohsm.platform.Access;
 import org.ferrohsm.platform.Host;
 import org.jspecify.annotations.Nullable;
 
 /** Looks at the Java that runs and at the tree that the launcher says it belongs to. */
 public final class Installation {
-    private static final String LIBRARY = "libferrohsm-pkcs11.so";
-
     private final @Nullable Path home;
 
     /** The tree at {@code home}, null if the command was not started by its launcher. */
@@ -35,12 +33,12 @@ public final class Installation {
                     "installation", "not started by its launcher", "run bin/ferrohsm from the installation"));
             return findings;
         }
-        findings.add(Finding.ok("installation", home.toString()));
-        if (!Host.has(Feature.PKCS11_LIBRARY)) {
-            // The native libraries and the class-data archives are only built for Linux.
+        findings.add(folder(home));
+        findings.add(library(Host.library(home)));
+        if (!Host.isLinux()) {
+            // Only Linux has libargon2 and class-data archives.
             return findings;
         }
-        findings.add(library(home.resolve("lib").resolve(LIBRARY)));
         findings.add(hashing(home.resolve("lib/native/libferrohsm-argon2.so")));
         findings.add(archive("library start", "ferrohsm.jsa", "ferrohsm-pkcs11-bridge.jar", home));
         findings.add(archive("command start", "ferrohsm-cli.jsa", "ferrohsm-cli.jar", home));
@@ -49,7 +47,7 @@ public final class Installation {
 
     /** For a network client: the library's own OpenSSL, which the system's updates do not reach. */
     public List<Finding> tls() {
-        if (home == null || !Host.has(Feature.PKCS11_LIBRARY)) {
+        if (home == null) {
             return List.of();
         }
         Properties built = new Properties();
@@ -66,6 +64,22 @@ public final class Installation {
         }
     }
 
+    /** On Windows, every user can write to a new folder at the top of a drive. */
+    static Finding folder(Path home) {
+        try {
+            Access access = Access.of(home);
+            return access.isWithin(Access.Limit.NO_WORLD_WRITE)
+                    ? Finding.ok("installation", home.toString())
+                    : Finding.warning(
+                            "installation",
+                            home + ", " + access.description()
+                                    + ": other users can replace its programs, and so learn your PINs",
+                            "install FerroHSM again, in a folder that only you or administrators can write to");
+        } catch (IOException e) {
+            return Finding.error("installation", "cannot read " + home + ": " + e, "reinstall FerroHSM");
+        }
+    }
+
     private static Finding library(Path library) {
         try {
             System.load(library.toString());
@@ -74,7 +88,8 @@ public final class Installation {
             return Finding.error(
                     "library",
                     library + " cannot be loaded: " + e.getMessage(),
-                    "reinstall FerroHSM for this machine's architecture and C library: make install");
+                    "reinstall FerroHSM for this machine's architecture"
+                            + (Host.isLinux() ? " and C library: make install" : ""));
         }
     }
 

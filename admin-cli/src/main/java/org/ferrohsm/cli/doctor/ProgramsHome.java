@@ -8,7 +8,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import org.ferrohsm.platform.Feature;
 import org.ferrohsm.platform.Host;
 import org.jspecify.annotations.Nullable;
 
@@ -22,13 +21,13 @@ public final class ProgramsHome {
 
     /** In the tree at {@code home}, null if the command was not started by its launcher. */
     public ProgramsHome(@Nullable String home, Map<String, String> environment) {
-        this.launcher = home == null ? null : Path.of(home, "bin", "ferrohsm");
+        this.launcher = home == null ? null : Host.launcher(Path.of(home));
         this.environment = environment;
     }
 
     /** Everything found. */
     public List<Finding> findings() {
-        if (launcher == null || !Host.has(Feature.PKCS11_LIBRARY) || !Files.isExecutable(launcher)) {
+        if (launcher == null || !Files.isExecutable(launcher)) {
             return List.of();
         }
         try {
@@ -52,6 +51,9 @@ public final class ProgramsHome {
     }
 
     private static Finding finding(String line) {
+        if (!Host.isLinux() && (line.startsWith(FAILED) || line.contains(" nowhere: "))) {
+            return Finding.warning(CHECK, line, "until that is solved, only the command and the Java provider work");
+        }
         return line.startsWith(FAILED)
                 ? Finding.warning(
                         CHECK,

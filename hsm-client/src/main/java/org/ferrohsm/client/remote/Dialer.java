@@ -200,6 +200,8 @@ final class Dialer {
             parameters.setEndpointIdentificationAlgorithm("HTTPS");
             engine.setSSLParameters(parameters);
             try {
+                // In a new JVM this can take seconds, and a node closes a connection that stays silent.
+                engine.beginHandshake();
                 return new Connection(current(new TlsLink(new TcpLink(address.socket, limit), engine)), nanos);
             } catch (SSLException e) {
                 throw e.getCause() instanceof CertificateException cause

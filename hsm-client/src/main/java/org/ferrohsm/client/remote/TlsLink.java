@@ -22,7 +22,7 @@ final class TlsLink implements AutoCloseable {
     /** Decrypted and not yet read. */
     private final ByteBuffer plain;
 
-    /** Takes the link over, and does the handshake. */
+    /** Takes the link over, and finishes the handshake that the engine has begun. */
     TlsLink(TcpLink tcp, SSLEngine engine) throws IOException {
         this.tcp = tcp;
         this.engine = engine;
@@ -39,7 +39,6 @@ final class TlsLink implements AutoCloseable {
     }
 
     private void handshake() throws IOException {
-        engine.beginHandshake();
         respond();
         while (engine.getHandshakeStatus() != HandshakeStatus.NOT_HANDSHAKING) {
             receiveRecord();

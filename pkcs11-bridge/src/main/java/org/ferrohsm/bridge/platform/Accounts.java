@@ -3,28 +3,30 @@
 package org.ferrohsm.bridge.platform;
 
 import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
 
 /** The system's users and groups, wherever it keeps them (getpwnam(3), getgrnam(3)). */
 public final class Accounts {
-    private final LibC libc;
+    private final @Nullable LibC libc;
 
-    public Accounts(LibC libc) {
+    /** Without {@code libc}, only this process's own user is known. */
+    public Accounts(@Nullable LibC libc) {
         this.libc = libc;
     }
 
     /** The user that this process acts as. */
     public long own() {
-        return libc.user();
+        return libc == null ? Peer.OWN_USER : libc.user();
     }
 
     /** A user's id, or empty if the name is unknown. */
     public synchronized OptionalLong user(String name) {
-        return number(libc.userNamed(LibC.bytes(name)));
+        return libc == null ? OptionalLong.empty() : number(libc.userNamed(LibC.bytes(name)));
     }
 
     /** A group's id, or empty if the name is unknown. */
     public synchronized OptionalLong group(String name) {
-        return number(libc.groupNamed(LibC.bytes(name)));
+        return libc == null ? OptionalLong.empty() : number(libc.groupNamed(LibC.bytes(name)));
     }
 
     private static OptionalLong number(long found) {

@@ -6,15 +6,17 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Map;
 import java.util.OptionalInt;
+import org.jspecify.annotations.Nullable;
 
 /** What a service manager such as systemd and this process tell each other: sd_listen_fds(3) and sd_notify(3). */
 public final class ServiceManager {
     private static final int FIRST_SOCKET = 3;
 
-    private final LibC libc;
+    private final @Nullable LibC libc;
     private final Map<String, String> environment;
 
-    public ServiceManager(LibC libc, Map<String, String> environment) {
+    /** Without {@code libc}, there is no manager to notify. */
+    public ServiceManager(@Nullable LibC libc, Map<String, String> environment) {
         this.libc = libc;
         this.environment = environment;
     }
@@ -39,7 +41,7 @@ public final class ServiceManager {
     /** Says "READY=1" and the like to a manager that wants to know. */
     public void notify(String state) throws IOException {
         String name = environment.getOrDefault("NOTIFY_SOCKET", "");
-        if (name.isEmpty()) {
+        if (name.isEmpty() || libc == null) {
             return;
         }
         byte[] text = LibC.bytes(state);

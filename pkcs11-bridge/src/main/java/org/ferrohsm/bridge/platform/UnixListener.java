@@ -11,7 +11,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import org.jspecify.annotations.Nullable;
 
 /** A listening Unix socket: made here, or handed over by whoever started the process. */
-public final class UnixListener implements AutoCloseable {
+public final class UnixListener implements Listener {
     private static final int LONGEST_PATH = 107;
     private static final int SOCKET_MODE = 0660;
     private static final String FOLDER_MODE = "rwxr-x---";
@@ -59,7 +59,7 @@ public final class UnixListener implements AutoCloseable {
         }
     }
 
-    /** The next connection; null after {@link #stop}. */
+    @Override
     public @Nullable UnixStream accept() throws IOException {
         int accepted = libc.accept(fd, wake);
         if (accepted == -LibC.ECANCELED) {
@@ -68,7 +68,8 @@ public final class UnixListener implements AutoCloseable {
         return new UnixStream(libc, libc.check(accepted, "cannot accept a connection"));
     }
 
-    /** Lets {@link #accept} end. The socket goes on to listen: a service manager may own it. */
+    /** The socket goes on to listen: a service manager may own it. */
+    @Override
     public synchronized void stop() {
         if (open) {
             libc.ring(wake);

@@ -7,14 +7,8 @@ import java.nio.ByteBuffer;
 import java.util.HashSet;
 import java.util.Set;
 
-/** A connected Unix socket. One thread reads and writes; any may {@link #stop} it. */
-public final class UnixStream implements AutoCloseable {
-    /** The other end has closed. */
-    public static final int END = 0;
-
-    /** Nothing happened within the time that {@link #timeout} sets. */
-    public static final int TIMEOUT = -1;
-
+/** A connected Unix socket on Linux. */
+public final class UnixStream implements ClientStream {
     private final LibC libc;
     private final int fd;
     private boolean open = true;
@@ -25,13 +19,13 @@ public final class UnixStream implements AutoCloseable {
         this.fd = fd;
     }
 
-    /** The most that one {@link #receive} or {@link #send} waits. */
+    @Override
     public void timeout(int seconds) throws IOException {
         libc.check(libc.timeout(fd, seconds), "cannot set a socket's timeout");
         timeoutSeconds = seconds;
     }
 
-    /** Who connected. */
+    @Override
     public Peer peer() throws IOException {
         long[] numbers = libc.peer(fd);
         libc.check((int) Math.min(0, numbers[0]), "cannot tell who connected");
@@ -42,27 +36,21 @@ public final class UnixStream implements AutoCloseable {
         return new Peer(numbers[0], numbers[1], groups);
     }
 
-    /**
-     * Reads what is there, at least one byte and at most what is left in {@code into}, a direct buffer.
-     *
-     * @return the number of bytes, {@link #END} or {@link #TIMEOUT}
-     */
+    @Override
     public int receive(ByteBuffer into) throws IOException {
         return moved(
                 into, libc.receive(fd, into, into.position(), into.remaining(), true), "cannot read from a client");
     }
 
-    /**
-     * The same as {@link #receive}, for bytes that have probably not arrived yet. Linux also wakes a thread in recv() when the other
-     * end reads the last answer, and one in poll() only for input.
-     */
+    /** Linux also wakes a thread in recv() when the other end reads the last answer, and one in poll() only for input. */
+    @Override
     public int awaitAndReceive(ByteBuffer into) throws IOException {
         return libc.check(libc.awaitInput(fd, timeoutSeconds), "cannot wait for a client") == 0
                 ? TIMEOUT
                 : receive(into);
     }
 
-    /** Reads what is there as {@link #receive} does, but waits for nothing: true if something was there. */
+    @Override
     public boolean receiveNow(ByteBuffer into) {
         int count = libc.receive(fd, into, into.position(), into.remaining(), false);
         if (count <= 0) {
@@ -72,11 +60,7 @@ public final class UnixStream implements AutoCloseable {
         return true;
     }
 
-    /**
-     * Writes some of what is left in {@code from}, a direct buffer.
-     *
-     * @return the number of bytes, or {@link #TIMEOUT}
-     */
+    @Override
     public int send(ByteBuffer from) throws IOException {
         return moved(from, libc.send(fd, from, from.position(), from.remaining()), "cannot write to a client");
     }
@@ -97,19 +81,19 @@ public final class UnixStream implements AutoCloseable {
         return count;
     }
 
-    /** Whether the other end has closed, or {@link #stop} was called, and nothing is left to read. */
+    @Override
     public boolean hasEnded() {
         return libc.hasEnded(fd);
     }
 
-    /** Lets the thread that reads find the end; an answer can still be written. */
+    @Override
     public synchronized void stop() {
         if (open) {
             libc.shutdown(fd, false);
         }
     }
 
-    /** Lets the threads that read or write find the end. */
+    @Override
     public synchronized void abort() {
         if (open) {
             libc.shutdown(fd, true);

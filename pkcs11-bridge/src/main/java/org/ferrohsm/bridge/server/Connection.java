@@ -13,6 +13,7 @@ import org.ferrohsm.bridge.handler.Library;
 import org.ferrohsm.bridge.limit.Throttle;
 import org.ferrohsm.bridge.limit.User;
 import org.ferrohsm.bridge.limit.Users;
+import org.ferrohsm.bridge.platform.ClientStream;
 import org.ferrohsm.bridge.platform.Descriptor;
 import org.ferrohsm.bridge.platform.LibC;
 import org.ferrohsm.bridge.platform.Mailbox;
@@ -67,7 +68,7 @@ final class Connection implements Runnable, RemoteConnection.Carrier {
         }
     }
 
-    private final UnixStream stream;
+    private final ClientStream stream;
     private final Peer peer;
     private final Caller.Privilege privilege;
     private User user;
@@ -80,7 +81,7 @@ final class Connection implements Runnable, RemoteConnection.Carrier {
     private volatile boolean called;
 
     Connection(
-            UnixStream stream,
+            ClientStream stream,
             Peer peer,
             Caller.Privilege privilege,
             User user,
@@ -213,6 +214,9 @@ final class Connection implements Runnable, RemoteConnection.Carrier {
     }
 
     private Optional<Descriptor> descriptorFor(FrameOption option, Library library) {
+        if (!(stream instanceof UnixStream)) {
+            return Optional.empty();
+        }
         LibC libc = LibC.load();
         if (option == FrameOption.BELL) {
             return library.bell().flatMap(file -> Descriptor.forReading(libc, file));

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CountDownLatch;
@@ -16,12 +17,13 @@ import java.util.concurrent.TimeUnit;
 import org.ferrohsm.bridge.DebugLog;
 import org.ferrohsm.bridge.limit.Users;
 import org.ferrohsm.bridge.platform.Accounts;
+import org.ferrohsm.bridge.platform.ClientStream;
 import org.ferrohsm.bridge.platform.Hardening;
 import org.ferrohsm.bridge.platform.LibC;
+import org.ferrohsm.bridge.platform.Listener;
 import org.ferrohsm.bridge.platform.ServiceManager;
 import org.ferrohsm.bridge.platform.SubordinateIds;
 import org.ferrohsm.bridge.platform.UnixListener;
-import org.ferrohsm.bridge.platform.UnixStream;
 import org.ferrohsm.core.boot.DaemonSettings;
 import org.ferrohsm.core.boot.HsmConfig;
 import org.ferrohsm.core.boot.HsmHost;
@@ -39,6 +41,9 @@ import org.jspecify.annotations.Nullable;
 
 /** {@code ferrohsm daemon}: holds a store open and serves it over a Unix socket until SIGTERM or SIGINT. */
 public final class Daemon {
+    /** Tells the library that Java could start (pkcs11-native/src/daemonlog.c). */
+    static final String CANNOT_SERVE = "cannot serve: ";
+
     private static final int USAGE = 2;
     private static final int FAILED = 1;
     private static final int INHERITED = 3;
@@ -60,24 +65,29 @@ public final class Daemon {
     /** The socket of a private daemon, null for any other. */
     private final @Nullable Path privateSocket;
 
-    private final LibC libc = LibC.load();
+    /** On Windows and macOS, a private daemon has this in place of {@link #libc}. */
+    private final @Nullable PrivateStart start;
+
+    private final @Nullable LibC libc;
     private final ServiceManager manager;
 
-    private Daemon(Map<String, String> environment, @Nullable Path privateSocket) {
+    Daemon(
+            Map<String, String> environment,
+            @Nullable Path privateSocket,
+            @Nullable PrivateStart start,
+            PrintStream log) {
         this.environment = environment;
         this.privateSocket = privateSocket;
-        this.log = new ServerLog(environment, System.err);
+        this.start = start;
+        this.libc = start == null ? LibC.load() : null;
+        this.log = new ServerLog(environment, log);
         this.manager = new ServiceManager(libc, environment);
     }
 
-    /** Runs the daemon. Only the library uses {@code --private SOCKET}, which serves descriptor 3 until the daemon is idle. */
+    /** Runs the daemon. Only the library uses {@code --private ADDRESS}, which serves until the daemon is idle. */
     public static void main(String[] arguments) {
-        Host.refusal(Feature.DAEMON).ifPresent(why -> {
-            System.err.println("ferrohsm: " + why);
-            System.exit(USAGE);
-        });
         Map<String, String> environment = new HashMap<>(System.getenv());
-        Path privateSocket = null;
+        String address = null;
         String action = "";
         for (int i = 0; i < arguments.length; i++) {
             String variable = OPTIONS.get(arguments[i]);
@@ -87,7 +97,7 @@ public final class Daemon {
             } else if (arguments[i].equals("--stop") || arguments[i].equals("--status")) {
                 action = arguments[i];
             } else if (arguments[i].equals("--private") && i + 1 < arguments.length) {
-                privateSocket = Path.of(arguments[++i]);
+                address = arguments[++i];
             } else if (variable != null && i + 1 < arguments.length) {
                 environment.put(variable, arguments[++i]);
             } else {
@@ -96,6 +106,9 @@ public final class Daemon {
                         System.err,
                         "unknown or incomplete option: " + arguments[i] + "; see `ferrohsm daemon --help`");
             }
+        }
+        if (action.isEmpty() && address == null) {
+            Host.refusal(Feature.DAEMON).ifPresent(why -> end(USAGE, System.err, why));
         }
         try {
             switch (action) {
@@ -115,11 +128,16 @@ public final class Daemon {
                         System.exit(FAILED);
                     }
                 }
-                default -> new Daemon(environment, privateSocket).run();
+                default -> {
+                    if (address == null || Host.isLinux()) {
+                        new Daemon(environment, address == null ? null : Path.of(address), null, System.err).run();
+                    } else {
+                        new PrivateStart(address, environment).serve();
+                    }
+                }
             }
         } catch (IOException | HsmException e) {
-            // This prefix tells the library that Java could start (pkcs11-native/src/daemonlog.c).
-            end(FAILED, System.err, (privateSocket == null ? "" : "cannot serve: ") + e.getMessage());
+            end(FAILED, System.err, (address == null ? "" : CANNOT_SERVE) + e.getMessage());
         }
     }
 
@@ -128,9 +146,9 @@ public final class Daemon {
         System.exit(code);
     }
 
-    private void run() throws IOException {
+    void run() throws IOException {
         Preload.start();
-        List<String> refused = new Hardening(libc).apply();
+        List<String> refused = libc == null ? List.of() : new Hardening(libc).apply();
         HsmConfig config = HsmConfig.load(environment);
         if (privateSocket == null) {
             requireIntactJars();
@@ -140,7 +158,7 @@ public final class Daemon {
         try (HsmHost host = privateSocket == null
                         ? HsmHost.start(config, log::say, System::nanoTime)
                         : HsmHost.open(config);
-                UnixListener listener = listener(config)) {
+                Listener listener = listener(config)) {
             Runtime.getRuntime().addShutdownHook(new Thread(() -> finish(listener, closed), "shutdown"));
             host.whenOpen(this::watchEngines);
             if (privateSocket != null) {
@@ -217,12 +235,12 @@ public final class Daemon {
     }
 
     /** A private daemon serves only its user and root, regardless of daemon.allow. */
-    private void servePrivately(PrivateDaemon privateDaemon, HsmHost host, UnixListener listener) {
+    private void servePrivately(PrivateDaemon privateDaemon, HsmHost host, Listener listener) {
         DaemonSettings settings = host.config().privateDaemon();
         Accounts accounts = new Accounts(libc);
         PrivateStore store = new PrivateStore(host);
         Connection.Surroundings around = surroundings(host, store, settings);
-        Server server = new Server(listener, accounts, settings, around, privateDaemon::isCurrent, UnixStream::peer);
+        Server server = new Server(listener, accounts, settings, around, privateDaemon::isCurrent, ClientStream::peer);
         rememberPins(host, store);
         privateDaemon.watch(server, store, listener);
         WarmUp warmUp = new WarmUp(store, around, accounts.own());
@@ -233,7 +251,7 @@ public final class Daemon {
 
     private void rememberPins(HsmHost host, PrivateStore store) {
         HsmConfig config = host.config();
-        if (config.pinRemembering().isZero()) {
+        if (config.pinRemembering().isZero() || libc == null) {
             return;
         }
         ByteBuffer page = new Hardening(libc).lockedPage().orElse(null);
@@ -248,7 +266,10 @@ public final class Daemon {
                 host.runtime().engines().random()));
     }
 
-    private UnixListener listener(HsmConfig config) throws IOException {
+    private Listener listener(HsmConfig config) throws IOException {
+        if (libc == null) {
+            return Objects.requireNonNull(start).listen();
+        }
         OptionalInt given = privateSocket != null ? OptionalInt.of(INHERITED) : manager.socket();
         return given.isPresent()
                 ? UnixListener.inherited(libc, given.getAsInt())
@@ -277,7 +298,7 @@ public final class Daemon {
     }
 
     /** On SIGTERM: the JVM waits for this thread, and this thread for the store to be closed. */
-    private void finish(UnixListener listener, CountDownLatch closed) {
+    private void finish(Listener listener, CountDownLatch closed) {
         try {
             manager.notify("STOPPING=1");
         } catch (IOException e) {

@@ -7,6 +7,7 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import org.ferrohsm.bridge.platform.ClientStream;
 import org.ferrohsm.bridge.platform.Descriptor;
 import org.ferrohsm.bridge.platform.Mailbox;
 import org.ferrohsm.bridge.platform.UnixStream;
@@ -40,7 +41,7 @@ final class Frames {
     /** A message is also held as the call's arguments and as its result. */
     private static final int COPIES = 3;
 
-    private final UnixStream stream;
+    private final ClientStream stream;
     private final Quota quota;
     private final MemoryCharge memory;
     private final LongSupplier nanoTime;
@@ -62,7 +63,7 @@ final class Frames {
      *
      * @param patienceSeconds in which a frame that has begun has to end
      */
-    Frames(UnixStream stream, LongSupplier nanoTime, int patienceSeconds, Quota quota) {
+    Frames(ClientStream stream, LongSupplier nanoTime, int patienceSeconds, Quota quota) {
         this.quota = quota;
         this.memory = quota.charge();
         this.stream = stream;
@@ -126,7 +127,7 @@ final class Frames {
     private boolean await(int idleSeconds) throws IOException {
         long begun = nanoTime.getAsLong();
         int count = stream.awaitAndReceive(frame);
-        while (count == UnixStream.TIMEOUT
+        while (count == ClientStream.TIMEOUT
                 && (idleSeconds == 0 || nanoTime.getAsLong() - begun < TimeUnit.SECONDS.toNanos(idleSeconds))) {
             count = stream.awaitAndReceive(frame);
         }
@@ -300,7 +301,7 @@ final class Frames {
 
     private void fill(long start) throws IOException {
         while (frame.hasRemaining()) {
-            if (stream.receive(frame) == UnixStream.END) {
+            if (stream.receive(frame) == ClientStream.END) {
                 throw new IOException("the client disconnected in the middle of a frame");
             }
             hurry(start, "sends");
@@ -310,8 +311,8 @@ final class Frames {
     private void flush(@Nullable Descriptor passed) throws IOException {
         long start = nanoTime.getAsLong();
         while (frame.hasRemaining()) {
-            if (passed != null && frame.position() == 0) {
-                stream.send(frame, passed);
+            if (passed != null && frame.position() == 0 && stream instanceof UnixStream socket) {
+                socket.send(frame, passed);
             } else {
                 stream.send(frame);
             }

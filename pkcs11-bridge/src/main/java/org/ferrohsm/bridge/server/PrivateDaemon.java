@@ -2,20 +2,21 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.bridge.server;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.attribute.BasicFileAttributes;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import org.ferrohsm.bridge.platform.UnixListener;
+import org.ferrohsm.bridge.platform.Listener;
 import org.ferrohsm.core.boot.HsmConfig;
+import org.ferrohsm.platform.Durable;
+import org.ferrohsm.platform.Host;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,10 +27,12 @@ final class PrivateDaemon {
     static final String LOG = ".log";
     static final String STATE = ".state";
     static final String STARTING = ".starting";
+    /** Windows has no SIGTERM, so there this file asks the daemon to stop. */
+    static final String STOP = ".stop";
     /** Its first log message, followed by the program that started it. */
     static final String SERVING = "serving, started by ";
 
-    private static final String SOCKET = ".sock";
+    static final String SOCKET = ".sock";
 
     /** The time that a connected program gets to open its first session. */
     private static final double LEAST_SECONDS = 10;
@@ -59,11 +62,11 @@ final class PrivateDaemon {
         this.log = log;
         this.configuration = Objects.toString(config.file(), "");
         String classPath = System.getProperty("java.class.path", "");
-        Path classes = Path.of(classPath.substring(classPath.lastIndexOf(':') + 1));
+        Path classes = Path.of(classPath.substring(classPath.lastIndexOf(File.pathSeparatorChar) + 1));
         for (Path file : List.of(socket, config.storeFile().orElse(socket), classes)) {
             files.put(file, known(file));
         }
-        Files.move(beside(socket, STARTING), beside(socket, LOG), StandardCopyOption.ATOMIC_MOVE);
+        Durable.move(beside(socket, STARTING), beside(socket, LOG));
         this.ownLog = known(beside(socket, LOG));
         log.say(SERVING + starter);
     }
@@ -97,12 +100,12 @@ final class PrivateDaemon {
     }
 
     /** Waits until nobody needs {@code server} any more, then lets it end. */
-    void watch(Server server, PrivateStore store, UnixListener listener) {
+    void watch(Server server, PrivateStore store, Listener listener) {
         Thread thread = new Thread(
                 () -> {
                     double since = uptime();
                     boolean served = false;
-                    while (uptime() - since < idleTimeout(server, served)) {
+                    while (uptime() - since < idleTimeout(server, served) && !isAskedToStop()) {
                         LockSupport.parkNanos(linger < LEAST_SECONDS ? POLL_NANOS : SLOW_POLL_NANOS);
                         store.reviewPins();
                         // Most programs come and go between two polls.
@@ -123,6 +126,11 @@ final class PrivateDaemon {
                 "watch");
         thread.setDaemon(true);
         thread.start();
+    }
+
+    /** A pipe's name is taken while it has connections, so on Windows a daemon cannot give way and go on serving. */
+    private boolean isAskedToStop() {
+        return Host.isWindows() && (beside(socket, STOP).toFile().delete() || !isCurrent());
     }
 
     private synchronized void publish(PrivateDaemonState state) {
@@ -172,23 +180,26 @@ final class PrivateDaemon {
         }
     }
 
-    private static Path beside(Path socket, String suffix) {
+    static Path beside(Path socket, String suffix) {
         String name = Objects.requireNonNull(socket.getFileName()).toString();
         return socket.resolveSibling(name.substring(0, name.length() - SOCKET.length()) + suffix);
     }
 
     private static @Nullable Object identity(Path file) {
         try {
-            return Files.readAttributes(file, BasicFileAttributes.class).fileKey();
+            return Durable.identity(file);
         } catch (IOException e) {
             return null;
         }
     }
 
-    /** Seconds since boot, including time spent suspended. */
+    /** Seconds since boot, on Linux including time spent suspended. */
     static double uptime() {
         try {
-            return Double.parseDouble(Files.readString(Path.of("/proc/uptime")).split(" ", 2)[0]);
+            return Host.isLinux()
+                    ? Double.parseDouble(
+                            Files.readString(Path.of("/proc/uptime")).split(" ", 2)[0])
+                    : System.nanoTime() / 1e9;
         } catch (IOException e) {
             return System.nanoTime() / 1e9;
         }

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.bridge.server;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -9,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.ferrohsm.platform.Host;
 
 /**
  * What a private daemon publishes beside its socket for {@code ferrohsm daemon --status}. Asking over the socket would count
@@ -45,17 +47,22 @@ record PrivateDaemonState(String configuration, List<Long> clients, long exitsAt
     /** One line for people, at this uptime. */
     String describe(double uptime) {
         String names = clients.stream().map(PrivateDaemonState::name).collect(Collectors.joining(", "));
+        boolean knowsClients = Host.isLinux() || Host.isWindows();
         return "Configuration: " + (configuration.isEmpty() ? "the defaults" : configuration)
-                + "; clients: " + (names.isEmpty() ? "none" : names)
+                + (knowsClients ? "; clients: " + (names.isEmpty() ? "none" : names) : "")
                 + (exitsAt == 0 ? "; in use" : "; idle, exits in " + Math.max(0, Math.round(exitsAt - uptime)) + " s");
     }
 
     private static String name(long process) {
         try {
             // A program chooses its own name, and this one goes to a terminal.
-            return Files.readString(Path.of("/proc/" + process + "/comm"))
-                            .strip()
-                            .replaceAll("\\p{C}", "?") + "[" + process + "]";
+            String name = Host.isLinux()
+                    ? Files.readString(Path.of("/proc/" + process + "/comm"))
+                    : ProcessHandle.of(process)
+                            .flatMap(found -> found.info().command())
+                            .map(program -> new File(program).getName())
+                            .orElse("");
+            return name.strip().replaceAll("\\p{C}", "?") + "[" + process + "]";
         } catch (IOException e) {
             return "[" + process + "]";
         }

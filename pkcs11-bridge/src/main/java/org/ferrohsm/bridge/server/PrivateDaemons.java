@@ -18,6 +18,8 @@ import org.ferrohsm.bridge.platform.Accounts;
 import org.ferrohsm.bridge.platform.LibC;
 import org.ferrohsm.core.boot.HsmConfig;
 import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.platform.Host;
+import org.ferrohsm.platform.Locations;
 
 /** The private daemons of this process's user, in the folders that the library looks in (pkcs11-native/src/socketfolder.c). */
 public final class PrivateDaemons {
@@ -37,9 +39,12 @@ public final class PrivateDaemons {
         public boolean serves() {
             return log.toString().endsWith(PrivateDaemon.LOG);
         }
-    }
 
-    private final LibC libc = LibC.load();
+        /** Another of the daemon's files. */
+        Path beside(String suffix) {
+            return Path.of(log.toString().replaceFirst("\\.[a-z]+$", suffix));
+        }
+    }
 
     /** Those that run for the store of {@code config}. */
     public List<Log> of(HsmConfig config) {
@@ -60,13 +65,25 @@ public final class PrivateDaemons {
      */
     public int stop(HsmConfig config) {
         List<Log> running = of(config);
-        running.forEach(daemon -> ProcessHandle.of(daemon.process()).ifPresent(ProcessHandle::destroy));
+        running.forEach(PrivateDaemons::askToStop);
         running.forEach(PrivateDaemons::await);
         return running.size();
     }
 
+    private static void askToStop(Log daemon) {
+        if (!Host.isWindows()) {
+            ProcessHandle.of(daemon.process()).ifPresent(ProcessHandle::destroy);
+            return;
+        }
+        try {
+            Files.write(daemon.beside(PrivateDaemon.STOP), new byte[0]);
+        } catch (IOException e) {
+            throw Fault.FUNCTION_FAILED.because("cannot ask process " + daemon.process() + " to stop: " + e);
+        }
+    }
+
     /** Watches the log, because in a container without an init the process may remain as a zombie. */
-    private static void await(Log daemon) {
+    static void await(Log daemon) {
         long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(MOST_SECONDS);
         while (read(daemon.log())
                 .filter(log -> log.process() == daemon.process())
@@ -80,36 +97,49 @@ public final class PrivateDaemons {
     }
 
     private List<Path> folders(HsmConfig config) {
-        long user = new Accounts(libc).own();
+        if (Host.isWindows()) {
+            return List.of(Locations.of(System.getenv()).runtime());
+        }
+        String user = Host.isLinux()
+                ? Long.toString(new Accounts(LibC.load()).own())
+                : org.ferrohsm.platform.Accounts.current().replace("uid:", "");
         List<Path> folders = new ArrayList<>(List.of(
                 Path.of("/run/user/" + user + "/ferrohsm-private"),
                 Path.of("/dev/shm/ferrohsm-" + user),
                 Path.of("/tmp/ferrohsm-" + user)));
+        if (!Host.isLinux()) {
+            // On macOS, Java's default is the folder that os/darwin_launch.c asks the system for.
+            folders.add(Path.of(System.getProperty("java.io.tmpdir"), "ferrohsm"));
+        }
         config.storeFile().map(store -> store.resolveSibling(".ferrohsm")).ifPresent(folders::add);
         return folders;
     }
 
     private List<Log> logs(HsmConfig config) {
-        List<Log> found = new ArrayList<>();
-        for (Path folder : folders(config)) {
-            try (Stream<Path> files = Files.isDirectory(folder) ? Files.list(folder) : Stream.of()) {
-                for (Path file : files.toList()) {
-                    read(file).filter(log -> isSame(log.store(), config)).ifPresent(found::add);
-                }
-            } catch (IOException e) {
-                // Another user's folder.
-            }
-        }
-        return found;
+        return folders(config).stream()
+                .flatMap(folder -> in(folder).stream())
+                .filter(log -> isSame(log.store(), config))
+                .toList();
     }
 
-    private static Optional<Log> read(Path file) {
+    /** For any store, running or not. */
+    static List<Log> in(Path folder) {
+        try (Stream<Path> files = Files.isDirectory(folder) ? Files.list(folder) : Stream.of()) {
+            return files.flatMap(file -> read(file).stream()).toList();
+        } catch (IOException e) {
+            // Another user's folder.
+            return List.of();
+        }
+    }
+
+    static Optional<Log> read(Path file) {
         String name = file.toString();
         if (!name.endsWith(PrivateDaemon.LOG) && !name.endsWith(PrivateDaemon.STARTING)) {
             return Optional.empty();
         }
+        // The byte that Durable.lock takes, because Windows lets nobody read locked bytes.
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE);
-                FileLock lock = channel.tryLock()) {
+                FileLock lock = channel.tryLock(Long.MAX_VALUE - 1, 1, false)) {
             List<String> lines = Files.readAllLines(file);
             String[] first = lines.isEmpty() ? new String[0] : lines.get(0).split(" ", 2);
             if (first.length < 2) {

@@ -10,7 +10,7 @@ import org.ferrohsm.bridge.handler.Library;
 import org.ferrohsm.bridge.handler.Reporter;
 import org.ferrohsm.bridge.limit.Throttle;
 import org.ferrohsm.bridge.limit.User;
-import org.ferrohsm.bridge.platform.UnixStream;
+import org.ferrohsm.bridge.platform.ClientStream;
 import org.ferrohsm.core.boot.HsmHost;
 import org.ferrohsm.core.boot.HsmRuntime;
 import org.ferrohsm.core.fault.Fault;
@@ -38,7 +38,7 @@ final class RemoteConnection {
         boolean isStopped();
     }
 
-    private final UnixStream stream;
+    private final ClientStream stream;
     private final String address;
     private final Connection.Surroundings around;
     private final Carrier carrier;
@@ -49,7 +49,7 @@ final class RemoteConnection {
     /** Whether a call was ended in the middle of its work. */
     private boolean cancelled;
 
-    private RemoteConnection(UnixStream stream, String address, Connection.Surroundings around, Carrier carrier) {
+    private RemoteConnection(ClientStream stream, String address, Connection.Surroundings around, Carrier carrier) {
         this.stream = stream;
         this.address = address;
         this.around = around;
@@ -62,7 +62,7 @@ final class RemoteConnection {
     }
 
     /** Confirms that frame. */
-    static RemoteConnection accept(Frames frames, UnixStream stream, Connection.Surroundings around, Carrier carrier)
+    static RemoteConnection accept(Frames frames, ClientStream stream, Connection.Surroundings around, Carrier carrier)
             throws IOException {
         WireReader in = new WireReader(frames.message().clear(), frames.length());
         in.u32();

@@ -16,9 +16,9 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.ferrohsm.bridge.limit.User;
 import org.ferrohsm.bridge.platform.Accounts;
+import org.ferrohsm.bridge.platform.ClientStream;
+import org.ferrohsm.bridge.platform.Listener;
 import org.ferrohsm.bridge.platform.Peer;
-import org.ferrohsm.bridge.platform.UnixListener;
-import org.ferrohsm.bridge.platform.UnixStream;
 import org.ferrohsm.core.boot.DaemonSettings;
 import org.ferrohsm.core.session.Caller;
 import org.jspecify.annotations.Nullable;
@@ -37,12 +37,12 @@ final class Server {
     /** Tells who has connected. */
     @FunctionalInterface
     interface Peers {
-        Peer of(UnixStream stream) throws IOException;
+        Peer of(ClientStream stream) throws IOException;
     }
 
     private record Terms(DaemonSettings settings, AllowList allowed) {}
 
-    private final UnixListener listener;
+    private final Listener listener;
     private final Accounts accounts;
     private final Connection.Surroundings around;
     private final Set<Connection> connections = ConcurrentHashMap.newKeySet();
@@ -60,13 +60,13 @@ final class Server {
     private volatile Terms terms;
     private long quietUntil;
 
-    Server(UnixListener listener, Accounts accounts, DaemonSettings settings, Connection.Surroundings around) {
-        this(listener, accounts, settings, around, () -> true, UnixStream::peer);
+    Server(Listener listener, Accounts accounts, DaemonSettings settings, Connection.Surroundings around) {
+        this(listener, accounts, settings, around, () -> true, ClientStream::peer);
     }
 
     /** The same, asking {@code open} before it accepts each client. */
     Server(
-            UnixListener listener,
+            Listener listener,
             Accounts accounts,
             DaemonSettings settings,
             Connection.Surroundings around,
@@ -115,9 +115,9 @@ final class Server {
         return connections.isEmpty();
     }
 
-    /** Serves until {@link UnixListener#stop}, then ends all connections when their calls are answered. */
+    /** Serves until {@link Listener#stop}, then ends all connections when their calls are answered. */
     void run() {
-        UnixStream stream = accept();
+        ClientStream stream = accept();
         while (stream != null) {
             try {
                 admit(stream);
@@ -136,7 +136,7 @@ final class Server {
         }
     }
 
-    private void admit(UnixStream stream) throws IOException {
+    private void admit(ClientStream stream) throws IOException {
         Terms now = terms;
         Peer peer = peers.of(stream);
         if (!open.getAsBoolean()) {
@@ -160,7 +160,7 @@ final class Server {
     }
 
     /** Drains the client's first bytes, so that it sees a clean close. A reset would suggest that the daemon has failed. */
-    private void turnAway(UnixStream stream) {
+    private void turnAway(ClientStream stream) {
         if (!strangers.tryAcquire()) {
             stream.close();
             return;
@@ -224,7 +224,7 @@ final class Server {
     }
 
     /** Running out of descriptors is temporary: they are freed as clients leave. */
-    private @Nullable UnixStream accept() {
+    private @Nullable ClientStream accept() {
         while (true) {
             try {
                 return listener.accept();

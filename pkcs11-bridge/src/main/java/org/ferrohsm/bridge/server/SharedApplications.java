@@ -66,8 +66,7 @@ final class SharedApplications {
         Shared shared = who.instance().isEmpty() ? null : known.get(key);
         if (shared == null) {
             String program = listener.begins(who);
-            shared = new Shared(
-                    key, new Caller(Caller.accountOf(peer.uid()), peer.pid(), program, privilege), quota, who);
+            shared = new Shared(key, new Caller(peer.account(), peer.pid(), program, privilege), quota, who);
             if (!who.instance().isEmpty()) {
                 known.put(key, shared);
             }

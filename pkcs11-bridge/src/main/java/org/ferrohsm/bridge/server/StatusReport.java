@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import org.ferrohsm.core.boot.HsmConfig;
 import org.ferrohsm.core.config.ConfigKey;
+import org.ferrohsm.platform.Host;
 
 /** Where programs of this user find the tokens, and why; what {@code ferrohsm daemon --status} prints. */
 final class StatusReport {
@@ -35,12 +36,13 @@ final class StatusReport {
     /** The report. Its first line says where the tokens are. */
     List<String> lines() {
         List<String> lines = new ArrayList<>();
-        lines.add("PKCS#11 programs find the tokens " + place());
+        lines.add("PKCS#11 programs find the tokens " + (Host.isLinux() ? place() : placeElsewhere()));
         for (PrivateDaemons.Log daemon : daemons.of(config)) {
-            lines.add("Process " + daemon.process() + " serves " + daemon.store() + starter(daemon) + "; "
-                    + connections(daemon) + "; ends " + config.daemon().lingerSeconds()
+            lines.add("Process " + daemon.process() + " serves " + daemon.store() + starter(daemon)
+                    + (Host.isLinux() ? "; " + connections(daemon) : "") + "; ends "
+                    + config.daemon().lingerSeconds()
                     + " s after the last session (daemon.linger-seconds)");
-            PrivateDaemonState.read(Path.of(beside(daemon, PrivateDaemon.STATE)))
+            PrivateDaemonState.read(daemon.beside(PrivateDaemon.STATE))
                     .ifPresent(state -> lines.add(state.describe(PrivateDaemon.uptime())));
         }
         for (PrivateDaemons.Log failure : daemons.failures(config)) {
@@ -53,6 +55,10 @@ final class StatusReport {
 
     /** Whether programs would fail to connect. */
     boolean isBroken() {
+        if (!Host.isLinux()) {
+            return config.values().remote().isEmpty()
+                    && !config.value(ConfigKey.MODE).equals("auto");
+        }
         return usesMachineDaemon() && socket().map(StatusReport::isDead).orElse(true);
     }
 
@@ -99,6 +105,17 @@ final class StatusReport {
                 : "in a private daemon, which the first of them starts";
     }
 
+    /** On Windows and macOS. */
+    private String placeElsewhere() {
+        if (isBroken()) {
+            return "nowhere: mode = " + config.value(ConfigKey.MODE) + " needs Linux; leave it out";
+        }
+        return config.values()
+                .remote()
+                .map(file -> "on the nodes in " + file)
+                .orElse("in a private daemon, which the first of them starts");
+    }
+
     private static String starter(PrivateDaemons.Log daemon) {
         return daemon.words().stream()
                 .filter(line -> line.contains(PrivateDaemon.SERVING))
@@ -108,13 +125,9 @@ final class StatusReport {
                 .orElse(" (starting)");
     }
 
-    private static String beside(PrivateDaemons.Log daemon, String suffix) {
-        return daemon.log().toString().replaceFirst("\\.[a-z]+$", suffix);
-    }
-
     /** The kernel lists accepted connections under the name of the socket, in state 3. */
     private static String connections(PrivateDaemons.Log daemon) {
-        String socket = beside(daemon, ".sock");
+        String socket = daemon.beside(".sock").toString();
         try {
             long count = Files.readAllLines(CONNECTED).stream()
                     .filter(line -> line.matches(".* 03 +[0-9]+ " + Pattern.quote(socket)))

@@ -17,10 +17,10 @@ import java.util.function.LongSupplier;
 import org.ferrohsm.bridge.DebugLog;
 import org.ferrohsm.bridge.limit.Users;
 import org.ferrohsm.bridge.platform.Accounts;
+import org.ferrohsm.bridge.platform.ClientStream;
 import org.ferrohsm.bridge.platform.LibC;
 import org.ferrohsm.bridge.platform.Peer;
 import org.ferrohsm.bridge.platform.UnixListener;
-import org.ferrohsm.bridge.platform.UnixStream;
 import org.ferrohsm.core.boot.HsmConfig;
 import org.ferrohsm.core.boot.HsmHost;
 import org.ferrohsm.core.secret.SecretBytes;
@@ -84,7 +84,7 @@ final class RunningServer implements AutoCloseable {
         return connect();
     }
 
-    private Peer peer(UnixStream stream) throws IOException {
+    private Peer peer(ClientStream stream) throws IOException {
         Peer next = nextPeers.poll();
         return next != null ? next : stream.peer();
     }

@@ -47,7 +47,10 @@ final class Database {
             // Beside the real file is where SQLite puts its own companions.
             Path real = file.toRealPath();
             StoreFiles.check(real);
-            return new Database(real);
+            Database database = new Database(real);
+            // Before SQLite replays a log that somebody else has put there.
+            database.protectCompanions();
+            return database;
         } catch (IOException e) {
             throw SqliteFaults.of(file, e);
         }
@@ -68,14 +71,18 @@ final class Database {
                 .toList();
     }
 
+    private void protectCompanions() throws IOException {
+        for (Path companion : companionFiles()) {
+            PrivateFiles.copyAccessIfInherited(file, companion);
+        }
+    }
+
     /** The connection that changes rows. */
     Session openWriter() {
         Session session = open(file, BUSY_TIMEOUT_MILLIS, "PRAGMA secure_delete = ON", "PRAGMA foreign_keys = ON");
         check(session);
         try {
-            for (Path companion : companionFiles()) {
-                PrivateFiles.copyAccessIfInherited(file, companion);
-            }
+            protectCompanions();
         } catch (IOException e) {
             session.close();
             throw SqliteFaults.of(file, e);
