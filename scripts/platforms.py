@@ -20,7 +20,7 @@ NEVER = "cross-compiled, never run"
 ABSENT = "not available"
 
 JAVA_PARTS = {"command": "the command", "provider": "Java provider", "network": "Java network client"}
-LINUX_PARTS = {"library": "PKCS#11 library", "library-network": "PKCS#11 network client", "service": "daemon and service"}
+NATIVE_PARTS = {"library": "PKCS#11 library", "library-network": "PKCS#11 network client", "service": "machine's daemon and service"}
 LINUX = {"debian": "Debian 12, x86-64", "linux-arm": "Linux on aarch64", "rhel-8": "RHEL 8, Rocky 8", "ubi-9": "RHEL 9, UBI 9",
          "fedora": "Fedora", "arch": "Arch", "alpine": "Alpine"}
 OTHERS = {"windows": "Windows, x86-64", "macos-arm": "macOS, Apple silicon", "macos-intel": "macOS, Intel"}
@@ -35,7 +35,7 @@ def passed_checks(file: Path) -> list[tuple[str, str]]:
 
 
 def label(kept: Path, platform: str, part: str) -> str:
-    if platform in OTHERS and part in LINUX_PARTS:
+    if platform in OTHERS and part == "service":
         return ABSENT
     for suffix, words in RUN.items():
         file = kept / f"{platform}{suffix}.tsv"
@@ -46,7 +46,7 @@ def label(kept: Path, platform: str, part: str) -> str:
 
 def tables(kept: Path) -> str:
     text = ""
-    for parts in JAVA_PARTS, LINUX_PARTS:
+    for parts in JAVA_PARTS, NATIVE_PARTS:
         rows = [["", *parts.values()], *([name, *(label(kept, key, part) for part in parts)] for key, name in (LINUX | OTHERS).items())]
         lines = ["| " + " | ".join(row) + " |\n" for row in rows]
         text += "\n" + lines[0] + "|---" * len(rows[0]) + "|\n" + "".join(lines[1:])

@@ -49,7 +49,7 @@ if (properties := tree / "lib/native/libferrohsm-tls.properties").exists():
     vendor = platform.freedesktop_os_release()["ID"]
     purl = f"pkg:deb/{vendor}/openssl@{quote(version, safe='')}?arch=source" if "source" in tls else f"pkg:generic/openssl@{version}"
     bundled.append({"type": "library", "bom-ref": purl, "name": "openssl", "version": version, "purl": purl,
-                    "description": f"OpenSSL {tls['openssl']}, linked into libferrohsm-tls.so", "licenses": [{"license": {"id": "Apache-2.0"}}]})
+                    "description": f"OpenSSL {tls['openssl']}, linked into the PKCS#11 network client", "licenses": [{"license": {"id": "Apache-2.0"}}]})
 bom["components"] = ours + libraries + bundled
 
 product = bom["metadata"]["component"]["bom-ref"]

@@ -71,7 +71,8 @@ jobs:
           $password = "Aa1-$(New-Guid)"
           New-LocalUser other -Password (ConvertTo-SecureString $password -AsPlainText) | Add-LocalGroupMember Users
           "OTHER_USER=other", "OTHER_PASSWORD=$password" >>$env:GITHUB_ENV
-      - if: runner.os != 'Linux'
+      - name: Try the command, the provider, and the DLL or dylib through SunPKCS11
+        if: runner.os != 'Linux'
         run: java -cp programs/classes org.ferrohsm.platforms.Main installation "$RESULTS"
       - if: runner.os == 'Linux'
         run: chmod +x programs/* && programs/linux.sh "$PWD/installation" gnu "$PWD/$RESULTS" java

@@ -135,10 +135,22 @@ check_macos() {
         unpack "macos-$processor" "$work/$processor"
         grep -q "$(sha256sum <"$packages/ferrohsm-$version-macos-$processor.tar.gz" | cut -c -64)" "$packages/ferrohsm.rb"
         [ -z "$(binaries "$work/$processor")" ] || fail "the archive for macOS has $(binaries "$work/$processor")"
-        for library in sqlitejdbc amazonCorrettoCryptoProvider; do
-            file -b "$work/$processor/lib/native/lib$library.dylib" | grep -q "^Mach-O 64-bit $(echo $processor | sed s/aarch64/arm64/) "
+        for library in native/libsqlitejdbc native/libamazonCorrettoCryptoProvider libferrohsm-pkcs11; do
+            file -b "$work/$processor/lib/$library.dylib" | grep -q "^Mach-O 64-bit $(echo $processor | sed s/aarch64/arm64/) "
         done
+        library=$work/$processor/lib/libferrohsm-pkcs11.dylib
+        pkcs11-native/tests/exports.sh "$library" pkcs11-native/functions.def
+        needs=$(llvm-objdump --macho --dylibs-used "$library" | awk 'NR > 2 { print $1 }')
+        [ "$needs" = /usr/lib/libSystem.B.dylib ] || fail "the library for macOS needs $needs"
+        llvm-objdump --macho --private-header "$library" | grep -q 'NOUNDEFS.*TWOLEVEL' || fail 'the library for macOS has undefined symbols'
     done
+    llvm-objdump --macho --private-headers "$work/aarch64/lib/libferrohsm-pkcs11.dylib" | grep -q LC_CODE_SIGNATURE ||
+        fail 'macOS on Arm loads no library without a signature'
+}
+
+check_windows() {
+    unzip -q -j "$packages/ferrohsm-$version-windows-x86_64.zip" '*/lib/ferrohsm-pkcs11.dll' -d "$work"
+    pkcs11-native/tests/exports.sh "$work/ferrohsm-pkcs11.dll" pkcs11-native/functions.def
 }
 
 # The source also compiles for the other processor, and a build without OpenSSL says what it lacks.
@@ -149,7 +161,7 @@ check_other() {
     grep -q 'libferrohsm-tls.so was not built' "$work/log"
 }
 
-[ $# -gt 0 ] || set -- programs floor debian glibc musl apkbuild macos other
+[ $# -gt 0 ] || set -- programs floor debian glibc musl apkbuild macos windows other
 for check in "$@"; do
     echo "== $check"
     "check_$check"

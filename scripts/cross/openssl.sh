@@ -18,6 +18,11 @@ case $2 in
     x86_64-*) processor=baseline+evex512 ;;
     *) processor=baseline ;;
 esac
+# Zig's linker for macOS takes no list of exports, so OpenSSL's symbols must be hidden from the start.
+case $2 in
+    *-macos*) visibility=hidden ;;
+    *) visibility=default ;;
+esac
 unused='apps aria argon2 async autoload-config bf blake2 camellia cast cmac cmp cms comp ct des dgram dh docs dsa dso dtls ec2m ech filenames gost
     http idea ikev2kdf kbkdf krb5kdf legacy lms makedepend md4 mdc2 module nextprotoneg ocb ocsp psk pvkkdf quic rc2 rc4 rfc3779 rmd160 scrypt
     seed shared siphash siv slh-dsa sm2 sm3 sm4 snmpkdf sock srp srtp srtpkdf sshkdf sskdf ssl-trace tests thread-pool tls1 tls1_1 tls1_2 ts
@@ -25,7 +30,10 @@ unused='apps aria argon2 async autoload-config bf blake2 camellia cast cmac cmp 
 
 rm -rf "$3" "$3.build"
 # Configure writes there even with no-apps.
-mkdir -p "$3.build/apps/include"
+mkdir -p "$3.build/apps/include" "$3.build/include/CommonCrypto"
+# Zig can link macOS's source of random bytes, but lacks its headers.
+echo 'enum { kCCSuccess = 0 };' >"$3.build/include/CommonCrypto/CommonCryptoError.h"
+echo 'int32_t CCRandomGenerateBytes(void *bytes, size_t count);' >"$3.build/include/CommonCrypto/CommonRandom.h"
 source=$(realpath --relative-to="$3.build" "$1")
 (
     cd "$3.build"
@@ -33,7 +41,7 @@ source=$(realpath --relative-to="$3.build" "$1")
     export SOURCE_DATE_EPOCH=1 CC="zig cc -target $2 -mcpu=$processor" AR='zig ar' RANLIB='zig ranlib'
     # shellcheck disable=SC2046,SC2086 # options are words
     perl "$source/Configure" "$system" $(printf 'no-%s ' $unused) --openssldir=/nonexistent \
-        -O2 -g0 -fPIC -ffunction-sections -fdata-sections -fstack-protector-strong >log 2>&1 &&
+        -O2 -g0 -fPIC "-fvisibility=$visibility" -ffunction-sections -fdata-sections -fstack-protector-strong >log 2>&1 &&
         make -j"${JOBS:-$(nproc)}" build_libs >>log 2>&1
 ) || { tail -n 30 "$3.build/log" | cut -c -200 >&2; exit 1; }
 mkdir -p "$3/lib" "$3/include/openssl"

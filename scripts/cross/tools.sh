@@ -59,6 +59,22 @@ use_windows_jdk() {
     windows_jdk=$tools/jdk-$JAVA-windows/Library/lib/jvm
 }
 
+# use_openssl TARGET: sets openssl, the folder of a static one
+use_openssl() {
+    openssl=$cross/openssl-$OPENSSL/$1
+    once "$tools/openssl-$OPENSSL" cargo vendor --quiet --locked --manifest-path scripts/cross/openssl-source/Cargo.toml "$tools/openssl-$OPENSSL"
+    once "$openssl" scripts/cross/openssl.sh "$tools/openssl-$OPENSSL/openssl-src/openssl" "$1" "$openssl"
+}
+
+# library SYSTEM TARGET: builds the PKCS#11 library for windows or macos, in $cross/native/TARGET
+library() {
+    use_zig
+    use_linux_jdk
+    use_openssl "$2"
+    make -s -C pkcs11-native "$1" OUT="../$cross/native/$2" JAVA_HOME="../$linux_jdk" CC="zig cc -target $2" LDFLAGS=-s \
+        CFLAGS="-g0 -isystem ../$openssl/include" OPENSSL="../$openssl/lib/libssl.a ../$openssl/lib/libcrypto.a" OPENSSL_PACKAGE=
+}
+
 # libraries TARGET [without-tls]: builds pkcs11-native for one of Zig's targets, in $cross/native/TARGET
 libraries() {
     use_zig
@@ -71,10 +87,7 @@ libraries() {
     zig cc -target "$1" -O2 -shared -Wl,-soname,libargon2.so.1 "$argon2/stub.c" -o "$argon2/libargon2.so"
 
     openssl=$cross/openssl-$OPENSSL/$1
-    if [ $# = 1 ]; then
-        once "$tools/openssl-$OPENSSL" cargo vendor --quiet --locked --manifest-path scripts/cross/openssl-source/Cargo.toml "$tools/openssl-$OPENSSL"
-        once "$openssl" scripts/cross/openssl.sh "$tools/openssl-$OPENSSL/openssl-src/openssl" "$1" "$openssl"
-    fi
+    [ $# != 1 ] || use_openssl "$1"
     # Without -dynamic, Zig links programs for musl statically, and they cannot load the TLS library.
     make -s -C pkcs11-native all OUT="../$cross/native/$1" JAVA_HOME="../$linux_jdk" CC="zig cc -target $1" LINK_TIME='-flto -fno-plt' \
         CFLAGS="-g0 -isystem ../$argon2 -isystem ../$openssl/include" LDFLAGS="-s -dynamic -L../$argon2" \

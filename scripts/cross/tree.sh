@@ -24,22 +24,29 @@ replace_libraries() {
     done
 }
 
+# add_library SYSTEM TARGET
+add_library() {
+    library "$1" "$2"
+    find "$cross/native/$2" -maxdepth 1 \( -name '*.dll' -o -name '*.dylib' \) -exec cp {} "$tree/lib/" \;
+    cp "$cross/native/$2/libferrohsm-tls.properties" "$native/"
+}
+
 # unpack JAR FILE
 unpack() {
     unzip -q -o -j "$1" "$2" -d "$native"
     chmod 755 "$native/${2##*/}"
 }
 
-# Keeps the command and the provider, with the jars that they name.
+# Keeps the command, the provider and the private daemon, with the jars that they name.
 remove_what_needs_linux() {
-    wanted=" ferrohsm-cli.jar ferrohsm-jca.jar "
+    wanted=" ferrohsm-cli.jar ferrohsm-jca.jar ferrohsm-pkcs11-bridge.jar "
     for jar in $wanted; do
         wanted="$wanted $(unzip -p "$jars/$jar" META-INF/MANIFEST.MF | tr -d '\r' | sed -z 's/\n //g' | sed -n 's/^Class-Path://p') "
     done
     for jar in "$jars"/*.jar; do
         case $wanted in *" ${jar##*/} "*) ;; *) rm "$jar" ;; esac
     done
-    rm -r "$tree"/lib/*.so "${native:?}"/* "$tree/lib/compiler-commands"
+    rm -r "$tree"/lib/*.so "${native:?}"/*
     find "$tree/bin" -type f -exec sh -c '[ "$(head -c 2 "$1")" = "#!" ] || rm "$1"' - {} \;
 }
 
@@ -73,6 +80,9 @@ add_windows_programs() {
     scripts/runtime.sh "$tree/runtime" "$linux_jdk" "$windows_jdk"
     x86_64-w64-mingw32-gcc -std=c11 -O2 -s -static -Wall -Wextra -Werror -municode -fstack-protector-strong -Wl,--no-insert-timestamp \
         -isystem "$windows_jdk/include" -isystem "$windows_jdk/include/win32" deploy/windows/launcher.c -o "$tree/bin/ferrohsm.exe"
+    x86_64-w64-mingw32-gcc -std=c11 -O2 -s -static -shared -Wall -Wextra -Wno-unused-parameter -Werror -fstack-protector-strong \
+        -Wl,--no-insert-timestamp,--disable-auto-image-base -isystem "$windows_jdk/include" -isystem "$windows_jdk/include/win32" \
+        deploy/windows/pipe.c -o "$native/ferrohsm-platform.dll"
     # The other scripts in bin call it, and run in the shell of Git for Windows.
     rm "$tree/bin/ferrohsm"
     rm -r "$tree"/lib/*.sh "$tree/lib/help" "$tree/share/man" "$tree/share/bash-completion" "$tree/share/zsh" "$tree/share/fish"
@@ -98,12 +108,14 @@ case $platform in
         remove_accp
         unpack "$sqlite" org/sqlite/native/Windows/x86_64/sqlitejdbc.dll
         add_windows_programs
+        add_library windows x86_64-windows-gnu
         ;;
     macos-x86_64 | macos-aarch64)
         remove_what_needs_linux
         remove_accp
         add_accp "osx-$(echo "${platform#macos-}" | sed s/aarch64/aarch_64/)"
         unpack "$sqlite" "org/sqlite/native/Mac/${platform#macos-}/libsqlitejdbc.dylib"
+        add_library macos "${platform#macos-}-macos"
         ;;
     *) echo "tree.sh does not know the platform $platform" >&2; exit 2 ;;
 esac

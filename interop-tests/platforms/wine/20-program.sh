@@ -53,6 +53,7 @@ END
 rm -f "${RESULTS%.tsv}-busybox.tsv"
 on_linux --export from-linux first-signature exchange
 start_node
+export INSTALLATION_LINK="Z:$installation"
 # shellcheck disable=SC2086 # CHECKS are words
 windows_java -cp classes org.ferrohsm.platforms.Main "$(windows_path "$installation")" "$(windows_path "$RESULTS")" \
     --import from-linux --export from-windows --node node ${CHECKS:-}

@@ -14,7 +14,7 @@ suite() {
     (cd "$1/target/test-classes/org/ferrohsm" && find . -name '*Test.class' | cut -c3- | sed 's/\.class$//' | tr / .) |
         grep -Ex "$3" | grep -E "(^|\.)(${TESTS:-.*})\$" >"$WORK/classes" || return 0
     folder=$(mktemp -d "$WORK/$1.XXXXXX")
-    mv "$WORK/classes" "$folder"
+    sed 's/^/org.ferrohsm./' "$WORK/classes" >"$folder/classes"
     target=$PWD/$1/target
     # As in the provider's pom, its tests use the core directly.
     class_path=$(echo "$WORK:$target/test-classes:$target/classes:$(cat "$target/test.cp"):$launcher" |

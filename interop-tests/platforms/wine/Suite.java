@@ -10,8 +10,8 @@ import java.util.Collections;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.platform.engine.DiscoverySelector;
 import org.junit.platform.engine.TestExecutionResult;
-import org.junit.platform.engine.discovery.ClassSelector;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
 import org.junit.platform.engine.support.descriptor.MethodSource;
 import org.junit.platform.launcher.TestExecutionListener;
@@ -35,8 +35,8 @@ public final class Suite implements TestExecutionListener {
 
     public static void main(String[] arguments) throws IOException {
         Suite suite = new Suite(arguments[0]);
-        List<ClassSelector> classes = Files.readAllLines(Path.of(arguments[1])).stream()
-                .map(name -> DiscoverySelectors.selectClass("org.ferrohsm." + name))
+        List<DiscoverySelector> classes = Files.readAllLines(Path.of(arguments[1])).stream()
+                .<DiscoverySelector>map(name -> name.contains("#") ? DiscoverySelectors.selectMethod(name) : DiscoverySelectors.selectClass(name))
                 .toList();
         LauncherFactory.create()
                 .execute(

@@ -11,6 +11,7 @@ import java.security.KeyPairGenerator;
 import java.security.KeyStore;
 import java.security.PrivateKey;
 import java.security.Provider;
+import java.security.Security;
 import java.security.Signature;
 import java.util.Arrays;
 import java.util.Collections;
@@ -20,7 +21,7 @@ import javax.crypto.KeyGenerator;
 import javax.crypto.SecretKey;
 import org.ferrohsm.jca.FerroHsmProvider;
 
-/** A Java program that uses the provider. Its arguments are the lines of the variable ARGUMENTS. */
+/** A Java program that uses the provider, or the library through SunPKCS11. Its arguments are the lines of the variable ARGUMENTS. */
 public final class Application {
 
     private static final byte[] DATA = {1, 2, 3};
@@ -35,8 +36,11 @@ public final class Application {
             Class.forName("org.ferrohsm.cli.Main").getMethod("main", String[].class).invoke(null, rest);
             return;
         }
-        Provider provider = new FerroHsmProvider().configure(arguments[1]);
-        KeyStore store = KeyStore.getInstance("FERROHSM", provider);
+        boolean isLibrary = arguments[1].startsWith("library = ");
+        Provider provider = isLibrary
+                ? Security.getProvider("SunPKCS11").configure("--name = FerroHSM\n" + arguments[1])
+                : new FerroHsmProvider().configure(arguments[1]);
+        KeyStore store = KeyStore.getInstance(isLibrary ? "PKCS11" : "FERROHSM", provider);
         store.load(null, System.getenv("PIN").toCharArray());
         switch (arguments[0]) {
             case "list" -> Collections.list(store.aliases()).forEach(System.out::println);

@@ -49,6 +49,7 @@ public final class Main {
                 new Check("command", "refusals", CommandChecks::refusals),
                 new Check("provider", "algorithms", ProviderChecks::algorithms),
                 new Check("provider", "ten-runs", ProviderChecks::tenRuns),
+                new Check("library", "sunpkcs11", LibraryChecks::sunPkcs11),
                 new Check("store", "killed-writer", ProviderChecks::killedWriter),
                 new Check("store", "open-seal-key", AccessChecks::openSealKey),
                 new Check("store", "second-account", AccessChecks::secondAccount),
