@@ -58,6 +58,7 @@
 {"serve.listen", NO_PATH},
 {"serve.listen-mtls", NO_PATH},
 {"serve.listen-remote", NO_PATH},
+{"serve.listen-kmip", NO_PATH},
 {"serve.listen-socket", ONE_PATH},
 {"serve.url", NO_PATH},
 {"serve.folder", ONE_PATH},

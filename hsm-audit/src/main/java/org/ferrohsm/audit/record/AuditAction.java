@@ -61,6 +61,8 @@ public enum AuditAction {
     DIGEST_KEY,
     /** The secret value of a key was read. */
     KEY_READ,
+    /** The value of a key was handed to the client that it is held for. */
+    KEY_FETCH,
     /** The public keys by which the log's checkpoints are verified from here on. */
     CHECKPOINT_KEY,
     /** Commits to the records since the last one, so that parts and totals of them can be shown later. */

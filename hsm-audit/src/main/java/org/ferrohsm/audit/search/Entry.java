@@ -57,6 +57,7 @@ record Entry(long seq, byte[] encoded, long time, @Nullable UUID boot, byte[] pr
             "DECRYPT",
             "DIGEST_KEY",
             "KEY_READ",
+            "KEY_FETCH",
             "KEY_WRAP",
             "KEY_RELEASE",
             "RESULT_READ");

@@ -22,6 +22,7 @@ final class Verbs {
             DECRYPT          decrypted    decrypt     with {key}
             DIGEST_KEY       hashed       hash        the value of {key}
             KEY_READ         read         read        the value of {key}
+            KEY_FETCH        fetched      fetch       {key}
             KEY_WRAP         wrapped      wrap        a key[ ({wrapped})] with {key}
             KEY_UNWRAP       unwrapped    unwrap      a key with {key}
             KEY_DERIVE       derived      derive      a key from {key}
@@ -90,6 +91,7 @@ final class Verbs {
             Map.entry("decapsulate", "decapsulate a key with {key}"),
             Map.entry("export", "export {key}"),
             Map.entry("digest", "hash the value of {key}"),
+            Map.entry("fetch", "fetch {key}"),
             Map.entry("destroy", "destroy {key}"),
             Map.entry("retag", "change the label or tags of {key}"),
             Map.entry("state", "change the state of {key}"),

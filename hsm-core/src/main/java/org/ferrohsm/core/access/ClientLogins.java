@@ -19,6 +19,7 @@ import org.ferrohsm.audit.record.AuditEvent;
 import org.ferrohsm.audit.record.TracedCall;
 import org.ferrohsm.core.access.ClientLogin.Grant;
 import org.ferrohsm.core.admin.ClientOperations.Right;
+import org.ferrohsm.core.admin.KmipFile;
 import org.ferrohsm.core.admin.SignInFile;
 import org.ferrohsm.core.ck.Ckf;
 import org.ferrohsm.core.fault.Fault;
@@ -175,7 +176,8 @@ public final class ClientLogins {
     }
 
     private ClientLogin login(Application service, String secret, Optional<Actor> person) {
-        Matcher parts = Credential.SECRET.matcher(secret);
+        Matcher parts =
+                (secret.startsWith(KmipFile.PREFIX) ? Credential.KMIP_SECRET : Credential.SECRET).matcher(secret);
         if (!parts.matches() || !slots.contents().containsKey(Long.valueOf(parts.group(1)))) {
             throw invalid();
         }
@@ -196,7 +198,11 @@ public final class ClientLogins {
                 .actor(caller.actor().as(holder.name()))
                 .token(token.id());
         if (grant.hasExpired(clock)
-                || !grant.credential().account().map(service.account()::equals).orElse(true)) {
+                || !grant.credential()
+                        .info()
+                        .presenter()
+                        .map(service.account()::equals)
+                        .orElse(true)) {
             String why = grant.hasExpired(clock)
                     ? "the credential has expired"
                     : "the credential is for a service under another account";
@@ -224,6 +230,6 @@ public final class ClientLogins {
 
     private static HsmException invalid() {
         return Fault.PIN_INCORRECT.because(
-                "the credential is unknown, revoked or expired: create one with `ferrohsm client token`");
+                "the credential is unknown, revoked or expired: create one with `ferrohsm client token`, or `client kmip` for KMIP");
     }
 }

@@ -4,6 +4,7 @@ package org.ferrohsm.core.access;
 
 import java.security.SecureRandom;
 import java.time.Clock;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -92,7 +93,12 @@ public final class Clients {
                         "the client " + client.name()
                                 + " has evidence, so it can have no other rights than \"release\" and \"encrypt\", or it would not need any: add a second client");
             }
-            return replacement(before, client, before.evidence(), "change " + describe(client), true);
+            return replacement(
+                    before,
+                    client,
+                    before.evidence(),
+                    "change " + describe(client) + inheritance(before.client().rights(), client),
+                    true);
         }
         if (ClientRow.find(rows, client.name()).isPresent()) {
             throw Fault.ARGUMENTS_BAD.because(
@@ -101,9 +107,14 @@ public final class Clients {
         if (rows.all(ClientRow.KIND).size() >= MAX_CLIENTS) {
             throw Fault.ARGUMENTS_BAD.because("a token can have at most " + MAX_CLIENTS + " clients");
         }
+
         return new ClientRow(client, List.of(), List.of())
-                .stored("add " + describe(client), true)
+                .stored("add " + describe(client) + inheritance(List.of(), client), true)
                 .orElseThrow();
+    }
+
+    private static String inheritance(List<Right> before, Client after) {
+        return after.rights().contains(Right.FETCH) && !before.contains(Right.FETCH) ? "; " + Client.INHERITS : "";
     }
 
     /** Stores a client anew, without its credentials if they must not outlast the change. */
@@ -172,6 +183,78 @@ public final class Clients {
         return prepare(session, SignInFile.CLIENT, true, Optional.empty(), days, Optional.of(account));
     }
 
+    public NewCredential createKmipCredential(
+            Session session, String name, String fingerprint, long expires, String account) {
+        return create(session, prepareForKmip(session, name, fingerprint, expires, account));
+    }
+
+    /** Makes the credential for a certificate, without storing it. Its description has no secret and no duration, so an approval fits a repeat. */
+    public Prepared prepareForKmip(Session session, String name, String fingerprint, long expires, String account) {
+        if (!fingerprint.matches("[0-9a-f]{64}")) {
+            throw Fault.ARGUMENTS_BAD.because("a fingerprint has 64 hexadecimal digits in lower case");
+        }
+        Names.requireWord(account);
+        Holder holder = holder(session);
+        String secret = Credential.newKmipSecret(session.slot(), name, fingerprint, random);
+        Credential credential = credential(
+                session, secret, true, expires, Optional.of(CredentialInfo.kmipAccount(fingerprint, account)));
+        Instant end = Instant.ofEpochMilli(expires);
+        return new Prepared(new NewCredential(credential.info(), secret), rows -> {
+            ClientRow row = requireControl(holder, require(rows, name));
+            if (!row.client().rights().contains(Right.KMIP)) {
+                throw Fault.ACTION_PROHIBITED.because("the client " + name
+                        + " does not have the right kmip: give it that with `ferrohsm client add --replace`");
+            }
+            long now = Math.max(rows.book().now(), clock.millis());
+            if (expires <= now) {
+                throw Fault.ARGUMENTS_BAD.because("the certificate expired at " + end + ": get a new one");
+            }
+            requireUnenrolled(rows, fingerprint, now);
+            String what = "create a KMIP credential for the certificate with the SHA-256 " + fingerprint
+                    + ", valid until " + end + " through " + account + " for " + describe(row.client());
+            return plus(row, credential, now)
+                    .stored(what, holder.role() == Role.SO)
+                    .orElseThrow()
+                    .with(claims.take(
+                            rows,
+                            List.of(Callers.of(Identity.ofFingerprint(fingerprint))),
+                            name,
+                            List.of(credential.info().id())));
+        });
+    }
+
+    /** The service has one file for a certificate, and revoking one credential must be enough to stop it. */
+    private static void requireUnenrolled(Registry.Rows rows, String fingerprint, long now) {
+        for (ClientInfo each : list(rows)) {
+            for (CredentialInfo other : each.credentials()) {
+                if (other.expires() > now && other.kmipCertificate().equals(Optional.of(fingerprint))) {
+                    String owner = each.client().name();
+                    throw Fault.ACTION_PROHIBITED.because("the certificate is already enrolled for " + owner
+                            + ": use another, or first run `ferrohsm client revoke " + owner + " " + other.id() + "`");
+                }
+            }
+        }
+    }
+
+    private Credential credential(
+            Session session, String secret, boolean certificate, long expires, Optional<String> account) {
+        TokenKeys keys = session.access().keys();
+        byte[] wrapped = CredentialWrap.wrap(secret, keys.token(), new PrivateRows(keys, random).tokenKey(), random);
+        return new Credential(Credential.digestOf(secret), certificate, expires, account, wrapped);
+    }
+
+    /** The row with one more credential, and without those that have expired. */
+    private static ClientRow plus(ClientRow row, Credential credential, long now) {
+        List<Credential> all = Stream.concat(
+                        row.credentials().stream().filter(each -> each.expires() > now), Stream.of(credential))
+                .toList();
+        if (all.size() > MAX_CREDENTIALS) {
+            throw Fault.ARGUMENTS_BAD.because(
+                    "a client can have at most " + MAX_CREDENTIALS + " credentials: revoke one");
+        }
+        return row.with(all);
+    }
+
     private Prepared prepare(
             Session session,
             String name,
@@ -183,6 +266,9 @@ public final class Clients {
             throw Fault.ARGUMENTS_BAD.because("a credential can be valid for 1 to " + MAX_DAYS + " days");
         }
         account.ifPresent(Names::requireWord);
+        if (account.filter(only -> only.startsWith("kmip:")).isPresent()) {
+            throw Fault.ARGUMENTS_BAD.because("no account begins with kmip:");
+        }
         Holder holder = holder(session);
         TokenKeys keys = session.access().keys();
         boolean remote = account.filter(CredentialInfo.REMOTE::equals).isPresent();
@@ -194,31 +280,20 @@ public final class Clients {
                 : Credential.newSecret(session.slot(), name, certificate, random);
         long now = registry.read(keys.token(), rows -> Optional.of(rows.book().now()))
                 .orElseGet(clock::millis);
-        Credential credential = new Credential(
-                Credential.digestOf(secret),
-                certificate,
-                now + TimeUnit.DAYS.toMillis(days),
-                account,
-                CredentialWrap.wrap(secret, keys.token(), new PrivateRows(keys, random).tokenKey(), random));
+        Credential credential = credential(session, secret, certificate, now + TimeUnit.DAYS.toMillis(days), account);
         return new Prepared(new NewCredential(credential.info(), secret), rows -> {
             ClientRow row = requireControl(holder, require(rows, name));
             if (remote && !row.client().rights().contains(Right.REMOTE)) {
                 throw RemoteLogin.lacksRight(name);
-            }
-            List<Credential> all = Stream.concat(
-                            row.credentials().stream().filter(each -> each.expires() > now), Stream.of(credential))
-                    .toList();
-            if (all.size() > MAX_CREDENTIALS) {
-                throw Fault.ARGUMENTS_BAD.because(
-                        "a client can have at most " + MAX_CREDENTIALS + " credentials: revoke one");
             }
             String what = "create " + kind(credential.info()) + " valid for " + days + " days"
                     + account.filter(only -> !remote)
                             .map(only -> " through " + only)
                             .orElse("") + " for " + describe(row.client())
                     + identity.map(each -> "; callers: " + each).orElse("");
-            Registry.Change change =
-                    row.with(all).stored(what, holder.role() == Role.SO).orElseThrow();
+            Registry.Change change = plus(row, credential, now)
+                    .stored(what, holder.role() == Role.SO)
+                    .orElseThrow();
             return identity.map(each -> change.with(claims.take(
                             rows, List.of(each), name, List.of(credential.info().id()))))
                     .orElse(change);

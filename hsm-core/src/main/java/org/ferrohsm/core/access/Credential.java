@@ -11,6 +11,7 @@ import java.util.UUID;
 import java.util.regex.Pattern;
 import org.ferrohsm.audit.cbor.RecordFields;
 import org.ferrohsm.core.admin.ClientOperations.CredentialInfo;
+import org.ferrohsm.core.admin.KmipFile;
 import org.ferrohsm.core.governance.approval.Digests;
 
 /**
@@ -20,6 +21,10 @@ import org.ferrohsm.core.governance.approval.Digests;
 record Credential(byte[] digest, boolean certificate, long expires, Optional<String> account, byte[] wrappedKey) {
     /** A secret names its slot and its client, so that it is found without a search. */
     static final Pattern SECRET = Pattern.compile("fhs[mc]_([0-9]{1,9})_([a-z0-9._-]{1,64})_[0-9a-f]{64}");
+
+    /** The same for KMIP, followed by the certificate's fingerprint. */
+    static final Pattern KMIP_SECRET =
+            Pattern.compile("fhsk_([0-9]{1,9})_([a-z0-9._-]{1,64})_[0-9a-f]{64}_[0-9a-f]{64}");
 
     /** The secret of a remote client, which ends with a checksum. {@link #SECRET} does not match it, so HTTP refuses it. */
     static final Pattern REMOTE_SECRET = Pattern.compile(
@@ -34,6 +39,10 @@ record Credential(byte[] digest, boolean certificate, long expires, Optional<Str
 
     static String newSecret(long slot, String client, boolean certificate, SecureRandom random) {
         return (certificate ? "fhsc_" : "fhsm_") + body(slot, client, random);
+    }
+
+    static String newKmipSecret(long slot, String client, String fingerprint, SecureRandom random) {
+        return KmipFile.PREFIX + body(slot, client, random) + "_" + fingerprint;
     }
 
     static String newRemoteSecret(UUID token, long slot, String client, SecureRandom random) {

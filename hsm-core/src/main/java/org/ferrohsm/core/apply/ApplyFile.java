@@ -16,6 +16,7 @@ import org.ferrohsm.core.access.Names;
 import org.ferrohsm.core.admin.ChangeOperations.Attachment;
 import org.ferrohsm.core.admin.ChangeOperations.Declaration;
 import org.ferrohsm.core.admin.ClientOperations.Client;
+import org.ferrohsm.core.admin.ClientOperations.Right;
 import org.ferrohsm.core.admin.JobOrigin;
 import org.ferrohsm.core.admin.KeySpec;
 import org.ferrohsm.core.admin.KeyUsage;
@@ -265,7 +266,7 @@ public final class ApplyFile {
     }
 
     private void client(DeclaredToken token, String name, JsonFields object, SourceLine line) {
-        object.allowOnly("owners", "allow", "keys", "issuers", "subjects", "jwt");
+        object.allowOnly("owners", "allow", "keys", "issuers", "subjects", "jwt", "kmip");
         Fields fields = Fields.NONE;
         for (String list : List.of("owners", "allow", "keys", "issuers", "subjects")) {
             fields = fields.withSet(list, object.texts(list));
@@ -274,10 +275,20 @@ public final class ApplyFile {
         Client client = line(object, "allow").get(() -> ItemFields.client(name, read));
         line.check(() -> Clients.check(client));
         line.check(() -> Clients.requireNoReleaseConflict(client));
+        client.kmipConflict().ifPresent(why -> {
+            throw line.wrong(why);
+        });
         if (client.keys().isEmpty() && client.rights().stream().anyMatch(ItemFields::isAboutKeys)) {
             throw line.wrong("say which keys these rights are for: \"keys\": [\"LABEL\"], or [\"*\"] for all");
         }
         token.all(Kind.CLIENT).put(name, new Declared(fields, line));
+        for (String reference : object.texts("kmip")) {
+            SourceLine at = line(object, "kmip");
+            if (!client.rights().contains(Right.KMIP)) {
+                throw at.wrong("a client with certificates for KMIP needs the right \"kmip\"");
+            }
+            at.check(() -> KmipCredential.declare(token, name, reference, file(reference), at));
+        }
         JsonFields jwt = object.optionalObject("jwt");
         if (jwt != null) {
             token.all(Kind.CREDENTIAL)

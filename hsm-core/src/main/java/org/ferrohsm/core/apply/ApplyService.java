@@ -239,10 +239,10 @@ public final class ApplyService {
         return changes.read(keys, state -> {
             Registry.Rows rows = state.rows();
             List<ServiceFile> files = new ArrayList<>();
-            for (String client :
-                    TokenState.of(state, List.of()).all(Kind.CREDENTIAL).keySet()) {
-                KeptFile.find(rows, Kind.CREDENTIAL, client).ifPresent(file -> files.add(file.open(sealer)));
-            }
+            TokenState.of(state, List.of())
+                    .all(Kind.CREDENTIAL)
+                    .forEach((name, fields) -> KeptFile.find(rows, Kind.CREDENTIAL, KmipCredential.keptAs(name, fields))
+                            .ifPresent(file -> files.add(file.open(sealer))));
             for (WebhookRow row : WebhookRow.all(rows)) {
                 String name = row.webhook().name();
                 // `webhook add` may have replaced it since.

@@ -154,7 +154,7 @@ public final class Plan {
                             + " is not in the file, and stays, because it has evidence with which another store is opened. `ferrohsm client remove` removes it.");
             return;
         }
-        boolean isRevoked = kind == Kind.CREDENTIAL && losesCredentials(name);
+        boolean isRevoked = kind == Kind.CREDENTIAL && losesCredentials(KmipCredential.clientOf(name));
         if ((options.prune() && kind != Kind.ISSUER) || isRevoked) {
             put(kind, name, Optional.empty());
             return;
@@ -254,20 +254,24 @@ public final class Plan {
                 .filter(before -> !losesCredentials(name))
                 .map(before -> before.list("credentials"))
                 .orElse(List.of());
-        Declared jwt = file.all(Kind.CREDENTIAL).get(name);
         Fields client = declared.fields().with("credentials", credentials).with("evidence", evidence(name));
-        if (want(Kind.CLIENT, name, client) && jwt != null) {
-            Optional<Fields> before = held.get(Kind.CREDENTIAL, name);
-            Fields after = jwt.fields().with("account", account(before));
-            // Without an id, it stands for a new credential.
-            want(
-                    Kind.CREDENTIAL,
-                    name,
-                    before.filter(old -> old.without("id").equals(after)
-                                    && !held.due.contains(name)
-                                    && !losesCredentials(name))
-                            .orElse(after));
+        if (want(Kind.CLIENT, name, client)) {
+            file.all(Kind.CREDENTIAL).forEach((item, credential) -> {
+                if (KmipCredential.clientOf(item).equals(name)) {
+                    planCredential(item, credential, !held.due.contains(item) && !losesCredentials(name));
+                }
+            });
         }
+    }
+
+    private void planCredential(String name, Declared declared, boolean canStay) {
+        Optional<Fields> before = held.get(Kind.CREDENTIAL, name);
+        Fields after = declared.fields().with("account", account(before));
+        // Without an id, it stands for a new credential.
+        want(
+                Kind.CREDENTIAL,
+                name,
+                before.filter(old -> canStay && old.without("id").equals(after)).orElse(after));
     }
 
     /** A file cannot declare evidence, so a client keeps what it has. */

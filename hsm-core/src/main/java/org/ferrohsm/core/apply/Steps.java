@@ -77,7 +77,7 @@ final class Steps implements Consumer<Changes.Writer>, AutoCloseable {
         // Two clients can swap their JWTs, so the identities that end do so before any is taken.
         change.steps(Kind.CREDENTIAL).stream()
                 .filter(step -> !isRenewal(step))
-                .forEach(step -> writes.add(writer -> revoke(writer, step.name())));
+                .forEach(step -> writes.add(writer -> revoke(writer, step)));
         // Removals come first, to make room.
         List<Item> steps = change.items().stream()
                 .filter(Item::isStep)
@@ -185,6 +185,9 @@ final class Steps implements Consumer<Changes.Writer>, AutoCloseable {
             throw Fault.ACTION_PROHIBITED.because(
                     "only root, the daemon's own user and " + account + " can make a credential for " + account);
         }
+        if (KmipCredential.isNamed(step.name())) {
+            return KmipCredential.store(parts.clients(), officer, sealer, step);
+        }
         if (SignInCredential.isMeant(after)) {
             return SignInCredential.store(
                     parts.clients().prepareForSignIns(officer, CREDENTIAL_DAYS, account),
@@ -217,7 +220,12 @@ final class Steps implements Consumer<Changes.Writer>, AutoCloseable {
         return step.before().map(before -> before.without("id")).equals(step.after());
     }
 
-    private void revoke(Changes.Writer writer, String client) {
+    private void revoke(Changes.Writer writer, Item step) {
+        if (KmipCredential.isNamed(step.name())) {
+            KmipCredential.revoke(writer, step);
+            return;
+        }
+        String client = step.name();
         Registry.Rows rows = writer.state().rows();
         IdentityRow.find(rows, client)
                 .ifPresent(

@@ -108,7 +108,10 @@ final class TokenState {
         List<String> others = new ArrayList<>();
         for (CredentialInfo credential : info.credentials()) {
             int age = own.indexOf(credential.id());
-            if (age < 0) {
+            Optional<String> kmip = KmipCredential.nameOf(rows, name, credential);
+            if (kmip.isPresent()) {
+                all(Kind.CREDENTIAL).put(kmip.get(), KmipCredential.fieldsOf(credential));
+            } else if (age < 0) {
                 others.add(credential.id());
             } else if (age == 0) {
                 all(Kind.CREDENTIAL)

@@ -37,6 +37,8 @@ import org.ferrohsm.core.keyring.KeyCertificates;
 import org.ferrohsm.core.keyring.KeyRings;
 import org.ferrohsm.core.keyring.KeySearch;
 import org.ferrohsm.core.keyring.KeyUses;
+import org.ferrohsm.core.keyring.KmipCiphers;
+import org.ferrohsm.core.keyring.KmipKeys;
 import org.ferrohsm.core.keyring.Releases;
 import org.ferrohsm.core.keyring.RingCalls;
 import org.ferrohsm.core.keyring.RingChanges;
@@ -48,6 +50,7 @@ import org.ferrohsm.core.revocation.AuthorityDirectory;
 import org.ferrohsm.core.revocation.Revocations;
 import org.ferrohsm.core.seal.RootKey;
 import org.ferrohsm.core.service.Gate;
+import org.ferrohsm.core.service.HeldKeys;
 import org.ferrohsm.core.token.ObjectSealer;
 import org.ferrohsm.core.token.Slots;
 import org.ferrohsm.core.token.Transactions;
@@ -80,7 +83,9 @@ public record ClientServices(
         Webhooks webhooks,
         SelfCheck selfCheck,
         Revocations revocations,
-        AuthorityDirectory authorities) {
+        AuthorityDirectory authorities,
+        KmipKeys kmipKeys,
+        KmipCiphers kmipCiphers) {
     static ClientServices of(
             HsmRuntime runtime,
             RootKey root,
@@ -165,6 +170,8 @@ public record ClientServices(
                 new Webhooks(registry, slots, runtime.store(), runtime.logEntries(), runtime.events(), clock),
                 new SelfCheck(runtime.selfTests(), runtime.stateRoot(), registry, runtime.checkpoints(), clock),
                 new Revocations(registry, new RowUpdates(governance, slots), clock),
-                new AuthorityDirectory(registry, slots, clock));
+                new AuthorityDirectory(registry, slots, clock),
+                new KmipKeys(named, new HeldKeys(gate, governance, clock, random)),
+                new KmipCiphers(named, runtime.crypto(), uses));
     }
 }

@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.ferrohsm.audit.record.AuditAction;
 import org.ferrohsm.audit.record.AuditEvent;
 import org.ferrohsm.audit.record.KeyDetails;
@@ -227,6 +228,14 @@ public record Deed(
         asks.add(Ask.called(operation, used));
         more.forEach(each -> asks.add(Ask.called(operation, facts(each))));
         given.operations().forEach(each -> asks.add(new Ask(each, used, given.why())));
+        if (operation == GovernedOperation.FETCH && key != null) {
+            AttributeSet attributes = key.attributes();
+            Stream.concat(
+                            Stream.of(GovernedOperation.EXPORT),
+                            Given.EVERYTHING.operations().stream()
+                                    .filter(use -> attributes.flag(use.use().orElseThrow())))
+                    .forEach(each -> asks.add(new Ask(each, used, Ask.Why.FETCHED)));
+        }
         HsmObject leaving = operation == GovernedOperation.EXPORT ? key : other;
         if (leaving != null) {
             KeyFacts facts = facts(leaving);

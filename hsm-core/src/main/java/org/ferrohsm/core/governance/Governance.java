@@ -254,12 +254,16 @@ public final class Governance {
      */
     public record Kept(UUID request, SavedUse use) {}
 
-    /** The use that was kept beside the open request of whose id these are the first 64 bits, empty if there is none. */
+    /**
+     * The use that was kept beside the open request of whose id these are the first 64 bits, or the first 32, which are all that a program
+     * on Windows can hold. Empty if there is none.
+     */
     public Optional<Kept> kept(UUID token, long id) {
         return store.read(tx -> ledger.read(tx, token)
                 .flatMap(book -> desk.all(tx, book).stream()
                         .map(dossier -> dossier.request().id())
-                        .filter(request -> request.getMostSignificantBits() == id)
+                        .filter(request -> request.getMostSignificantBits() == id
+                                || request.getMostSignificantBits() >>> Integer.SIZE == id)
                         .findFirst()
                         .flatMap(request -> book.beside(tx, Desk.beside(request))
                                 .map(bytes -> new Kept(request, SavedUse.decode(bytes))))));

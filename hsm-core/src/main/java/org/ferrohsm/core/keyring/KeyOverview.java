@@ -3,6 +3,7 @@
 package org.ferrohsm.core.keyring;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -15,15 +16,19 @@ import org.ferrohsm.core.admin.AuditEvents.Outcome;
 import org.ferrohsm.core.admin.AuditEvents.Topic;
 import org.ferrohsm.core.admin.ClientOperations.Right;
 import org.ferrohsm.core.admin.OverviewOperations.Arrival;
+import org.ferrohsm.core.admin.OverviewOperations.HeldKey;
 import org.ferrohsm.core.admin.OverviewOperations.KeyUse;
 import org.ferrohsm.core.admin.OverviewOperations.KeyView;
 import org.ferrohsm.core.admin.OverviewOperations.Rule;
+import org.ferrohsm.core.attribute.AttributeSet;
 import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.governance.Deed;
 import org.ferrohsm.core.governance.policy.KeyFacts;
 import org.ferrohsm.core.governance.policy.PolicyWording;
 import org.ferrohsm.core.service.GovernanceService;
+import org.ferrohsm.core.service.ObjectService;
 import org.ferrohsm.core.token.Identities;
+import org.ferrohsm.crypto.object.KmipKey;
 
 /** What an operator wants to know about one of a client's keys. */
 public record KeyOverview(GovernanceService governance, EventLog events) {
@@ -40,6 +45,22 @@ public record KeyOverview(GovernanceService governance, EventLog events) {
                         .flatMap(version ->
                                 Identities.created(version.id()).map(time -> new Arrival(version.id(), time)).stream())
                         .toList());
+    }
+
+    public static Optional<HeldKey> held(ClientCall caller, String label, ObjectService objects) {
+        KeyRing ring = KeyRing.require(caller, label);
+        AttributeSet newest = ring.newest().open(caller.session().access()).attributes();
+        if (!KmipKey.isHeld(newest)) {
+            return Optional.empty();
+        }
+        Optional<KmipKey.Fetch> last = ring.versions().stream()
+                .flatMap(version -> objects.lastFetch(caller.session(), version.id()).stream())
+                .map(KmipKey.Fetch::of)
+                .max(Comparator.comparing(KmipKey.Fetch::time));
+        return Optional.of(new HeldKey(
+                KmipKey.client(newest),
+                last.map(fetch -> fetch.time().toEpochMilli()),
+                last.map(KmipKey.Fetch::credential)));
     }
 
     private List<Rule> rules(ClientCall caller, RingKey key) {

@@ -261,7 +261,8 @@ public final class KeyUses {
         }
     }
 
-    private byte[] encrypt(Session session, long key, Algorithm algorithm, byte[] associated) {
+    /** With GCM, the token makes the nonce, which comes first in the result. */
+    byte[] encrypt(Session session, long key, Algorithm algorithm, byte[] associated) {
         if (algorithm.call().type() != Ckm.CKM_AES_GCM) {
             crypto.encryptInit(session, algorithm.call(), key);
             return crypto.encrypt(session, algorithm.input(), Output.UNLIMITED).require();

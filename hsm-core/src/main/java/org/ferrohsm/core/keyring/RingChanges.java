@@ -30,6 +30,7 @@ import org.ferrohsm.core.admin.ServiceOperations.CallResult;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.governance.policy.Decision;
 import org.ferrohsm.core.governance.policy.GovernedOperation;
+import org.ferrohsm.core.named.Authority;
 import org.ferrohsm.core.named.Change;
 import org.ferrohsm.core.named.NamedKeys;
 import org.ferrohsm.core.service.GovernanceService;
@@ -59,7 +60,7 @@ public record RingChanges(NamedKeys named, DeletionGuard deletion) {
     CallResult run(ClientCall caller, KeyRing ring, RingKey key, KeyAction action) {
         Change change = change(caller, ring, key, action);
         String reason = action instanceof ChangeState state ? state.reason() : "";
-        Plan plan = named.applyForClient(caller.session(), ring.whole(caller), change, reason)
+        Plan plan = named.applyForClient(caller.session(), Authority.CLIENT, ring.whole(caller), change, reason)
                 .plan();
         if (action.right() == Right.DESTROY) {
             deletion.forgetIfGone(caller, key.label());

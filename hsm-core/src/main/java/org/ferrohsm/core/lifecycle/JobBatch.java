@@ -35,6 +35,7 @@ import org.ferrohsm.core.token.TokenAccess;
 import org.ferrohsm.crypto.object.HsmObject;
 import org.ferrohsm.crypto.object.KeyState;
 import org.ferrohsm.crypto.object.KeyStatus;
+import org.ferrohsm.crypto.object.KmipKey;
 import org.ferrohsm.crypto.object.PolicyTags;
 import org.ferrohsm.crypto.object.VersionId;
 import org.ferrohsm.store.api.ObjectPosition;
@@ -250,11 +251,11 @@ final class JobBatch implements AutoCloseable {
         if (!key.isKey() || !Glob.matchesAny(List.of(job.order().labels()), VersionId.family(key.attributes()))) {
             return false;
         }
-        Optional<Long> age = job.order()
-                .olderThan()
-                .or(() -> policy.flatMap(inForce -> term(inForce.policy().lifecycleOf(key.attributes())))
-                        .map(Duration::toMillis));
-        if (age.isEmpty()) {
+        Optional<Long> term = policy.flatMap(inForce -> term(inForce.policy().lifecycleOf(key.attributes())))
+                .map(Duration::toMillis);
+        Optional<Long> age = job.order().olderThan().or(() -> term);
+        // A job's own age must not take a key away from a KMIP client.
+        if (age.isEmpty() || (KmipKey.is(key.attributes()) && kind != JobKind.PURGE && term.isEmpty())) {
             return false;
         }
         KeyStatus status = lifecycle.named().states().of(session.access().token(), key);

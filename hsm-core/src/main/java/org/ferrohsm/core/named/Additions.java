@@ -31,6 +31,7 @@ import org.ferrohsm.core.token.PrivateRows;
 import org.ferrohsm.crypto.object.HsmObject;
 import org.ferrohsm.crypto.object.KeyState;
 import org.ferrohsm.crypto.object.KeyStatus;
+import org.ferrohsm.crypto.object.KmipKey;
 import org.ferrohsm.crypto.object.PolicyTags;
 import org.ferrohsm.crypto.object.SharedKey;
 import org.ferrohsm.crypto.object.VersionId;
@@ -50,10 +51,10 @@ final class Additions {
         this.next = new Newcomer(draft);
     }
 
-    /** False for a key that is certainly retired or compromised, which spares a lookup for each old version. */
+    /** False for a key that is certainly out of use, which spares a lookup for each old version. */
     static boolean mayBeInUse(HsmObject key) {
         KeyState state = KeyStatus.ofValue(key.attributes()).state();
-        return state != KeyState.RETIRED && state != KeyState.COMPROMISED;
+        return (state != KeyState.RETIRED || KmipKey.is(key.attributes())) && state != KeyState.COMPROMISED;
     }
 
     /** Destroys what stands under a name for Java's key store: its current version, or a certificate. */
@@ -122,6 +123,13 @@ final class Additions {
         bind(material);
         Certificates.importWith(
                 draft, store(AuditAction.OBJECT_CREATE, secret, material, change.replacing()), change.chain());
+    }
+
+    /** Stores a secret key as a version of its own, even if another has its value. */
+    void register(Material material) {
+        HsmObject secret = draft.change.own(
+                draft.named.objects().build(draft.session, named(material.secret(), id(material.secret()))));
+        store(AuditAction.OBJECT_CREATE, secret, material, false);
     }
 
     void keep(Material material, NamedChange change) {
@@ -202,6 +210,9 @@ final class Additions {
         if (draft.isPreview) {
             announce();
             return;
+        }
+        if (KmipKey.is(model.attributes())) {
+            draft.settings = KmipKey.marks(KmipKey.client(model.attributes()), KmipKey.isHeld(model.attributes()));
         }
         AttributeSet publicKey =
                 draft.parts.publicKey(model).map(HsmObject::attributes).orElse(AttributeSet.EMPTY);

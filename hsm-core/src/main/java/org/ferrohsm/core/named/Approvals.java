@@ -78,7 +78,7 @@ final class Approvals {
                                 moved,
                                 text)
                         .filter(deed -> draft.policy.isPresent());
-            case CHANGE, JOB, TOKEN -> Optional.empty();
+            case CHANGE, JOB, TOKEN, KMIP -> Optional.empty();
         };
     }
 

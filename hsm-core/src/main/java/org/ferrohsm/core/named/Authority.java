@@ -13,5 +13,7 @@ public enum Authority {
     /** A job, within the policy's lifecycle rules. */
     JOB,
     /** The token itself, when a key has encrypted as much as is safe. */
-    TOKEN
+    TOKEN,
+    /** A KMIP client, with a key that it has created. Only destroying it can need approval. */
+    KMIP
 }

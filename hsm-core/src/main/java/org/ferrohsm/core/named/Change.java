@@ -20,7 +20,7 @@ import org.ferrohsm.crypto.object.HsmObject;
 public final class Change {
     private final Consumer<Draft> planner;
 
-    private Change(Consumer<Draft> planner) {
+    Change(Consumer<Draft> planner) {
         this.planner = planner;
     }
 

@@ -32,7 +32,7 @@ final class ClientMoves {
         }
         for (HsmObject key : chosen) {
             KeyState state = draft.change.state(key);
-            if (!Moves.origins(transition).contains(state)) {
+            if (!Moves.origins(transition, key).contains(state)) {
                 throw wrongState(
                         transition,
                         "version " + Version.of(key).number() + " is " + state + ", not",
@@ -59,7 +59,7 @@ final class ClientMoves {
             case SUSPEND ->
                 draft.key.visible().stream()
                         .map(Version::key)
-                        .filter(key -> draft.change.state(key) == KeyState.ACTIVE)
+                        .filter(key -> Moves.canBeSuspended(draft, key))
                         .toList();
             default ->
                 versions.stream()

@@ -11,6 +11,7 @@ import org.ferrohsm.audit.record.AuditAction;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.governance.Deed;
+import org.ferrohsm.core.token.KeyStates;
 import org.ferrohsm.crypto.object.HsmObject;
 
 /** Invariant 4: a change harms only what it names and shows. A key's state is that of its value, which other names may have too. */
@@ -22,7 +23,7 @@ final class Copies {
     /** Adds the copies to the effects. A standing approval does not cover them, since nobody would see that. */
     static void showOrRefuse(Draft draft) {
         List<Step> steps = draft.steps.stream()
-                .filter(step -> step.valueState().isPresent() && step.object().holdsSecret())
+                .filter(step -> step.valueState().isPresent() && KeyStates.sharesState(step.object()))
                 .toList();
         List<List<HsmObject>> values = draft.named
                 .index()
@@ -32,7 +33,7 @@ final class Copies {
         for (int i = 0; i < steps.size(); i++) {
             Step step = steps.get(i);
             List<HsmObject> copies = values.get(i).stream()
-                    .filter(copy -> !Version.isHidden(copy) && done.add(copy.id()))
+                    .filter(copy -> KeyStates.sharesState(copy) && !Version.isHidden(copy) && done.add(copy.id()))
                     .toList();
             if (!copies.isEmpty() && draft.authority != Authority.USER) {
                 throw draft.refuse(AuditAction.KEY_STATE, step.object(), refusal(copies));

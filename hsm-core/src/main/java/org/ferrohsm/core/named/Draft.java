@@ -49,8 +49,11 @@ final class Draft implements AutoCloseable {
     /** What approvers agree to besides the steps, such as the kind of key that is added. */
     final Binding terms = Binding.of("ferrohsm key change");
 
-    /** The attributes of {@link VersionSettings} that a new version gets. */
+    /** The attributes that only the token sets, such as those of {@link VersionSettings}, for a new version. */
     AttributeSet settings = AttributeSet.EMPTY;
+
+    /** The id of the new version, if its label needs that beforehand. */
+    Optional<UUID> newId = Optional.empty();
 
     /** Whether the states that change were asked for, and do not just follow from a rotation. */
     boolean isMove;

@@ -13,8 +13,12 @@ import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.Reason;
 import org.ferrohsm.core.governance.Deed;
+import org.ferrohsm.core.governance.policy.GovernedOperation;
+import org.ferrohsm.core.governance.policy.KeyFacts;
+import org.ferrohsm.core.governance.policy.PolicyDocument;
 import org.ferrohsm.core.named.Reservations.Reservation;
 import org.ferrohsm.crypto.object.HsmObject;
+import org.ferrohsm.crypto.object.KmipKey;
 import org.ferrohsm.crypto.object.PolicyTags;
 import org.ferrohsm.crypto.object.VersionId;
 
@@ -140,7 +144,8 @@ final class Edits {
         }
         if (reserved.isPresent()) {
             draft.remark = ", which then has " + Deed.retagging(AttributeSet.EMPTY, tagged) + " and was "
-                    + (tagged.flag(Cka.CKA_LOCAL) ? "generated in this token" : "imported");
+                    + (tagged.flag(Cka.CKA_LOCAL) ? "generated in this token" : "imported")
+                    + (KmipKey.isHeld(tagged) ? " for the client " + KmipKey.client(tagged) + " to fetch" : "");
         }
         draft.change.put(object, VersionId.NUMBER, AttributeValue.of(Numbers.next(key, reserved)));
         Labels.makeWay(draft, key, object);
@@ -165,7 +170,9 @@ final class Edits {
 
     /** A user's rename needs no approval, like C_SetAttributeValue, and so it cannot take a key away from a rule either. */
     static void requireSameRules(Draft draft, HsmObject object, AttributeSet after) {
-        if (draft.authority == Authority.USER && !draft.has(Action.RETAG) && exempts(draft, object, after)) {
+        if ((draft.authority == Authority.USER || draft.authority == Authority.KMIP)
+                && !draft.has(Action.RETAG)
+                && exempts(draft, object, after)) {
             throw draft.refuse(
                     AuditAction.OBJECT_CHANGE,
                     object,
@@ -174,10 +181,20 @@ final class Edits {
     }
 
     static boolean exempts(Draft draft, HsmObject object, AttributeSet after) {
-        return draft.policy
-                .filter(inForce -> !inForce.policy()
-                        .rulesFor(Deed.facts(object.seenAs(after)))
-                        .containsAll(inForce.policy().rulesFor(Deed.facts(object))))
-                .isPresent();
+        if (draft.policy.isEmpty()) {
+            return false;
+        }
+        PolicyDocument policy = draft.policy.get().policy();
+        KeyFacts was = Deed.facts(object);
+        KeyFacts becomes = Deed.facts(object.seenAs(after));
+        // A rule for "fetch" takes the place of others, so gaining one exempts a held key too.
+        boolean gainsFetch = KmipKey.isHeld(after)
+                && policy.covers(GovernedOperation.FETCH, becomes)
+                && !policy.covers(GovernedOperation.FETCH, was);
+        // Where the default is to deny, any new rule allows something.
+        boolean gainsRights = KmipKey.is(after)
+                && !policy.allowsByDefault()
+                && !policy.rulesFor(was).containsAll(policy.rulesFor(becomes));
+        return gainsFetch || gainsRights || !policy.rulesFor(becomes).containsAll(policy.rulesFor(was));
     }
 }

@@ -15,6 +15,7 @@ import java.util.stream.Collectors;
 import org.ferrohsm.core.admin.NamedKeyOperations.Action;
 import org.ferrohsm.core.governance.Deed;
 import org.ferrohsm.crypto.object.HsmObject;
+import org.ferrohsm.crypto.object.KmipKey;
 
 /** The effects of a change in words. The question, the request, the audit record and the answer all have this text. */
 final class EffectText {
@@ -72,9 +73,10 @@ final class EffectText {
             case COMPROMISE -> "mark " + what + " as compromised";
             case TRASH -> "move " + what + " to the trash";
             case RENAME -> "give " + what + " the label " + quoted(first.detail) + draft.remark;
-            case RETAG -> "give " + what + " " + first.detail;
+            case RETAG -> "give " + what + " " + first.detail + holder(first.object());
             case CERTIFY -> first.object().isKey() ? "give " + what + " a new certificate" : "store " + what;
             case SCHEDULE -> "rotate the key " + quoted(first.name()) + " " + first.detail;
+            case ANNOTATE -> "change the KMIP attributes of " + what;
             case UNCERTIFY -> "remove the certificate of " + what;
             default -> first.action.name().toLowerCase(Locale.ROOT) + " " + what;
         };
@@ -86,6 +88,13 @@ final class EffectText {
         return clause
                 + (with.isEmpty() ? "" : ", with " + their + with)
                 + (without.isEmpty() ? "" : ", but leave " + their + "protected " + without);
+    }
+
+    /** A tag cannot recall a value that has left. */
+    private static String holder(HsmObject key) {
+        return KmipKey.isHeld(key.attributes())
+                ? " (the client " + KmipKey.client(key.attributes()) + " can fetch its value)"
+                : "";
     }
 
     private String versions(NamedKey key, List<Step> steps) {

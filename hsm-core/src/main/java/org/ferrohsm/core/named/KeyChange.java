@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.ferrohsm.audit.record.AuditAction;
@@ -33,6 +34,7 @@ import org.ferrohsm.core.token.TokenKeys;
 import org.ferrohsm.crypto.object.HsmObject;
 import org.ferrohsm.crypto.object.KeyState;
 import org.ferrohsm.crypto.object.KeyStatus;
+import org.ferrohsm.crypto.object.KmipKey;
 import org.ferrohsm.crypto.object.PolicyTags;
 import org.ferrohsm.crypto.object.VersionId;
 import org.ferrohsm.store.api.ObjectPosition;
@@ -58,6 +60,7 @@ public final class KeyChange implements AutoCloseable {
     private final Map<UUID, Long> revisions = new HashMap<>();
     private final List<Insert> inserted = new ArrayList<>();
     private final List<Function<StoreWriter, AuditEvent.Builder>> writes = new ArrayList<>();
+    private final List<Consumer<StoreWriter>> unrecorded = new ArrayList<>();
     private final List<HsmObject> owned = new ArrayList<>();
     private boolean committed;
 
@@ -114,7 +117,14 @@ public final class KeyChange implements AutoCloseable {
 
     /** Gives a key another state, from {@code time} on unless its present state is newer. */
     void move(HsmObject key, KeyState state, long time) {
-        update(key, status(key).next(state, time).appliedTo(after(key)));
+        KeyStatus before = status(key);
+        KeyState next = before.state() == KeyState.SUSPENDED && state == KeyState.ACTIVE
+                ? KmipKey.resumesAs(key.attributes())
+                : state;
+        if (state == KeyState.SUSPENDED && KmipKey.is(key.attributes())) {
+            put(key, KmipKey.RESUMES_AS, AttributeValue.of(before.state().toString()));
+        }
+        update(key, before.next(next, time).appliedTo(after(key)));
     }
 
     void delete(HsmObject object) {
@@ -146,6 +156,11 @@ public final class KeyChange implements AutoCloseable {
         AuditEvent.Builder event = event(action, objects.get(objects.size() - 1));
         inserted.add(new Insert(event, objects));
         return event;
+    }
+
+    /** Also writes something that needs no record, such as an index. */
+    void alsoWrite(Consumer<StoreWriter> write) {
+        unrecorded.add(write);
     }
 
     /** Takes the object over. */
@@ -247,6 +262,7 @@ public final class KeyChange implements AutoCloseable {
 
     /** Writes the rows, and returns their audit records. */
     public List<AuditEvent.Builder> write(StoreWriter tx) {
+        unrecorded.forEach(write -> write.accept(tx));
         return writes.stream().map(write -> write.apply(tx)).toList();
     }
 

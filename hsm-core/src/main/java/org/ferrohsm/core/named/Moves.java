@@ -13,14 +13,32 @@ import org.ferrohsm.core.admin.NamedKeyOperations.Action;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.Reason;
+import org.ferrohsm.core.governance.InForce;
 import org.ferrohsm.core.governance.policy.LifecycleRule;
 import org.ferrohsm.crypto.object.HsmObject;
 import org.ferrohsm.crypto.object.KeyState;
 import org.ferrohsm.crypto.object.KeyStatus;
+import org.ferrohsm.crypto.object.KmipKey;
 
 /** The state table: which transition starts from which state. Destroying is here too, since it may lead to the trash. */
 final class Moves {
     private Moves() {}
+
+    /** A KMIP client fetches planned and retired keys too, so the emergency stop must reach them. */
+    static Set<KeyState> origins(Transition transition, HsmObject key) {
+        Set<KeyState> origins = origins(transition);
+        if (KmipKey.is(key.attributes()) && transition == Transition.SUSPEND) {
+            origins.addAll(Set.of(KeyState.PLANNED, KeyState.RETIRED));
+        } else if (KmipKey.is(key.attributes()) && transition == Transition.RETIRE) {
+            origins.add(KeyState.PLANNED);
+        }
+        return origins;
+    }
+
+    /** Whether the emergency stop applies to a key. */
+    static boolean canBeSuspended(Draft draft, HsmObject key) {
+        return Additions.mayBeInUse(key) && origins(Transition.SUSPEND, key).contains(draft.change.state(key));
+    }
 
     static Set<KeyState> origins(Transition transition) {
         return switch (transition) {
@@ -66,13 +84,13 @@ final class Moves {
         boolean follows = !key.holdsSecret()
                 && state == KeyState.ACTIVE
                 && (transition == Transition.TRASH || transition == Transition.ARCHIVE);
-        if (!follows && !origins(transition).contains(state)) {
+        if (!follows && !origins(transition, key).contains(state)) {
             throw draft.refuse(
                     AuditAction.KEY_STATE,
                     key,
                     Fault.ACTION_PROHIBITED.because(
                             "the key is " + state + ", and `" + verb + "` applies only to keys that are "
-                                    + origins(transition).stream()
+                                    + origins(transition, key).stream()
                                             .map(KeyState::toString)
                                             .collect(Collectors.joining(" or "))));
         }
@@ -120,9 +138,8 @@ final class Moves {
     }
 
     private static LifecycleRule lifecycle(Draft draft, HsmObject object) {
-        return draft.policy
-                .filter(inForce -> object.isKey())
-                .map(inForce -> inForce.policy().lifecycleOf(object.attributes()))
-                .orElse(LifecycleRule.NONE);
+        return object.isKey()
+                ? LifecycleRule.of(draft.policy.map(InForce::policy), object.attributes())
+                : LifecycleRule.NONE;
     }
 }

@@ -98,10 +98,10 @@ public record NamedKeys(
         return apply(session, authority, key, change, "", "");
     }
 
-    /** Makes a change for a client of the HTTP service, with the reason for its record. */
-    public Applied applyForClient(Session session, NamedKey key, Change change, String reason) {
+    /** Makes a change for a client of the service, with the reason for its record. */
+    public Applied applyForClient(Session session, Authority authority, NamedKey key, Change change, String reason) {
         requireShort(reason);
-        return apply(session, Authority.CLIENT, key, change, reason, "");
+        return apply(session, authority, key, change, reason, "");
     }
 
     private static void requireShort(String reason) {

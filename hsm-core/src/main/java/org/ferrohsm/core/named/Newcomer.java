@@ -12,6 +12,7 @@ import org.ferrohsm.core.fault.Reason;
 import org.ferrohsm.core.governance.Deed;
 import org.ferrohsm.core.named.Reservations.Reservation;
 import org.ferrohsm.crypto.object.HsmObject;
+import org.ferrohsm.crypto.object.KmipKey;
 import org.ferrohsm.crypto.object.PolicyTags;
 import org.ferrohsm.crypto.object.VersionId;
 
@@ -103,7 +104,8 @@ final class Newcomer {
         if (key.damage().isPresent()) {
             throw key.damage().get();
         }
-        if (draft.authority == Authority.CLIENT && key.versions().size() >= MOST_FOR_CLIENTS) {
+        if ((draft.authority == Authority.CLIENT || draft.authority == Authority.KMIP)
+                && key.versions().size() >= MOST_FOR_CLIENTS) {
             throw Fault.OPERATION_ACTIVE.because(
                     "the key already has " + MOST_FOR_CLIENTS + " versions: destroy old ones first");
         }
@@ -141,6 +143,9 @@ final class Newcomer {
                                 Restrictions.withTags(past.restrict(object).attributes(), inherited))
                         : object.attributes())
                 .toBuilder();
+        if (!object.holdsSecret() && KmipKey.is(draft.settings)) {
+            attributes.putAll(KmipKey.ofPublicKey(draft.settings));
+        }
         formerId.ifPresent(id -> attributes.put(Cka.CKA_ID, id));
         olderLabel.ifPresent(label -> attributes
                 .put(Cka.CKA_LABEL, AttributeValue.of(label))
@@ -148,6 +153,13 @@ final class Newcomer {
         if (object.holdsSecret() && VersionId.of(attributes.build()).number() != number) {
             attributes.put(VersionId.NUMBER, number);
         }
-        return object.seenAs(attributes.build());
+        return draft.newId
+                .filter(id -> object.holdsSecret())
+                .map(id -> draft.change.own(object.copied(
+                        id,
+                        attributes
+                                .put(Cka.CKA_UNIQUE_ID, AttributeValue.of(id.toString()))
+                                .build())))
+                .orElseGet(() -> object.seenAs(attributes.build()));
     }
 }

@@ -36,12 +36,13 @@ final class Parts {
 
     private void follow(Step step, HsmObject key) {
         switch (step.action) {
-            case SUSPEND, RESUME, RETIRE, COMPROMISE -> draft.parts.fitting(key).forEach(part -> move(step, part));
+            case ACTIVATE, SUSPEND, RESUME, RETIRE, COMPROMISE ->
+                draft.parts.fitting(key).forEach(part -> move(step, part));
             case RELABEL, RENAME -> own(key).forEach(part -> relabel(step, part));
             case ARCHIVE -> own(key).forEach(part -> archive(step, part));
             case TRASH, DESTROY -> own(key).forEach(part -> dispose(step, part));
             case RECALL, RESTORE -> own(key).forEach(part -> reveal(step, part));
-            case ADD, PRESENT, RETAG, CERTIFY, UNCERTIFY, DISABLE, ENABLE, SCHEDULE -> {}
+            case ADD, PRESENT, RETAG, CERTIFY, UNCERTIFY, DISABLE, ENABLE, SCHEDULE, ANNOTATE -> {}
         }
     }
 
@@ -69,7 +70,10 @@ final class Parts {
         KeyState state = KeyStatus.ofValue(change.after(part)).state();
         if (part.isKey()
                 && !Version.isHidden(part)
-                && Moves.origins(Transition.valueOf(step.action.name())).contains(state)) {
+                && (step.action == Action.ACTIVATE
+                        ? state == KeyState.PLANNED
+                        : Moves.origins(Transition.valueOf(step.action.name()), part)
+                                .contains(state))) {
             change.move(part, step.valueState().orElseThrow(), draft.time);
             step.parts.add(part);
         }

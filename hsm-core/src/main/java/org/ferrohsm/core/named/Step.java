@@ -57,7 +57,7 @@ final class Step {
     Optional<KeyState> valueState() {
         return switch (action) {
             case SUSPEND -> Optional.of(KeyState.SUSPENDED);
-            case RESUME -> Optional.of(KeyState.ACTIVE);
+            case ACTIVATE, RESUME -> Optional.of(KeyState.ACTIVE);
             case RETIRE -> Optional.of(KeyState.RETIRED);
             case COMPROMISE -> Optional.of(KeyState.COMPROMISED);
             default -> Optional.empty();

@@ -41,7 +41,11 @@ final class Targets {
         List<HsmObject> all = !isWholeKey()
                 ? List.of()
                 : switch (transition) {
-                    case SUSPEND -> in(KeyState.ACTIVE, key.visible());
+                    case SUSPEND ->
+                        key.visible().stream()
+                                .map(Version::key)
+                                .filter(each -> Moves.canBeSuspended(draft, each))
+                                .toList();
                     case RESUME -> toResume();
                     default -> List.of();
                 };

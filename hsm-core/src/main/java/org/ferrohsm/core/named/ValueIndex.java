@@ -34,7 +34,7 @@ public final class ValueIndex {
     private final TermIndex index;
 
     public ValueIndex(SecureRandom random) {
-        this.index = new TermIndex(ValueIndex::terms, random);
+        this.index = new TermIndex("", ValueIndex::terms, random);
     }
 
     /** For each object, the stored ones of its class that have the same value. */

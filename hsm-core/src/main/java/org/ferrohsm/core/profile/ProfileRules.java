@@ -10,6 +10,7 @@ import java.util.Set;
 import org.ferrohsm.core.attribute.AttributeSet;
 import org.ferrohsm.core.attribute.Template;
 import org.ferrohsm.core.call.MechanismCall;
+import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.crypto.mechanism.Flow;
 import org.ferrohsm.crypto.mechanism.Mechanism;
 import org.ferrohsm.crypto.mechanism.NewKey;
@@ -107,6 +108,14 @@ public final class ProfileRules {
      */
     public void made(Origin origin, long generatedBy, AttributeSet attributes) {
         KeyRules.made(this, origin, generatedBy, attributes);
+    }
+
+    /** A key that is to be held for a client: ACTION_PROHIBITED. */
+    public void hold() {
+        if (has(Rule.NO_HELD_KEYS)) {
+            throw Fault.ACTION_PROHIBITED.because(
+                    "the token's security profile hands out no keys: take the right \"fetch\" from the client, or use a token with the default profile");
+        }
     }
 
     /** A key that derives another for each context: MECHANISM_INVALID. */

@@ -65,7 +65,9 @@ public enum Rule {
     /** T18: nothing is cut from, joined to or mixed into a value that cannot be read, but by a one-way function. */
     ONE_WAY_ALONE("T18", DEFAULT, STRICT),
     /** What a key says of the keys that are derived from it holds for all of them, whichever of several sources it is. */
-    SOURCES_BIND("", DEFAULT, STRICT);
+    SOURCES_BIND("", DEFAULT, STRICT),
+    /** No key is held for a client to fetch. */
+    NO_HELD_KEYS("", STRICT);
 
     private final String attacks;
 

@@ -47,6 +47,14 @@ public final class StateRules {
         };
     }
 
+    /** Some clients never activate their keys, and old backups need retired ones. */
+    public static Permission toFetch(KeyState state) {
+        if (state == KeyState.COMPROMISED) {
+            return Permission.WITH_APPROVAL;
+        }
+        return state.allowsExport() ? Permission.ALLOWED : Permission.REFUSED;
+    }
+
     /** The refusal of a use that the key's state forbids. */
     public static HsmException refusal(KeyState state, String detail) {
         return switch (state) {

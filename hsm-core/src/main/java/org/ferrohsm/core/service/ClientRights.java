@@ -68,10 +68,13 @@ public final class ClientRights {
         if (client == null || (action == AuditAction.DIGEST_KEY && !key.onToken())) {
             return;
         }
-        Set<Right> needed = action == AuditAction.DIGEST_KEY
-                ? Set.of(Right.WRAP)
-                : RightsTable.needed(mechanisms.require(call.type()), usage, RightsTable.choosesNonce(session, call));
+        Set<Right> needed = action == AuditAction.DIGEST_KEY ? Set.of(Right.WRAP) : needed(session, call, usage);
         requireAll(session, client, action, key, call.type(), needed);
+    }
+
+    /** All rights that a client needs if it chooses the mechanism. {@code usage} is the attribute that permits the use. */
+    public Set<Right> needed(Session session, MechanismCall call, long usage) {
+        return RightsTable.needed(mechanisms.require(call.type()), usage, RightsTable.choosesNonce(session, call));
     }
 
     /** For a derivation whose parameters make it show its sources, although its mechanism usually does not. */

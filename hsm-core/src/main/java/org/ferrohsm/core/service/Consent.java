@@ -244,8 +244,12 @@ final class Consent {
                 : change -> governance.perform(deed, data, tx -> List.of(change.make(tx)));
     }
 
-    /** Does {@code work} if the policy in force lets the key be destroyed. */
-    void destroyUnderPolicy(Session session, HsmObject key, Governance.Work work) {
+    /** Does {@code work} if the key may be destroyed. */
+    void destroy(Session session, HsmObject key, Governance.Work work) {
+        destroy(session, key, work, () -> governance.performUngoverned(work));
+    }
+
+    private void destroyUnderPolicy(Session session, HsmObject key, Governance.Work work) {
         governance.perform(destruction(session, key), CallBytes.digest(CallBytes.key(key)), work);
     }
 

@@ -10,6 +10,7 @@ import org.ferrohsm.audit.record.AuditEvent;
 import org.ferrohsm.core.fault.Reason;
 import org.ferrohsm.core.governance.InForce;
 import org.ferrohsm.core.governance.policy.LifecycleRule;
+import org.ferrohsm.core.governance.policy.PolicyDocument;
 import org.ferrohsm.core.session.Session;
 import org.ferrohsm.core.token.KeyStates;
 import org.ferrohsm.core.token.ObjectRef;
@@ -36,10 +37,9 @@ final class Disposal {
 
     void destroy(Session session, ObjectRef ref, HsmObject object) {
         TokenAccess access = session.access();
-        InForce inForce = gate.consent().inForce(session);
-        LifecycleRule rule = inForce == null || !object.isKey()
-                ? LifecycleRule.NONE
-                : inForce.policy().lifecycleOf(object.attributes());
+        Optional<PolicyDocument> policy =
+                Optional.ofNullable(gate.consent().inForce(session)).map(InForce::policy);
+        LifecycleRule rule = object.isKey() ? LifecycleRule.of(policy, object.attributes()) : LifecycleRule.NONE;
         Optional<String> objection = rule.objection(object.attributes(), clock.instant());
         if (objection.isPresent()) {
             throw gate.refuse(
@@ -71,7 +71,7 @@ final class Disposal {
                     .detail("label", VersionId.family(key.attributes()))
                     .detail("from", gate.states().state(session, key).toString())
                     .detail("to", KeyState.TRASHED.toString());
-            gate.consent().destroyUnderPolicy(session, key, tx -> {
+            gate.consent().destroy(session, key, tx -> {
                 states.publish(tx, access.token(), trashed);
                 return List.of(access.writer().update(tx, access.keys(), event, trashed));
             });

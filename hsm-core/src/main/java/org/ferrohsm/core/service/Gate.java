@@ -205,6 +205,10 @@ public final class Gate {
         return rights;
     }
 
+    MechanismTable mechanisms() {
+        return mechanisms;
+    }
+
     SelfTests selfTests() {
         return selfTests;
     }
@@ -300,11 +304,13 @@ public final class Gate {
     /** Records a refusal and gives it back to be thrown. */
     public HsmException refuse(
             Session session, AuditAction action, HsmObject key, long mechanism, HsmException refusal) {
+        return refuse(event(session, action).mechanism(mechanism), key, refusal);
+    }
+
+    HsmException refuse(AuditEvent.Builder event, HsmObject key, HsmException refusal) {
         audit.refusals()
-                .record(event(session, action)
-                        .object(key.id(), key.version())
+                .record(event.object(key.id(), key.version())
                         .key(Deed.details(key))
-                        .mechanism(mechanism)
                         .failed(refusal.fault())
                         .build());
         return refusal;

@@ -8,6 +8,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import org.ferrohsm.audit.record.AuditAction;
 import org.ferrohsm.core.admin.KeyOperations;
 import org.ferrohsm.core.attribute.AttributeSet;
@@ -23,7 +24,9 @@ import org.ferrohsm.core.profile.ProfileRules;
 import org.ferrohsm.core.secret.SecretBytes;
 import org.ferrohsm.core.session.Session;
 import org.ferrohsm.core.token.Identities;
+import org.ferrohsm.core.token.LastFetch;
 import org.ferrohsm.core.token.ObjectRef;
+import org.ferrohsm.core.token.PrivateRows;
 import org.ferrohsm.core.token.Role;
 import org.ferrohsm.core.token.TokenAccess;
 import org.ferrohsm.core.token.Transactions;
@@ -32,6 +35,7 @@ import org.ferrohsm.crypto.mechanism.NewKey;
 import org.ferrohsm.crypto.object.HsmObject;
 import org.ferrohsm.crypto.object.KeyPurpose;
 import org.ferrohsm.crypto.object.KeyState;
+import org.ferrohsm.crypto.object.KmipKey;
 import org.ferrohsm.crypto.object.ObjectDraft;
 import org.ferrohsm.crypto.object.ObjectResolver;
 import org.ferrohsm.crypto.object.ObjectSchema;
@@ -196,9 +200,7 @@ public final class ObjectService {
         boolean recorded = false;
         long room = object.footprint() + MOST_REPEATED;
         for (long type : types) {
-            AttributeValue value = type == KeyState.ATTRIBUTE && object.isKey()
-                    ? AttributeValue.of(keeper.state(session, object).toString())
-                    : shown(object.attributes(), type);
+            AttributeValue value = current(session, object, type);
             SecretBytes secret = object.secrets().get(type);
             room -= value != null ? value.footprint() : secret != null ? secret.length() : 0;
             if (room < 0) {
@@ -220,6 +222,21 @@ public final class ObjectService {
             }
         }
         return readings;
+    }
+
+    /** Empty unless the key is held for a client that has fetched it. */
+    public Optional<AttributeValue> lastFetch(Session session, UUID key) {
+        PrivateRows rows = new PrivateRows(session.access().keys(), random);
+        return session.access().store().read(tx -> LastFetch.of(tx, rows, key)).map(AttributeValue::of);
+    }
+
+    private @Nullable AttributeValue current(Session session, HsmObject object, long type) {
+        if (type == KmipKey.LAST_FETCH && KmipKey.isHeld(object.attributes())) {
+            return lastFetch(session, object.id()).orElse(null);
+        }
+        return type == KeyState.ATTRIBUTE && object.isKey()
+                ? AttributeValue.of(keeper.state(session, object).toString())
+                : shown(object.attributes(), type);
     }
 
     private static boolean isOpen(HsmObject object) {
@@ -248,6 +265,9 @@ public final class ObjectService {
             withheld.add(type);
         }
         withheld.add(KeyState.ATTRIBUTE);
+        if (KmipKey.isHeld(object.attributes())) {
+            withheld.add(KmipKey.LAST_FETCH);
+        }
         if (object.isPrivate() && object.attributes().contains(Cka.CKA_VALUE)) {
             withheld.add(Cka.CKA_VALUE);
         }

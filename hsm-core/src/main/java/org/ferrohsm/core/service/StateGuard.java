@@ -92,6 +92,9 @@ final class StateGuard {
     /** What the key's state and dates would say to an operation. */
     StateRules.Permission permission(Session session, HsmObject key, GovernedOperation operation, long mechanism) {
         KeyState state = states.of(session.access().token(), key).state();
+        if (operation == GovernedOperation.FETCH) {
+            return StateRules.toFetch(state);
+        }
         OptionalLong usage =
                 operation == GovernedOperation.DIGEST ? OptionalLong.of(Cka.CKA_EXTRACTABLE) : operation.use();
         if (usage.isEmpty()) {
@@ -109,7 +112,7 @@ final class StateGuard {
         return inForce.policy().lifecycleOf(key.attributes()).objection(key.attributes(), clock.instant());
     }
 
-    private static String advice(KeyState state, boolean recoverable) {
+    static String advice(KeyState state, boolean recoverable) {
         return switch (state) {
             case SUSPENDED -> "`ferrohsm key resume` puts it back in use";
             case ARCHIVED -> "`ferrohsm key recall` brings it back";

@@ -12,6 +12,7 @@ import org.ferrohsm.core.attribute.AttributeSet;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.crypto.object.HsmObject;
 import org.ferrohsm.crypto.object.KeyStatus;
+import org.ferrohsm.crypto.object.KmipKey;
 import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.StoreWriter;
 
@@ -83,8 +84,13 @@ public final class KeyStates {
         return known.status;
     }
 
+    /** A KMIP client changes states without approval, and can register a value that another key has. So its keys stand alone. */
+    public static boolean sharesState(HsmObject key) {
+        return key.holdsSecret() && !KmipKey.is(key.attributes());
+    }
+
     private static boolean mayHaveStoredCopy(HsmObject key) {
-        return key.holdsSecret()
+        return sharesState(key)
                 && (key.onToken()
                         || !key.attributes().flag(Cka.CKA_NEVER_EXTRACTABLE)
                         || !key.attributes().flag(Cka.CKA_LOCAL)
@@ -94,12 +100,12 @@ public final class KeyStates {
     /** The status of the key's value, even if the key is hidden. */
     public KeyStatus ofValue(StoreReader tx, UUID token, HsmObject key) {
         KeyStatus own = KeyStatus.ofValue(key.attributes());
-        return key.holdsSecret() ? own.orNewer(KeyStatus.ofValue(bindings.of(tx, token, key))) : own;
+        return sharesState(key) ? own.orNewer(KeyStatus.ofValue(bindings.of(tx, token, key))) : own;
     }
 
     /** Tells copies and running operations about the key's new row, in the transaction that writes it. */
     public void publish(StoreWriter tx, UUID token, HsmObject key) {
-        if (key.holdsSecret()) {
+        if (sharesState(key)) {
             AttributeSet binding = bindings.of(tx, token, key);
             KeyStatus status = KeyStatus.ofValue(key.attributes());
             if (status.since() > KeyStatus.ofValue(binding).since()) {

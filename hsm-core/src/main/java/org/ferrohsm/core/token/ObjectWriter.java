@@ -190,6 +190,7 @@ public final class ObjectWriter {
         first.accept(tx);
         StoredBytes.refund(tx, before);
         tx.deleteObject(keys.token(), object.id());
+        LastFetch.remove(tx, keys.token(), object.id());
         BackupHistory.addOldest(tx, object.id(), event);
         return event.token(keys.token()).stateRoot(stateRoot.removed(tx, before));
     }

@@ -7,7 +7,7 @@ import org.ferrohsm.core.secret.SecretBytes;
 import org.ferrohsm.crypto.primitive.Binding;
 import org.ferrohsm.crypto.primitive.HmacSha256;
 
-/** Something that never changes about an object, and by which a {@link TermIndex} finds it. */
+/** Something by which a {@link TermIndex} finds an object. */
 public final class Term {
     private final String purpose;
     private final long objectClass;

@@ -62,11 +62,12 @@ final class TermEntries implements AutoCloseable {
     private final SecretBytes naming;
     private final SecretBytes hashing;
 
-    TermEntries(TokenKeys keys, boolean isPrivate) {
+    /** {@code name} tells a token's indexes apart. */
+    TermEntries(TokenKeys keys, String name, boolean isPrivate) {
         token = keys.token();
-        entry = PREFIX + (isPrivate ? "private" : "public");
+        entry = PREFIX + name + (isPrivate ? "private" : "public");
         tree = new HashTree(entry + "/", LEVELS);
-        sealing = derive(keys, isPrivate, "ferrohsm term sealing");
+        sealing = derive(keys, isPrivate, "ferrohsm term sealing" + name);
         naming = derive(keys, isPrivate, "ferrohsm term names");
         hashing = derive(keys, isPrivate, "ferrohsm term values");
     }
@@ -77,7 +78,7 @@ final class TermEntries implements AutoCloseable {
                 Binding.of(purpose).with(keys.initialisation().number()));
     }
 
-    /** Removes both indexes of a token. */
+    /** Removes all indexes of a token. */
     static void clear(StoreWriter tx, UUID token) {
         new HashTree(PREFIX).clear(tx, token);
     }
@@ -201,6 +202,18 @@ final class TermEntries implements AutoCloseable {
             head.marks.put(Long.numberOfTrailingZeros(++head.rows), new Mark(row.position(), row.id()));
         }
         tx.putEntry(token, entry, encode(head, random));
+    }
+
+    /** Adds terms to an object that may have been indexed. That changes the entry, so nobody appends what they have read before. */
+    void amend(StoreWriter tx, UUID id, List<Term> terms, SecureRandom random) {
+        Head head = head(tx);
+        if (head.cursor > 0) {
+            Map<ByteBuffer, List<UUID>> ids = new HashMap<>();
+            terms.forEach(term -> ids.put(digest(term), List.of(id)));
+            append(tx, head, List.of(), ids, random);
+        } else {
+            tx.putEntry(token, entry, RecordFields.bytes(Identities.next(random)));
+        }
     }
 
     private byte[] name(Head head, ByteBuffer term, long number) {

@@ -19,6 +19,7 @@ import org.ferrohsm.crypto.object.HsmObject;
 import org.ferrohsm.store.api.ObjectPosition;
 import org.ferrohsm.store.api.StoreException;
 import org.ferrohsm.store.api.StoreReader;
+import org.ferrohsm.store.api.StoreWriter;
 
 /**
  * Finds stored objects by what the store's columns do not cover (docs/adr/0034-an-index-of-values.md). Writers know nothing of it:
@@ -32,15 +33,17 @@ public final class TermIndex {
     private static final int PAGE = 1000;
 
     /** That of objects which did not open. They may be repaired, so every lookup tries them again. */
-    private static final Term DAMAGED = Term.of("damaged", 0, new byte[0]);
+    public static final Term DAMAGED = Term.of("damaged", 0, new byte[0]);
 
     private record Snapshot(TermEntries.Head head, List<ObjectPosition> tail, Map<ByteBuffer, List<UUID>> ids) {}
 
+    private final String name;
     private final Function<HsmObject, List<Term>> termsOf;
     private final SecureRandom random;
 
-    /** {@code termsOf} is part of the stored format. */
-    public TermIndex(Function<HsmObject, List<Term>> termsOf, SecureRandom random) {
+    /** {@code name} and {@code termsOf} are part of the stored format. */
+    public TermIndex(String name, Function<HsmObject, List<Term>> termsOf, SecureRandom random) {
+        this.name = name;
         this.termsOf = termsOf;
         this.random = random;
     }
@@ -52,23 +55,40 @@ public final class TermIndex {
      * @param most how many of the newest are enough; there may be more in the answer
      */
     public List<List<UUID>> find(TokenAccess access, List<Term> terms, int most) {
-        return find(access, terms, most, access.seesPrivate());
+        return find(access, terms, most, classes(access.seesPrivate()));
     }
 
     /** For the SO, who sees no private objects otherwise: the ids of all that have the term, or may have it because they are damaged. */
     public List<UUID> candidates(TokenAccess access, Term term) {
-        return find(access, List.of(term, DAMAGED), Integer.MAX_VALUE, access.role() != null).stream()
+        return find(access, List.of(term, DAMAGED), Integer.MAX_VALUE, classes(access.role() != null)).stream()
                 .flatMap(List::stream)
                 .distinct()
                 .toList();
     }
 
-    private List<List<UUID>> find(TokenAccess access, List<Term> terms, int most, boolean privatesToo) {
+    /** The same as {@link #find}, among the private objects alone. The terms can include {@link #DAMAGED}. */
+    public List<List<UUID>> findPrivate(TokenAccess access, List<Term> terms, int most) {
+        return find(access, terms, most, List.of(true));
+    }
+
+    /** Gives a private object more terms, in the transaction that changes it. It is still found by those that it has lost. */
+    public void amend(StoreWriter tx, TokenKeys keys, UUID id, List<Term> terms) {
+        try (TermEntries entries = new TermEntries(keys, name, true)) {
+            entries.amend(tx, id, terms, random);
+        }
+    }
+
+    /** The values of CKA_PRIVATE to look among. */
+    private static List<Boolean> classes(boolean privatesToo) {
+        return privatesToo ? List.of(false, true) : List.of(false);
+    }
+
+    private List<List<UUID>> find(TokenAccess access, List<Term> terms, int most, List<Boolean> classes) {
         List<Set<UUID>> found =
                 terms.stream().<Set<UUID>>map(term -> new LinkedHashSet<>()).toList();
         if (!terms.isEmpty()) {
-            for (boolean isPrivate : privatesToo ? List.of(false, true) : List.of(false)) {
-                try (TermEntries entries = new TermEntries(access.keys(), isPrivate)) {
+            for (boolean isPrivate : classes) {
+                try (TermEntries entries = new TermEntries(access.keys(), name, isPrivate)) {
                     List<ByteBuffer> digests =
                             terms.stream().map(entries::digest).toList();
                     Map<ByteBuffer, List<UUID>> ids = new Lookup(access, entries, isPrivate, digests, most).run();

@@ -127,6 +127,17 @@ class AwaitedCallsTest {
     }
 
     @Test
+    void a_saved_call_is_also_known_by_the_first_32_bits_of_its_id() {
+        open(0, ASYNCHRONOUS);
+        UUID request = pending(() -> sign("app-1.0", Output.UNLIMITED));
+        long id = hsm().saved().save(session, SIGN) >>> Integer.SIZE;
+        Session stranger = sessionOf("another", "uid:65533");
+        assertFault(Fault.SAVED_STATE_INVALID, () -> hsm().saved().join(stranger, SIGN, id, 64), "identifier");
+        assertEquals(0, hsm().saved().join(session, SIGN, id, 64).length());
+        assertEquals(request, pending(() -> complete(session, 64)));
+    }
+
+    @Test
     void a_call_that_waits_goes_on_when_it_is_approved() {
         open(3600, SYNCHRONOUS);
         CompletableFuture<Output> call = CompletableFuture.supplyAsync(() -> sign("app-1.0", Output.UNLIMITED));

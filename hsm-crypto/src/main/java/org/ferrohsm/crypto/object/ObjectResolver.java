@@ -226,6 +226,10 @@ public final class ObjectResolver {
         if (before.contains(KeyStatus.HIDDEN)) {
             throw Fault.ACTION_PROHIBITED.because("the key is in the archive or the trash: recall or restore it first");
         }
+        if (KmipKey.is(before)) {
+            throw Fault.ACTION_PROHIBITED.because("the key belongs to the KMIP client " + KmipKey.client(before)
+                    + ", so its attributes cannot be changed");
+        }
         ObjectSchema schema = schema(before);
         AttributeSet.Builder after = before.toBuilder();
         for (long type : template.types()) {

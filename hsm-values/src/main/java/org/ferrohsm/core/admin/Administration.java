@@ -32,7 +32,8 @@ public final class Administration {
             Map.entry("webhooks", WebhookOperations.class),
             Map.entry("overview", OverviewOperations.class),
             Map.entry("cosigners", CosignerOperations.class),
-            Map.entry("authorities", AuthorityOperations.class));
+            Map.entry("authorities", AuthorityOperations.class),
+            Map.entry("kmip", KmipOperations.class));
 
     private final BiFunction<String, Class<?>, Object> source;
     private final Map<String, Object> made = new ConcurrentHashMap<>();
@@ -113,5 +114,9 @@ public final class Administration {
 
     public AuthorityOperations authorities() {
         return (AuthorityOperations) group("authorities");
+    }
+
+    public KmipOperations kmip() {
+        return (KmipOperations) group("kmip");
     }
 }

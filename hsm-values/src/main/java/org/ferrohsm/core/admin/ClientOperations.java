@@ -5,6 +5,8 @@ package org.ferrohsm.core.admin;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** The programs and people that can use a token through the HTTP service (docs/spec/service.md). */
 public interface ClientOperations {
@@ -45,7 +47,11 @@ public interface ClientOperations {
         /** Use PKCS#11 and the Java provider from another machine, within the other rights. */
         REMOTE,
         /** Have a secret decrypted for evidence of what a machine runs. It has no effect beside any other right than ENCRYPT. */
-        RELEASE;
+        RELEASE,
+        /** Use KMIP, within the other rights. */
+        KMIP,
+        /** Create keys that are held for this client, and get their values. */
+        FETCH;
 
         @Override
         public String toString() {
@@ -68,6 +74,9 @@ public interface ClientOperations {
             List<String> keys,
             List<String> issuers,
             List<String> subjects) {
+        /** What approvers must know before a client gets the right FETCH: held keys belong to a name, and outlast their client. */
+        public static final String INHERITS = "it can fetch the keys of any earlier client with this name";
+
         /**
          * Why its right RELEASE has no effect, if so. Decrypting, unwrapping, exporting the key or choosing a cipher's mode would each
          * get the secret without evidence. Such a client can exist, because programs grant {@code Right.values()}.
@@ -78,6 +87,26 @@ public interface ClientOperations {
                     ? Optional.of(
                             "\"release\" goes with no other right than \"encrypt\", or the client would not need evidence: add a second client")
                     : Optional.empty();
+        }
+
+        /** What the labels of the keys that it creates over KMIP begin with: its first pattern that ends in its only *. */
+        public Optional<String> kmipPrefix() {
+            return keys.stream()
+                    .filter(pattern -> pattern.endsWith("*") && pattern.indexOf('*') == pattern.length() - 1)
+                    .findFirst()
+                    .map(pattern -> pattern.substring(0, pattern.length() - 1));
+        }
+
+        /** Why its rights KMIP and FETCH cannot work, if so. Such a client can exist too. */
+        public Optional<String> kmipConflict() {
+            if (!rights.contains(Right.KMIP)) {
+                return Optional.of("\"fetch\" works only over KMIP: allow \"kmip\" too")
+                        .filter(why -> rights.contains(Right.FETCH));
+            }
+            return kmipPrefix().isPresent()
+                    ? Optional.empty()
+                    : Optional.of("\"kmip\" needs a pattern of keys that ends in its only *, such as " + name
+                            + "/*: the client's keys get labels that begin like it");
         }
     }
 
@@ -95,6 +124,26 @@ public interface ClientOperations {
         /** Whether it is for PKCS#11 and Java over the network. */
         public boolean isRemote() {
             return account.filter(REMOTE::equals).isPresent();
+        }
+
+        private static final Pattern KMIP = Pattern.compile("kmip:([0-9a-f]{64}):(.+)");
+
+        /** The {@code account} of a KMIP credential. No process has it either, so an earlier release refuses the credential. */
+        public static String kmipAccount(String fingerprint, String service) {
+            return "kmip:" + fingerprint + ":" + service;
+        }
+
+        /** The SHA-256 of the certificate, if this is a KMIP credential. */
+        public Optional<String> kmipCertificate() {
+            return account.map(KMIP::matcher).filter(Matcher::matches).map(parts -> parts.group(1));
+        }
+
+        /** The account that must present it, whatever its kind. */
+        public Optional<String> presenter() {
+            return account.map(KMIP::matcher)
+                    .filter(Matcher::matches)
+                    .map(parts -> parts.group(2))
+                    .or(() -> account);
         }
     }
 
@@ -155,6 +204,10 @@ public interface ClientOperations {
             return new Identity(Kind.CERTIFICATE, alternativeName, "", "");
         }
 
+        public static Identity ofFingerprint(String sha256) {
+            return ofCertificate("sha256:" + sha256);
+        }
+
         public static Identity ofIssuer(String nameOrUrl) {
             return new Identity(Kind.ISSUER, nameOrUrl, "", "");
         }
@@ -183,10 +236,7 @@ public interface ClientOperations {
     /** For the daemon's officers: the token's network clients on this node. */
     Connections connections(long session);
 
-    /** For the SO: adds a client, or replaces one. Removing an owner revokes all its credentials. */
-
-    /**
-     * /** For the SO: adds a client, or replaces one. Removing an owner, or the need for evidence, revokes all its credentials. */
+    /** For the SO: adds a client, or replaces one. Removing an owner, or the need for evidence, revokes all its credentials. */
     void put(long session, Client client, boolean replace);
 
     /** For the SO: removes a client, without waiting for approval. */
@@ -210,6 +260,14 @@ public interface ClientOperations {
 
     /** The same for PKCS#11 and Java over the network. The client must have the right {@code remote}. */
     NewCredential createRemoteCredential(long session, String client, long days);
+
+    /**
+     * The same for the service to keep for one certificate of a client that has the right {@code kmip}. It opens nothing but KMIP.
+     *
+     * @param fingerprint the certificate's SHA-256, in lower-case hexadecimal
+     * @param expires when the certificate does, in milliseconds since 1970
+     */
+    NewCredential createKmipCredential(long session, String client, String fingerprint, long expires, String account);
 
     /** For the SO, or an owner who has logged in by name. */
     void revokeCredential(long session, String client, String id);

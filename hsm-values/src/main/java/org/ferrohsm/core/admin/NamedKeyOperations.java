@@ -76,7 +76,11 @@ public interface NamedKeyOperations {
         DISABLE,
         ENABLE,
         /** The period of automatic rotation changes. */
-        SCHEDULE
+        SCHEDULE,
+        /** A KMIP client puts its new key in use. */
+        ACTIVATE,
+        /** A KMIP client changes its name or its attributes for the key. */
+        ANNOTATE
     }
 
     /**

@@ -125,6 +125,12 @@ public interface OverviewOperations {
     /** Every part of the policy that applies to a key, whatever the caller may do with it, and its last use that the log has. */
     record KeyView(List<Rule> rules, Optional<KeyUse> lastUse, List<Arrival> arrivals) {}
 
+    /** The KMIP client that can fetch a key, and when and with which of its credentials it last did. */
+    record HeldKey(String client, Optional<Long> lastFetch, Optional<String> fetchedWith) {}
+
+    /** Empty for a key that is not held for a client. */
+    Optional<HeldKey> heldKey(String credential, String label);
+
     /** Open requests come oldest first, and past ones newest first. A page of past ones can be short and still have a successor. */
     ApprovalPage approvals(String credential, Queue queue, String search, Optional<Long> cursor, long limit);
 

@@ -232,6 +232,10 @@ public enum ConfigKey {
             "serve.listen-remote",
             text(""),
             "HOST:PORT at which the service accepts PKCS#11 and Java clients from other machines, with its TLS certificate."),
+    SERVE_LISTEN_KMIP(
+            "serve.listen-kmip",
+            text(""),
+            "HOST:PORT at which the service accepts KMIP clients, with its TLS certificate. KMIP's port is 5696."),
     SERVE_LISTEN_SOCKET(
             "serve.listen-socket",
             path(""),

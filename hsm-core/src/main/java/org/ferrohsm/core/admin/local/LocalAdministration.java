@@ -8,6 +8,7 @@ import org.ferrohsm.core.access.ClientCall;
 import org.ferrohsm.core.access.SignIns;
 import org.ferrohsm.core.access.Viewer;
 import org.ferrohsm.core.admin.Administration;
+import org.ferrohsm.core.admin.KmipFile;
 import org.ferrohsm.core.boot.ClientServices;
 import org.ferrohsm.core.boot.HsmRuntime;
 import org.ferrohsm.core.fault.Fault;
@@ -49,6 +50,7 @@ public record LocalAdministration(HsmRuntime runtime, Application application) {
             case "overview" -> new LocalOverview(this);
             case "cosigners" -> new LocalCosigners(this);
             case "authorities" -> new LocalAuthorities(this);
+            case "kmip" -> new LocalKmip(this);
             default -> throw new IllegalArgumentException(name);
         };
     }
@@ -84,6 +86,14 @@ public record LocalAdministration(HsmRuntime runtime, Application application) {
     }
 
     <T> T asClient(String credential, Function<ClientCall, T> work) {
+        if (credential.startsWith(KmipFile.PREFIX)) {
+            throw asKmipClient(credential, caller -> caller.refuse("has a credential that works only for KMIP"));
+        }
+        return asKmipClient(credential, work);
+    }
+
+    /** For the operations that take the credential of a KMIP certificate too. */
+    <T> T asKmipClient(String credential, Function<ClientCall, T> work) {
         if (SignIns.isPersonal(credential)) {
             throw asViewer(
                     credential,

@@ -79,6 +79,14 @@ record LocalClients(LocalAdministration hsm) implements ClientOperations {
     }
 
     @Override
+    public NewCredential createKmipCredential(
+            long session, String client, String fingerprint, long expires, String account) {
+        return hsm.services()
+                .clients()
+                .createKmipCredential(hsm.session(session), client, fingerprint, expires, account);
+    }
+
+    @Override
     public void revokeCredential(long session, String client, String id) {
         hsm.services().clients().revokeCredential(hsm.session(session), client, id);
     }

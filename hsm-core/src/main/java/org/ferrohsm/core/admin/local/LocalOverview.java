@@ -16,6 +16,7 @@ import org.ferrohsm.core.admin.KeyAction.ChangeState;
 import org.ferrohsm.core.admin.KeyOperations.Transition;
 import org.ferrohsm.core.admin.KeyRequest;
 import org.ferrohsm.core.admin.OverviewOperations;
+import org.ferrohsm.core.admin.OverviewOperations.HeldKey;
 import org.ferrohsm.core.admin.SealOperations;
 import org.ferrohsm.core.admin.ServiceOperations.KeyInfo;
 import org.ferrohsm.core.fault.Fault;
@@ -144,6 +145,13 @@ record LocalOverview(LocalAdministration hsm) implements OverviewOperations {
         return hsm.asKeyViewer(
                 credential,
                 caller -> new KeyOverview(governance(), hsm.runtime().events()).of(caller, label));
+    }
+
+    @Override
+    public Optional<HeldKey> heldKey(String credential, String label) {
+        return hsm.asKeyViewer(
+                credential,
+                caller -> KeyOverview.held(caller, label, hsm.runtime().objects()));
     }
 
     @Override

@@ -9,6 +9,7 @@ import org.ferrohsm.audit.log.AuditLog;
 import org.ferrohsm.audit.record.AuditAction;
 import org.ferrohsm.audit.record.AuditEvent;
 import org.ferrohsm.core.access.RecordViews;
+import org.ferrohsm.core.access.Viewer;
 import org.ferrohsm.core.admin.AuditEvents.EventFilter;
 import org.ferrohsm.core.admin.AuditEvents.EventPage;
 import org.ferrohsm.core.admin.AuditOperations;
@@ -20,6 +21,7 @@ import org.ferrohsm.core.admin.GovernanceOperations;
 import org.ferrohsm.core.admin.KeyDetails;
 import org.ferrohsm.core.admin.KeyOrder;
 import org.ferrohsm.core.admin.KeySettings;
+import org.ferrohsm.core.admin.KmipFile;
 import org.ferrohsm.core.admin.ServiceOperations.CallResult;
 import org.ferrohsm.core.admin.ServiceOperations.CheckReport;
 import org.ferrohsm.core.admin.ServiceOperations.ExportPart;
@@ -57,14 +59,15 @@ record LocalService(LocalAdministration hsm) implements OlderOperations.Service 
 
     @Override
     public Identity identify(String credential) {
-        return hsm.asViewer(credential, caller -> {
-            long slot = caller.slot();
-            return new Identity(
-                    slot,
-                    hsm.runtime().slots().tokenInfo(hsm.application(), slot).label(),
-                    caller.client(),
-                    caller.credential());
-        });
+        return credential.startsWith(KmipFile.PREFIX)
+                ? hsm.asKmipClient(credential, this::identity)
+                : hsm.asViewer(credential, this::identity);
+    }
+
+    private Identity identity(Viewer caller) {
+        long slot = caller.slot();
+        String label = hsm.runtime().slots().tokenInfo(hsm.application(), slot).label();
+        return new Identity(slot, label, caller.client(), caller.credential());
     }
 
     @Override

@@ -11,6 +11,8 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.ferrohsm.core.admin.ClientOperations.Client;
+import org.ferrohsm.core.admin.ClientOperations.Right;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.governance.approval.Digests;
 import org.ferrohsm.core.governance.approval.FileList;
@@ -114,11 +116,19 @@ public final class Difference {
                 .anyMatch(step -> step.before().isEmpty());
         for (Item item : change.items()) {
             lines.addAll(item.kind() == Kind.POLICY ? ofPolicy(item) : ofItem(item));
+            if (item.kind() == Kind.CLIENT && item.isStep() && canFetch(item.after()) && !canFetch(item.before())) {
+                lines.add(new Line(Sign.ADDED, item.title(), Client.INHERITS));
+            }
             if (item.kind() == Kind.KEY || (isFirst && item.kind() != Kind.POLICY)) {
                 unchangedPart(item).ifPresent(lines::add);
             }
         }
         return lines;
+    }
+
+    private static boolean canFetch(Optional<Fields> client) {
+        return client.filter(fields -> fields.list("allow").contains(Right.FETCH.toString()))
+                .isPresent();
     }
 
     private static List<Line> ofPolicy(Item item) {
@@ -179,7 +189,7 @@ public final class Difference {
                 lines.add(new Line(
                         Sign.CHANGED,
                         item.title(),
-                        "replace " + value(kind, field, before) + " with a new one, for " + all(kind, after)));
+                        "replace " + value(kind, field, before) + " with a new one: " + all(kind, after)));
             } else if (!before.list(field).equals(after.list(field))) {
                 lines.add(new Line(
                         Sign.CHANGED,

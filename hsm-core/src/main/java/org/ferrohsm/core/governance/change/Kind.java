@@ -12,7 +12,7 @@ public enum Kind {
     APPROVER("person", "groups[]", "allow[]", "accounts[]", "key"),
     KEY("type", "usage[]", "tags[]", "origin", "id"),
     CLIENT("owners[]", "allow[]", "keys[]", "issuers[]", "subjects[]", "credentials[]", "evidence[]"),
-    /** The credential that the service keeps for a client's JWTs, or {@code for} people's sign-ins. */
+    /** The credential that the service keeps for a client's JWTs, or {@code for} people's sign-ins or a KMIP certificate. */
     CREDENTIAL(
             "for",
             "issuer",
@@ -23,6 +23,7 @@ public enum Kind {
             "jwks",
             "jwks-token-file",
             "ca",
+            "until",
             "account",
             "id"),
     ISSUER("url", "audiences[]", "algorithm", "max-lifetime", "rotate-after", "cache-for", "other-keys[]"),

@@ -18,7 +18,9 @@ public record Ask(GovernedOperation operation, KeyFacts key, Why why) {
         /** The key itself leaves, and can do it elsewhere. */
         LEAVES,
         /** The key leaves as shares, and stays under its rules in this token. */
-        SPLIT
+        SPLIT,
+        /** The key is handed to its client, which can do it elsewhere. */
+        FETCHED
     }
 
     /** What the call is called. */

@@ -50,7 +50,9 @@ public enum GovernedOperation {
     /** The uses or dates of a key whose rules need approvals are changed. Decided as {@link #PIN} is. */
     ATTRIBUTES,
     /** Several things in the token change together, as a text says. Always decided by the policy's own quorum. */
-    CHANGE;
+    CHANGE,
+    /** The key is handed to the client that it is held for. */
+    FETCH;
 
     private static final Map<Long, GovernedOperation> USES = Map.of(
             Cka.CKA_SIGN, SIGN,

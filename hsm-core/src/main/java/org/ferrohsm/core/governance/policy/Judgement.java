@@ -67,7 +67,7 @@ final class Judgement {
                                         || !rule.limits().isEmpty()
                                         || rule.module() != null)
                                 .toList());
-            case LEAVES, SPLIT -> leaves(ask, covering);
+            case LEAVES, SPLIT, FETCHED -> leaves(ask, covering);
         };
     }
 
@@ -110,7 +110,12 @@ final class Judgement {
      * is meant, and takes the persons that its uses take; else nothing may be lost.
      */
     private Optional<String> leaves(Ask ask, List<PolicyRule> covering) {
-        boolean named = policy.rules().stream().anyMatch(rule -> rule.covers(GovernedOperation.EXPORT, ask.key()));
+        GovernedOperation way = ask.why() == Ask.Why.FETCHED ? GovernedOperation.FETCH : GovernedOperation.EXPORT;
+        boolean named = policy.covers(way, ask.key());
+        // A rule for "fetch" takes the place of those for "export".
+        if (named && ask.operation() == GovernedOperation.EXPORT) {
+            return Optional.empty();
+        }
         for (PolicyRule rule : covering) {
             if (!named && !rule.limits().isEmpty()) {
                 return Optional.of(rule.named() + ": its limit would not apply to an exported copy of the key");
@@ -142,7 +147,8 @@ final class Judgement {
                         .anyMatch(question -> question.rule().equals(rule)
                                 && opens(question.ask())
                                 && question.ask().key().equals(ask.key())
-                                && ask.why() != Ask.Why.LEAVES);
+                                && ask.why() != Ask.Why.LEAVES
+                                && ask.why() != Ask.Why.FETCHED);
         return isAsked ? Optional.empty() : Optional.of("its module cannot decide on this call");
     }
 
@@ -164,6 +170,7 @@ final class Judgement {
             case CALLED -> "";
             case GIVEN, MADE -> ", since it gives " + ask.operation() + " too";
             case LEAVES, SPLIT -> ", since the key could " + ask.operation() + " elsewhere";
+            case FETCHED -> ", since a fetched key escapes the rules for " + ask.operation();
         };
     }
 }

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -14,6 +15,8 @@ import java.util.function.BinaryOperator;
 import org.ferrohsm.core.attribute.AttributeSet;
 import org.ferrohsm.crypto.object.KeyState;
 import org.ferrohsm.crypto.object.KeyStatus;
+import org.ferrohsm.crypto.object.KmipKey;
+import org.ferrohsm.crypto.object.PolicyTags;
 
 /**
  * How long keys stay in each state.
@@ -24,6 +27,9 @@ import org.ferrohsm.crypto.object.KeyStatus;
 public record LifecycleRule(Set<String> tags, Map<Term, Duration> terms, Optional<String> hold) {
     /** Applies where no rule does. */
     public static final LifecycleRule NONE = new LifecycleRule(Set.of(), Map.of(), Optional.empty());
+
+    private static final LifecycleRule KMIP_TRASH =
+            new LifecycleRule(Set.of(), Map.of(Term.TRASH, Duration.ofDays(30)), Optional.empty());
 
     /** The durations that a rule can have. */
     public enum Term {
@@ -38,6 +44,35 @@ public record LifecycleRule(Set<String> tags, Map<Term, Duration> terms, Optiona
         public String toString() {
             return name().toLowerCase(Locale.ROOT).replace('_', '-');
         }
+    }
+
+    /** What applies to an object in a token that may have no policy. */
+    public static LifecycleRule of(Optional<PolicyDocument> policy, AttributeSet key) {
+        return of(policy.map(PolicyDocument::lifecycle).orElse(List.of()), key);
+    }
+
+    /**
+     * All rules that cover a key, combined. A KMIP client remembers its key's id, and loses its data with the key. So only a rule that
+     * names a tag takes such a key out of use, or shortens its 30 days in the trash.
+     */
+    static LifecycleRule of(List<LifecycleRule> rules, AttributeSet key) {
+        Set<String> tags = PolicyTags.of(key);
+        boolean isKmip = KmipKey.is(key);
+        LifecycleRule all = rules.stream()
+                .filter(rule -> rule.covers(tags))
+                .map(rule -> isKmip && rule.tags.isEmpty() ? rule.onlyForTrash() : rule)
+                .reduce(NONE, LifecycleRule::and);
+        return isKmip && rules.stream().noneMatch(rule -> rule.setsTrashByTag(tags)) ? all.and(KMIP_TRASH) : all;
+    }
+
+    private boolean setsTrashByTag(Set<String> keyTags) {
+        return !Collections.disjoint(tags, keyTags) && terms.containsKey(Term.TRASH);
+    }
+
+    private LifecycleRule onlyForTrash() {
+        Map<Term, Duration> kept = new HashMap<>(terms);
+        kept.keySet().retainAll(Set.of(Term.TRASH, Term.PURGE_AFTER));
+        return new LifecycleRule(tags, kept, hold);
     }
 
     boolean covers(Set<String> keyTags) {
@@ -72,6 +107,7 @@ public record LifecycleRule(Set<String> tags, Map<Term, Duration> terms, Optiona
         return term(Term.TRASH)
                 .map(Instant.ofEpochMilli(hidden.since())::plus)
                 .filter(now::isBefore)
-                .map(until -> "the policy keeps the key in the trash until " + until);
+                .map(until -> (KmipKey.is(key) ? "a KMIP client's key stays" : "the policy keeps the key")
+                        + " in the trash until " + until);
     }
 }

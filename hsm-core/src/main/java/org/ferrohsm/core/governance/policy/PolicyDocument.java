@@ -15,7 +15,6 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.ferrohsm.core.attribute.AttributeSet;
-import org.ferrohsm.crypto.object.PolicyTags;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -79,8 +78,7 @@ public record PolicyDocument(
 
     /** All lifecycle rules that cover a key, combined. */
     public LifecycleRule lifecycleOf(AttributeSet key) {
-        Set<String> tags = PolicyTags.of(key);
-        return lifecycle.stream().filter(rule -> rule.covers(tags)).reduce(LifecycleRule.NONE, LifecycleRule::and);
+        return LifecycleRule.of(lifecycle, key);
     }
 
     /** Every tag that a rule mentions. */
@@ -149,7 +147,8 @@ public record PolicyDocument(
     }
 
     private static boolean coversUse(PolicyRule rule) {
-        return !EnumSet.of(GovernedOperation.DESTROY, GovernedOperation.EXPORT).containsAll(rule.operations());
+        return !EnumSet.of(GovernedOperation.DESTROY, GovernedOperation.EXPORT, GovernedOperation.FETCH)
+                .containsAll(rule.operations());
     }
 
     /** Ways in which one person can stop a key whose use needs several, each with its remedy. */

@@ -1,0 +1,124 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.core.named;
+
+import java.util.Locale;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Consumer;
+import org.ferrohsm.audit.record.AuditAction;
+import org.ferrohsm.core.admin.KeyOperations.Transition;
+import org.ferrohsm.core.admin.KmipOperations.State;
+import org.ferrohsm.core.admin.NamedChange;
+import org.ferrohsm.core.admin.NamedChange.Material;
+import org.ferrohsm.core.admin.NamedChange.Target;
+import org.ferrohsm.core.admin.NamedKeyOperations.Action;
+import org.ferrohsm.core.attribute.AttributeSet;
+import org.ferrohsm.core.attribute.AttributeValue;
+import org.ferrohsm.core.fault.Reason;
+import org.ferrohsm.core.profile.StateRules;
+import org.ferrohsm.crypto.object.HsmObject;
+import org.ferrohsm.crypto.object.KeyState;
+import org.ferrohsm.crypto.object.KeyStatus;
+import org.ferrohsm.crypto.object.KmipKey;
+import org.ferrohsm.store.api.StoreWriter;
+
+/** The changes that a KMIP client makes to its own keys, with {@link Authority#KMIP}. */
+public final class KmipChanges {
+    private KmipChanges() {}
+
+    /** Generates or stores a planned key with this id. {@code marks} are those of {@link KmipKey}. */
+    public static Change add(NamedChange addition, UUID id, AttributeSet marks) {
+        return new Change(draft -> {
+            if (KmipKey.isHeld(marks)) {
+                draft.session.access().rules().hold();
+            }
+            draft.settings = new KeyStatus(KeyState.PLANNED, draft.time).appliedTo(marks);
+            draft.newId = Optional.of(id);
+            Material material = addition.material().orElseThrow();
+            if (addition.kind() == NamedChange.Kind.GENERATE) {
+                new Additions(draft).generate(material, false);
+            } else {
+                new Additions(draft).register(material);
+            }
+        });
+    }
+
+    /** Does nothing to a key that already has the state, so that a client can retry. */
+    public static Change move(UUID id, State wanted) {
+        return new Change(draft -> {
+            HsmObject key = draft.key.object(id).orElseThrow(NamedKeys::conflict);
+            KeyState state = draft.change.state(key);
+            // Any other state would end an emergency stop, or let the key out of the archive.
+            if (state == KeyState.ARCHIVED || state == KeyState.SUSPENDED) {
+                throw draft.refuse(
+                        AuditAction.KEY_STATE,
+                        key,
+                        StateRules.refusal(state, "the key is " + state + ", so its client cannot change its state"));
+            }
+            if (stateOf(state) == wanted) {
+                return;
+            }
+            if (wanted == State.ACTIVE && state == KeyState.PLANNED) {
+                draft.add(Action.ACTIVATE, draft.key, key, "");
+                draft.change.move(key, KeyState.ACTIVE, draft.time);
+                return;
+            }
+            Moves.move(
+                    draft,
+                    key,
+                    transition(wanted)
+                            .filter(transition -> Moves.origins(transition, key).contains(state))
+                            .orElseThrow(() -> Reason.WRONG_STATE.because(
+                                    "the key is " + word(stateOf(state)) + ", so it cannot become " + word(wanted)
+                                            + (wanted == State.DESTROYED ? ": revoke it first" : ""))));
+        });
+    }
+
+    private static Optional<Transition> transition(State wanted) {
+        return switch (wanted) {
+            case DEACTIVATED -> Optional.of(Transition.RETIRE);
+            case COMPROMISED -> Optional.of(Transition.COMPROMISE);
+            case DESTROYED -> Optional.of(Transition.TRASH);
+            case PRE_ACTIVE, ACTIVE -> Optional.empty();
+        };
+    }
+
+    /** A state as KMIP shows it. */
+    public static State stateOf(KeyState state) {
+        return switch (state) {
+            case PLANNED -> State.PRE_ACTIVE;
+            case ACTIVE, SUSPENDED -> State.ACTIVE;
+            case RETIRED, ARCHIVED -> State.DEACTIVATED;
+            case COMPROMISED -> State.COMPROMISED;
+            case TRASHED -> State.DESTROYED;
+        };
+    }
+
+    private static String word(State state) {
+        return state.name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    /**
+     * Replaces {@link KmipKey#DETAILS}, and renames the key if there is a {@code label} and this is its current version.
+     *
+     * @param indexing runs in the change's transaction
+     */
+    public static Change annotate(
+            HsmObject key, byte[] details, Optional<String> label, Consumer<StoreWriter> indexing) {
+        return new Change(draft -> {
+            if (draft.key
+                    .object(key.id())
+                    .filter(now -> now.version() == key.version())
+                    .isEmpty()) {
+                throw NamedKeys.conflict();
+            }
+            draft.change.put(key, KmipKey.DETAILS, AttributeValue.of(details));
+            draft.add(Action.ANNOTATE, draft.key, key, "");
+            draft.change.alsoWrite(indexing);
+            // An older version keeps its place among the others.
+            label.filter(name -> draft.key.current().map(Version::id).equals(Optional.of(key.id())))
+                    .ifPresent(name -> Edits.edit(draft, NamedChange.rename(Target.object(key.id()), name)));
+        });
+    }
+}
