@@ -11,10 +11,13 @@ cd "$(dirname "$0")/.."
 seconds=$1
 shift
 
-# target, committed corpus (a folder, or a file with a name and a seed in hex on each line), and for those in Java the class
+# target, committed corpus (a folder, or a file with a name and a seed in hex on each line), and for those in Java the class,
+# or 32 for those in C with a 32-bit CK_ULONG
 targets='
 request    pkcs11-native/fuzz/corpus/request.hex    -
 reply      pkcs11-native/fuzz/corpus/reply.hex      -
+reply32    pkcs11-native/fuzz/corpus/reply.hex      32
+handles32  pkcs11-native/fuzz/corpus/handles.hex    32
 link       pkcs11-native/fuzz/corpus/link.hex       -
 batch      pkcs11-native/fuzz/corpus/batch.hex      -
 settings   pkcs11-native/fuzz/corpus/settings.hex   -
@@ -47,17 +50,20 @@ change     hsm-core/src/test/fuzz/change         org.ferrohsm.core.governance.ch
 openpgp    hsm-core/src/test/fuzz/openpgp        org.ferrohsm.core.openpgp.OpenPgpFuzzTest
 jwt        hsm-core/src/test/fuzz/jwt            org.ferrohsm.core.issuer.JwtFuzzTest
 cosigner   hsm-core/src/test/fuzz/cosigner       org.ferrohsm.core.threshold.CosignerFuzzTest
+kmip       rest-sidecar/src/test/fuzz/kmip       org.ferrohsm.rest.kmip.KmipFuzzTest
 '
 classes="hsm-client/target/test-classes:hsm-client/target/classes:pkcs11-bridge/target/test-classes:pkcs11-bridge/target/classes:hsm-values/target/test-classes:pkcs11-wire/target/test-classes:hsm-audit/target/test-classes:hsm-core/target/test-classes:$(
     cat pkcs11-bridge/target/fuzz-classpath 2>/dev/null):admin-cli/target/test-classes:admin-cli/target/classes:$(
-    cat admin-cli/target/fuzz-classpath 2>/dev/null)"
+    cat admin-cli/target/fuzz-classpath 2>/dev/null):rest-sidecar/target/test-classes:rest-sidecar/target/classes"
 
 # $1 target, $2 its class or -, then libFuzzer's words
 fuzzer() {
     target=$1
     class=$2
     shift 2
-    if [ "$class" = - ]; then
+    if [ "$class" = 32 ]; then
+        "pkcs11-native/target/clang32/fuzz_${target%32}" "$@"
+    elif [ "$class" = - ]; then
         "pkcs11-native/target/clang/fuzz_$target" "$@"
     else
         # Words compares each word with its whole list, and tracing that leaves 20 executions a second.

@@ -98,7 +98,8 @@ public record AccessRoutes(OverviewOperations overview, Supplier<List<OutsideIde
                 .put("id", credential.id())
                 .put("kind", credential.isRemote() ? "remote" : credential.certificate() ? "certificate" : "token")
                 .put("expires", Json.time(credential.expires()));
-        credential.account().ifPresent(account -> view.put("account", account));
+        credential.presenter().ifPresent(account -> view.put("account", account));
+        credential.kmipCertificate().ifPresent(sha256 -> view.put("kmipCertificate", sha256));
         return view;
     }
 

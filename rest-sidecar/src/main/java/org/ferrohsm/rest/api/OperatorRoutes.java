@@ -89,6 +89,11 @@ public record OperatorRoutes(
     private Reply key(Exchange call) {
         KeyView key = overview.key(call.credential(), call.label());
         ObjectNode view = Json.object().set("rules", ApprovalRoutes.rules(key.rules()));
+        overview.heldKey(call.credential(), call.label()).ifPresent(held -> {
+            ObjectNode fields = view.putObject("held").put("client", held.client());
+            held.lastFetch().ifPresent(time -> fields.put("lastFetch", Json.time(time)));
+            held.fetchedWith().ifPresent(id -> fields.put("fetchedWith", id));
+        });
         key.lastUse().ifPresent(use -> {
             ObjectNode last = view.putObject("lastUse")
                     .put("time", Json.time(use.time()))

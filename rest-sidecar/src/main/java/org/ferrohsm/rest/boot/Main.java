@@ -33,19 +33,21 @@ public final class Main {
 
     private static final String HELP = """
             Usage: ferrohsm serve [--listen URL] [--listen-mtls URL] [--url URL]
-                                  [--listen-remote HOST:PORT]
+                                  [--listen-remote HOST:PORT] [--listen-kmip HOST:PORT]
                                   [--config FILE] [--store URL] [--socket PATH]
             Serves keys, JWT issuers, approvals and Vault's transit API over HTTPS, until
             SIGTERM or Ctrl-C. Uses the machine's daemon, or starts one. See docs/operate/http-service.md.
               --listen         where to listen (default: https://127.0.0.1:8443)
               --listen-mtls    a second address, for programs with client certificates
               --listen-remote  an address for PKCS#11 and Java clients on other machines
+              --listen-kmip    an address for KMIP clients: databases, hypervisors and storage
               --url            the address at which people reach the service
             """;
 
     private static final Map<String, String> VARIABLES =
             Map.of("--config", "FERROHSM_CONF", "--store", "FERROHSM_STORE", "--socket", "FERROHSM_SOCKET");
-    private static final Set<String> SETTINGS = Set.of("--listen", "--listen-mtls", "--listen-remote", "--url");
+    private static final Set<String> SETTINGS =
+            Set.of("--listen", "--listen-mtls", "--listen-remote", "--listen-kmip", "--url");
 
     private final Map<String, String> environment = new HashMap<>(System.getenv());
     private final Map<String, String> overrides = new HashMap<>();
@@ -150,6 +152,7 @@ public final class Main {
         service.relay()
                 .ifPresent(relay ->
                         System.out.println("PKCS#11 and Java clients: " + settings.host() + ":" + relay.port()));
+        service.kmip().ifPresent(kmip -> System.out.println("KMIP clients: " + settings.host() + ":" + kmip.port()));
         String trust = Settings.isSecure(settings.listen()) && settings.acme().isEmpty()
                 ? " --cacert '" + service.certificateFile() + "'"
                 : "";

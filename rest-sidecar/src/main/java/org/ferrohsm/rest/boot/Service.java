@@ -3,6 +3,7 @@
 package org.ferrohsm.rest.boot;
 
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Clock;
@@ -20,12 +21,14 @@ import org.ferrohsm.core.admin.ClientKeyOperations;
 import org.ferrohsm.core.admin.ClientOperations;
 import org.ferrohsm.core.admin.CosignerOperations;
 import org.ferrohsm.core.admin.IssuerOperations;
+import org.ferrohsm.core.admin.KmipOperations;
 import org.ferrohsm.core.admin.OverviewOperations;
 import org.ferrohsm.core.admin.PeopleOperations;
 import org.ferrohsm.core.admin.SealOperations;
 import org.ferrohsm.core.admin.ServiceOperations;
 import org.ferrohsm.core.admin.StoreOperations;
 import org.ferrohsm.core.admin.WebhookOperations;
+import org.ferrohsm.core.config.ConfigKey;
 import org.ferrohsm.rest.api.AccessRoutes;
 import org.ferrohsm.rest.api.ApprovalRoutes;
 import org.ferrohsm.rest.api.AuditRoutes;
@@ -57,10 +60,13 @@ import org.ferrohsm.rest.identity.Authenticator;
 import org.ferrohsm.rest.identity.CallerChecks;
 import org.ferrohsm.rest.identity.CertificateClients;
 import org.ferrohsm.rest.identity.JwtClients;
+import org.ferrohsm.rest.identity.KmipClients;
 import org.ferrohsm.rest.identity.SignInCredentials;
+import org.ferrohsm.rest.kmip.KmipServer;
 import org.ferrohsm.rest.kms.KmsPlugin;
 import org.ferrohsm.rest.page.StaticFiles;
-import org.ferrohsm.rest.relay.RelayListener;
+import org.ferrohsm.rest.relay.Relay;
+import org.ferrohsm.rest.relay.TlsListener;
 import org.ferrohsm.rest.tls.AcmeRenewal;
 import org.ferrohsm.rest.tls.ServerCertificate;
 import org.ferrohsm.rest.transit.LoginRoutes;
@@ -73,6 +79,7 @@ import org.ferrohsm.rest.transit.TransitSignatures;
 import org.ferrohsm.rest.transit.TransitTools;
 import org.ferrohsm.rest.watch.DaemonCalls;
 import org.ferrohsm.rest.watch.Health;
+import org.ferrohsm.rest.watch.ListenerMetrics;
 import org.ferrohsm.rest.watch.Log;
 import org.ferrohsm.rest.watch.Metrics;
 import org.ferrohsm.rest.watch.OperationMetrics;
@@ -101,6 +108,7 @@ final class Service implements AutoCloseable {
     private final ServiceOperations service;
     private final ClientKeyOperations clientKeys;
     private final Health health;
+    private final KmipServer kmipServer;
     private final WebhookSender webhooks;
     private final Optional<SpanExporter> spans;
 
@@ -110,7 +118,8 @@ final class Service implements AutoCloseable {
     private final int mtlsPort;
     private @Nullable WebServer kms;
     private @Nullable SSLContext tls;
-    private volatile @Nullable RelayListener relay;
+    private volatile @Nullable TlsListener relay;
+    private volatile @Nullable TlsListener kmip;
     private final LongSupplier nanos;
 
     Service(Settings settings, Administration hsm, Log log, Clock clock, LongSupplier nanos, long heap)
@@ -176,13 +185,22 @@ final class Service implements AutoCloseable {
                 url,
                 log,
                 nanos);
+        kmipServer = new KmipServer(
+                calls.watch(KmipOperations.class, hsm.kmip()),
+                service,
+                new KmipClients(settings.clientsFolder())::credential,
+                url,
+                health,
+                metrics,
+                log,
+                clock);
         timer.schedule(
                 new TimerTask() {
                     @Override
                     public void run() {
                         calls.interruptOverdue();
                         server.closeOverdue();
-                        relay().ifPresent(RelayListener::closeOverdue);
+                        listeners().forEach(TlsListener::closeOverdue);
                     }
                 },
                 TICK_MILLIS,
@@ -239,26 +257,41 @@ final class Service implements AutoCloseable {
             server.start(dispatcher::answer);
         }
         kms = settings.kmsSocket().isPresent() ? startKms() : null;
+        if (settings.listenKmip().isPresent()) {
+            kmip = listen(ConfigKey.SERVE_LISTEN_KMIP, settings.listenKmip().get(), kmipServer, metrics.kmip());
+        }
     }
 
     /** Starts the relay for network clients, if the settings ask for one, to the daemon at one of these sockets. */
     void startRelay(List<Path> sockets) throws IOException {
         if (settings.listenRemote().isPresent()) {
-            RelayListener opened = new RelayListener(
+            relay = listen(
+                    ConfigKey.SERVE_LISTEN_REMOTE,
                     settings.listenRemote().get(),
-                    Objects.requireNonNull(tls),
-                    sockets,
-                    settings.connections(),
-                    metrics.relay(),
-                    log,
-                    nanos);
-            relay = opened;
-            opened.start();
+                    Relay.to(sockets, nanos),
+                    metrics.relay());
         }
     }
 
-    Optional<RelayListener> relay() {
+    private TlsListener listen(
+            ConfigKey setting, InetSocketAddress address, TlsListener.Protocol protocol, ListenerMetrics counts)
+            throws IOException {
+        TlsListener opened = new TlsListener(
+                setting, address, Objects.requireNonNull(tls), protocol, settings.connections(), counts, log, nanos);
+        opened.start();
+        return opened;
+    }
+
+    Optional<TlsListener> relay() {
         return Optional.ofNullable(relay);
+    }
+
+    Optional<TlsListener> kmip() {
+        return Optional.ofNullable(kmip);
+    }
+
+    private List<TlsListener> listeners() {
+        return Stream.concat(relay().stream(), kmip().stream()).toList();
     }
 
     /** It has a server of its own, so that callers from the network cannot take its connections. */
@@ -307,7 +340,7 @@ final class Service implements AutoCloseable {
             if (renewed.isPresent()) {
                 tls = renewed.get();
                 server.renew(renewed.get());
-                relay().ifPresent(open -> open.renew(renewed.get()));
+                listeners().forEach(open -> open.renew(renewed.get()));
                 log.say("using the new certificate in " + certificate.file());
             }
         } catch (IOException e) {
@@ -325,13 +358,15 @@ final class Service implements AutoCloseable {
     @Override
     public void close() throws IOException {
         WebServer plugin = kms;
-        RelayListener remote = relay;
+        TlsListener remote = relay;
+        TlsListener keyServer = kmip;
         try (remote;
+                keyServer;
                 server;
                 plugin) {
             log.say("stopping");
-            if (remote != null) {
-                remote.stop();
+            for (TlsListener listener : listeners()) {
+                listener.stop();
             }
             waits.stop();
         } finally {

@@ -25,6 +25,7 @@ record Settings(
         URI listen,
         Optional<URI> listenMtls,
         Optional<InetSocketAddress> listenRemote,
+        Optional<InetSocketAddress> listenKmip,
         Optional<Path> listenSocket,
         Optional<URI> url,
         Path folder,
@@ -47,7 +48,8 @@ record Settings(
         return new Settings(
                 listener(config, ConfigKey.SERVE_LISTEN).orElseThrow(() -> malformed(config, ConfigKey.SERVE_LISTEN)),
                 mtls,
-                relay(config),
+                hostAndPort(config, ConfigKey.SERVE_LISTEN_REMOTE, 8445),
+                hostAndPort(config, ConfigKey.SERVE_LISTEN_KMIP, 5696),
                 path(config, ConfigKey.SERVE_LISTEN_SOCKET),
                 address(config, ConfigKey.SERVE_URL),
                 config.path(ConfigKey.SERVE_FOLDER),
@@ -63,15 +65,15 @@ record Settings(
                 config.value(ConfigKey.SERVE_ACME).isEmpty() ? Optional.empty() : Optional.of(acme(config)));
     }
 
-    private static Optional<InetSocketAddress> relay(ConfigValues config) {
-        String text = config.value(ConfigKey.SERVE_LISTEN_REMOTE);
+    private static Optional<InetSocketAddress> hostAndPort(ConfigValues config, ConfigKey key, int usualPort) {
+        String text = config.value(key);
         if (text.isEmpty()) {
             return Optional.empty();
         }
         Matcher parts =
                 Pattern.compile("([\\w.-]+|\\[[\\p{XDigit}:.]+]):([0-9]{1,5})").matcher(text);
         if (!parts.matches() || Integer.parseInt(parts.group(2)) > 65535) {
-            throw config.wrong(ConfigKey.SERVE_LISTEN_REMOTE, "must look like HOST:PORT, such as 0.0.0.0:8445");
+            throw config.wrong(key, "must look like HOST:PORT, such as 0.0.0.0:" + usualPort);
         }
         return Optional.of(new InetSocketAddress(parts.group(1), Integer.parseInt(parts.group(2))));
     }
@@ -127,7 +129,7 @@ record Settings(
     }
 
     boolean usesTls() {
-        return isSecure(listen) || listenMtls.isPresent() || listenRemote.isPresent();
+        return isSecure(listen) || listenMtls.isPresent() || listenRemote.isPresent() || listenKmip.isPresent();
     }
 
     /** The name by which the service is reached. Passkeys do not work on an IP address. */

@@ -6,36 +6,19 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
-import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
-import jdk.net.ExtendedSocketOptions;
 import org.ferrohsm.wire.Remote;
 
 /** The TLS side of a relay. */
 final class ClientStream {
-    private static final int TICK_MILLIS = 1000;
-    private static final int KEEPALIVE_SECONDS = 30;
-    private static final int PROBE_SECONDS = 10;
-    private static final int PROBES = 3;
-
     private final SSLSocket tls;
     private final InputStream in;
     private final OutputStream out;
 
-    /** Does the handshake, which ends only when the socket is closed if the client stalls. */
-    ClientStream(Socket socket, SSLContext context) throws IOException {
-        socket.setTcpNoDelay(true);
-        socket.setKeepAlive(true);
-        socket.setOption(ExtendedSocketOptions.TCP_KEEPIDLE, KEEPALIVE_SECONDS);
-        socket.setOption(ExtendedSocketOptions.TCP_KEEPINTERVAL, PROBE_SECONDS);
-        socket.setOption(ExtendedSocketOptions.TCP_KEEPCOUNT, PROBES);
-        tls = (SSLSocket) context.getSocketFactory().createSocket(socket, null, true);
-        tls.setEnabledProtocols(new String[] {"TLSv1.3"});
-        tls.startHandshake();
-        tls.setSoTimeout(TICK_MILLIS);
+    ClientStream(SSLSocket tls) throws IOException {
+        this.tls = tls;
         in = tls.getInputStream();
         out = tls.getOutputStream();
     }

@@ -22,25 +22,26 @@ final class ConnectionLimits {
     private static final int SUBNET_BYTES = 8;
 
     private final int limit;
-    private final Map<Relay, ByteBuffer> strangers = new LinkedHashMap<>();
-    private final Map<Relay, String> admitted = new HashMap<>();
-    private final Map<String, Set<Relay>> byClient = new HashMap<>();
+    private final Map<Connection, ByteBuffer> strangers = new LinkedHashMap<>();
+    private final Map<Connection, String> admitted = new HashMap<>();
+    private final Map<String, Set<Connection>> byClient = new HashMap<>();
 
     ConnectionLimits(int limit) {
         this.limit = limit;
     }
 
     /** Returns who must go to make room: the oldest stranger from the address that has most. */
-    synchronized Optional<Relay> arrive(Relay relay, InetAddress from) {
+    synchronized Optional<Connection> arrive(Connection connection, InetAddress from) {
         byte[] address = from.getAddress();
-        strangers.put(relay, ByteBuffer.wrap(address, 0, from instanceof Inet6Address ? SUBNET_BYTES : address.length));
+        strangers.put(
+                connection, ByteBuffer.wrap(address, 0, from instanceof Inet6Address ? SUBNET_BYTES : address.length));
         if (strangers.size() <= STRANGERS) {
             return Optional.empty();
         }
         Map<ByteBuffer, Integer> counts = new HashMap<>();
         strangers.values().forEach(each -> counts.merge(each, 1, Integer::sum));
         Integer most = Collections.max(counts.values());
-        Optional<Relay> oldest = strangers.entrySet().stream()
+        Optional<Connection> oldest = strangers.entrySet().stream()
                 .filter(stranger -> most.equals(counts.get(stranger.getValue())))
                 .map(Map.Entry::getKey)
                 .findFirst();
@@ -54,32 +55,36 @@ final class ConnectionLimits {
      *
      * @return who must go, which may be the newcomer
      */
-    synchronized Optional<Relay> admit(Relay relay, String client) {
-        Optional<Relay> leaving = admitted.size() < limit ? Optional.empty() : Optional.of(spare(relay, client));
-        if (!leaving.equals(Optional.of(relay))) {
+    synchronized Optional<Connection> admit(Connection connection, String client) {
+        Optional<Connection> leaving =
+                admitted.size() < limit ? Optional.empty() : Optional.of(spare(connection, client));
+        if (!leaving.equals(Optional.of(connection))) {
             leaving.ifPresent(this::leave);
-            strangers.remove(relay);
-            admitted.put(relay, client);
-            byClient.computeIfAbsent(client, absent -> new HashSet<>()).add(relay);
+            strangers.remove(connection);
+            admitted.put(connection, client);
+            byClient.computeIfAbsent(client, absent -> new HashSet<>()).add(connection);
         }
         return leaving;
     }
 
     /** The longest idle connection of the client that has most; if all are busy, the one that has waited longest. */
-    private Relay spare(Relay newcomer, String client) {
-        Set<Relay> most = Collections.max(byClient.values(), Comparator.comparingInt(Set::size));
+    private Connection spare(Connection newcomer, String client) {
+        Set<Connection> most = Collections.max(byClient.values(), Comparator.comparingInt(Set::size));
         if (most.size() <= byClient.getOrDefault(client, Set.of()).size() + 1) {
             return newcomer;
         }
-        return Collections.min(most, Comparator.comparing(Relay::isCalling).thenComparingLong(Relay::lastCall));
+        return Collections.min(
+                most, Comparator.comparing(Connection::isCalling).thenComparingLong(Connection::lastCall));
     }
 
-    synchronized void leave(Relay relay) {
-        strangers.remove(relay);
-        String client = admitted.remove(relay);
+    synchronized void leave(Connection connection) {
+        strangers.remove(connection);
+        String client = admitted.remove(connection);
         if (client != null) {
             byClient.computeIfPresent(
-                    client, (name, relays) -> relays.remove(relay) && relays.isEmpty() ? null : relays);
+                    client,
+                    (name, connections) ->
+                            connections.remove(connection) && connections.isEmpty() ? null : connections);
         }
     }
 

@@ -5,25 +5,19 @@ package org.ferrohsm.rest.relay;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.ByteBuffer;
+import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
-import javax.net.ssl.SSLContext;
-import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLSocket;
 import org.ferrohsm.client.daemon.RelayConnection;
 import org.ferrohsm.rest.http.Causes;
-import org.ferrohsm.rest.watch.Log;
-import org.ferrohsm.rest.watch.RelayMetrics;
-import org.ferrohsm.rest.watch.RelayMetrics.Refusal;
+import org.ferrohsm.rest.watch.ListenerMetrics.Refusal;
 import org.ferrohsm.wire.Remote;
 
 /** Copies frames between one client and the daemon (docs/spec/remote.md). It reads their headers and flags, and never a call. */
-final class Relay {
-    private static final long FIRST_FRAME = TimeUnit.SECONDS.toNanos(5);
-
-    /** For each part of a frame that has begun, in either direction. */
-    private static final long PATIENCE = TimeUnit.SECONDS.toNanos(30);
-
+public final class Relay extends Connection {
     /** What one TLS record holds. Longer frames pass in parts. */
     private static final int BUFFER = 16 << 10;
 
@@ -36,20 +30,8 @@ final class Relay {
     /** How long a call may still take on a connection that has lost its place. */
     private static final int LAST_CALL_SECONDS = 20;
 
-    private final RelayListener listener;
-    private final Socket socket;
     private final DaemonAccess daemons;
-    private final RelayMetrics metrics;
-    private final Log log;
-    private final LongSupplier nanos;
     private final ByteBuffer buffer = ByteBuffer.allocate(BUFFER);
-
-    private volatile long deadline;
-    private volatile boolean hasDeadline = true;
-    private volatile boolean admitted;
-    private volatile boolean dismissed;
-    private volatile boolean calling;
-    private volatile long lastCall;
 
     /** Whether the client skips beats between its calls. */
     private boolean takesIdleBeats;
@@ -57,34 +39,24 @@ final class Relay {
     /** Whether the client may have an operation that a move would lose. */
     private boolean stays;
 
-    Relay(
-            RelayListener listener,
-            Socket socket,
-            DaemonAccess daemons,
-            RelayMetrics metrics,
-            Log log,
-            LongSupplier nanos) {
-        this.listener = listener;
-        this.socket = socket;
+    private Relay(TlsListener listener, Socket socket, DaemonAccess daemons) {
+        super(listener, socket);
         this.daemons = daemons;
-        this.metrics = metrics;
-        this.log = log;
-        this.nanos = nanos;
-        this.lastCall = nanos.getAsLong();
-        this.deadline = lastCall + FIRST_FRAME;
     }
 
-    /** Serves the connection until it ends. */
-    void run(SSLContext tls) {
+    /** Relays to the daemon at one of these sockets. */
+    public static TlsListener.Protocol to(List<Path> sockets, LongSupplier nanos) {
+        DaemonAccess daemons = new DaemonAccess(sockets, nanos);
+        return (listener, socket) -> new Relay(listener, socket, daemons);
+    }
+
+    @Override
+    protected void serve(SSLSocket tls) throws IOException {
         try {
-            ClientStream client = new ClientStream(socket, tls);
+            handshake(tls, "TLSv1.3");
+            ClientStream client = new ClientStream(tls);
             if (readFirstFrame(client)) {
                 attachAndRelay(client);
-            }
-        } catch (IOException e) {
-            // Clients come and go, and balancers connect only to look.
-            if (e instanceof SSLException && !admitted && !socket.isClosed()) {
-                metrics.refused(Refusal.TLS);
             }
         } finally {
             Arrays.fill(buffer.array(), (byte) 0);
@@ -127,15 +99,13 @@ final class Relay {
             }
             if (hasAnswerFlag(Remote.REFUSED)) {
                 metrics.refused(Refusal.ATTACH);
-            } else if (listener.admit(this, clientOf(daemon))) {
-                admitted = true;
-            } else {
+            } else if (!admit(clientOf(daemon))) {
                 goodbye(client);
                 return;
             }
             passAnswer(client, daemon);
-            while (admitted && awaitRequest(client, daemon) && relayCall(client, daemon)) {}
-            if (admitted) {
+            while (isAdmitted() && awaitRequest(client, daemon) && relayCall(client, daemon)) {}
+            if (isAdmitted()) {
                 goodbye(client);
             }
         }
@@ -162,9 +132,8 @@ final class Relay {
 
     /** False if the client should leave instead. */
     private boolean awaitRequest(ClientStream client, RelayConnection daemon) throws IOException {
-        hasDeadline = false;
+        beIdle();
         buffer.clear().limit(Remote.HEADER);
-        calling = false;
         long lastSent = nanos.getAsLong();
         int beats = 0;
         while (!client.read(buffer)) {
@@ -175,7 +144,7 @@ final class Relay {
                 lastSent = bePatient();
                 client.beat();
                 beats++;
-                hasDeadline = false;
+                beIdle();
             }
         }
         return true;
@@ -183,9 +152,7 @@ final class Relay {
 
     /** False if the daemon has gone before it got the whole request. */
     private boolean relayCall(ClientStream client, RelayConnection daemon) throws IOException {
-        long began = bePatient();
-        lastCall = began;
-        calling = true;
+        long began = beginCall();
         fill(client, buffer);
         int number = buffer.getInt(0);
         int options = buffer.getInt(4);
@@ -234,7 +201,7 @@ final class Relay {
     private void awaitAnswer(ClientStream client, RelayConnection daemon) throws IOException {
         wipe();
         for (int reads = 0; buffer.position() <= Remote.HEADER; reads++) {
-            if (!listener.serves(true) || (dismissed && reads >= LAST_CALL_SECONDS)) {
+            if (!listener.serves(true) || (isDismissed() && reads >= LAST_CALL_SECONDS)) {
                 // A call that only waits for approval is then answered as not run, and can wait on another node.
                 daemon.shutdownOutput();
             }
@@ -272,26 +239,8 @@ final class Relay {
         }
     }
 
-    private boolean serves(boolean staying) {
-        return !dismissed && listener.serves(staying);
-    }
-
-    /** Its place has gone to another client. It ends as it would on a stopping node. */
-    void dismiss() {
-        dismissed = true;
-    }
-
-    boolean isCalling() {
-        return calling;
-    }
-
-    long lastCall() {
-        return lastCall;
-    }
-
     private void goodbye(ClientStream client) throws IOException {
-        deadline = nanos.getAsLong() + FIRST_FRAME;
-        hasDeadline = true;
+        allowAMoment();
         client.goodbye(buffer);
     }
 
@@ -310,34 +259,5 @@ final class Relay {
     private void wipe() {
         Arrays.fill(buffer.array(), 0, buffer.position(), (byte) 0);
         buffer.clear();
-    }
-
-    private long bePatient() {
-        long now = nanos.getAsLong();
-        deadline = now + PATIENCE;
-        hasDeadline = true;
-        return now;
-    }
-
-    void closeIfOverdue() {
-        if (hasDeadline && nanos.getAsLong() - deadline > 0) {
-            drop(Refusal.TIMEOUT);
-        }
-    }
-
-    void drop(Refusal reason) {
-        if (!admitted && !socket.isClosed()) {
-            metrics.refused(reason);
-        }
-        close();
-    }
-
-    /** Closes the socket below TLS, which never blocks. */
-    void close() {
-        try {
-            socket.close();
-        } catch (IOException e) {
-            log.say("cannot close a network client's connection: " + Causes.of(e));
-        }
     }
 }

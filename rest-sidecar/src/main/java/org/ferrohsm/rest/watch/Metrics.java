@@ -47,7 +47,10 @@ public final class Metrics {
     private final Histogram durations = histogram("http_request", "Time to answer a request.", "route");
     private final Counter refused = counter("auth_failures", "Requests without a valid credential.", "reason");
     private final Counter limited = counter("rate_limited", "Requests that a limit has refused.", "limit");
-    private final RelayMetrics relay = new RelayMetrics();
+    private final ListenerMetrics relay = new ListenerMetrics("remote", "network clients");
+    private final ListenerMetrics kmip = new ListenerMetrics("kmip", "KMIP clients");
+    private final Counter kmipOperations =
+            counter("kmip_operations", "KMIP operations that were answered.", "operation", "result");
     private final OperationMetrics operations;
     private final ServiceOperations service;
     private final CosignerMetrics cosigners;
@@ -79,8 +82,16 @@ public final class Metrics {
         router.add("GET", "/metrics", this::scrape);
     }
 
-    public RelayMetrics relay() {
+    public ListenerMetrics relay() {
         return relay;
+    }
+
+    public ListenerMetrics kmip() {
+        return kmip;
+    }
+
+    public void answeredKmip(String operation, String result) {
+        kmipOperations.labelValues(operation, result).inc();
     }
 
     /** Counts a request; {@code route} is null if none matched. */
@@ -150,6 +161,8 @@ public final class Metrics {
                         status.oldestPending().map(this::age).orElse(0L))));
         all.addAll(operations.collect());
         all.addAll(relay.collect());
+        all.addAll(kmip.collect());
+        all.add(kmipOperations.collect());
         all.addAll(cosigners.collect(call.credential()));
         all.addAll(lists.collect(call.credential()));
         status.nextExpiry()

@@ -11,7 +11,8 @@ import { backLink, capital, count, ruleList, sentence } from './words.js';
  * @typedef {{ version: number, state: string, id: string, created?: string, disabled?: boolean }} Version
  * @typedef {{ label: string, type: string, etag: string, usage: string[], tags: string[], versions: Version[],
  *   derivation?: string, autoRotateSeconds?: number, autoRotatePaused?: string }} Key
- * @typedef {{ rules: Rule[], lastUse?: { time: string, operation: string, by?: string, counted: boolean }, arrivals: { id: string, time: string }[] }} Overview
+ * @typedef {{ rules: Rule[], lastUse?: { time: string, operation: string, by?: string, counted: boolean }, arrivals: { id: string, time: string }[],
+ *   held?: { client: string, lastFetch?: string, fetchedWith?: string } }} Overview
  * @typedef {{ name: string, status: string, epoch?: number, demandsApproval?: boolean, detail?: string }} Member
  * @typedef {{ group: string, threshold: number, epoch: number, members?: Member[] }} Group
  */
@@ -198,6 +199,7 @@ export async function keyPage(me, item, list) {
   /** @type {[Key, Overview, Group]} */
   const [key, overview, group] = await Promise.all([api(path), api(`${path}/overview`), api(`${path}/members`)]);
   const current = newest(key);
+  const { held } = overview;
   const pem = /^(ec|ed|rsa)/.test(key.type) && !key.derivation && await api(`${path}/public`);
   return [
     backLink(list, 'Keys'),
@@ -214,6 +216,8 @@ export async function keyPage(me, item, list) {
       'Policy tags': key.tags.length > 0 ? tags(key.tags) : 'None',
       Created: creation(current, overview),
       'Last successful use': lastUse(me, key, overview),
+      'Held for the client': held && [plain(held.client), h('div.quiet.fine', 'It can fetch the value over KMIP. Suspending does not recall what it has fetched.')],
+      'Last fetch': held && (held.lastFetch ? [time(held.lastFetch), ', with the credential ', h('code', held.fetchedWith)] : 'Never'),
     })),
     cosigners(group),
     section('Rules that apply to it', ruleList(overview.rules)),

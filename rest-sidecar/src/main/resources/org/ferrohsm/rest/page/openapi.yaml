@@ -1772,6 +1772,7 @@ components:
       properties:
         id: {type: string}
         kind: {type: string, enum: [token, certificate, remote], description: "A JWT uses the second kind too. The third is for PKCS#11 and Java over the network."}
+        kmipCertificate: {type: string, description: "The SHA-256 of its certificate, if it is for KMIP."}
         expires: {type: string, format: date-time}
         account: {type: string}
     ClientIdentity:
@@ -1813,7 +1814,16 @@ components:
       properties:
         rules: {type: array, items: {$ref: '#/components/schemas/Rule'}}
         lastUse: {$ref: '#/components/schemas/KeyUse'}
+        held: {$ref: '#/components/schemas/HeldKey'}
         arrivals: {type: array, items: {$ref: '#/components/schemas/Arrival'}, description: "When the token got the versions that have no `created`."}
+    HeldKey:
+      type: object
+      description: The key is held for a KMIP client, which can fetch its value.
+      required: [client]
+      properties:
+        client: {type: string}
+        lastFetch: {type: string, format: date-time}
+        fetchedWith: {type: string, description: "The id of the client's credential."}
     KeyUse:
       type: object
       required: [time, operation, counted]

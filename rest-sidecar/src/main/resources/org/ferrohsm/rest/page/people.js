@@ -12,7 +12,7 @@ import { count } from './words.js';
  * @typedef {{ name: string, keys: VotingKey[], accounts: string[], allow: string[], essential: boolean }} Person
  * @typedef {{ name: string, members: string[], needed: number, spare: number }} Group
  * @typedef {{ person: string, key: string, groups: string[], from?: string, until?: string }} Membership
- * @typedef {{ id: string, kind: 'token' | 'certificate' | 'remote', expires: string, account?: string }} Credential
+ * @typedef {{ id: string, kind: 'token' | 'certificate' | 'remote', expires: string, account?: string, kmipCertificate?: string }} Credential
  * @typedef {{ type: 'jwt' | 'certificate', credential: string, subject: string, issuer?: string, audience?: string }} Identity
  * @typedef {{ name: string, owners: string[], rights: string[], keys: string[], issuers: string[], credentials: Credential[], identities: Identity[] }} Client
  */
@@ -60,11 +60,12 @@ const identity = ({ type, subject, issuer, audience }) => h('div', type === 'jwt
  * @param {Credential} credential
  * @param {Identity[]} identities
  */
-function credential({ id, kind, expires, account }, identities) {
+function credential({ id, kind, expires, account, kmipCertificate }, identities) {
   const left = Date.parse(expires) - Date.now();
   const tone = left <= 0 ? 'failed' : left < SOON_MILLIS ? 'pending' : 'quiet';
   const its = identities.filter(each => each.credential === id);
   return h('div.item',
+    kmipCertificate ? ['KMIP certificate with the SHA-256 ', h('code', { title: kmipCertificate }, `${kmipCertificate.slice(0, 16)}…`)] :
     kind === 'token' ? 'API token' : kind === 'remote' ? 'PKCS#11 and Java over the network' : its.length > 0 ? its.map(identity) : 'A JWT or certificate whose file this service lacks',
     h('div.quiet.fine', h('code', id), ' · ', h(`span.${tone}`, left <= 0 ? 'expired ' : 'expires ', time(expires)), kind !== 'remote' && account && ` · only through ${plain(account)}`));
 }

@@ -6,8 +6,6 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
-import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -18,13 +16,19 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
 import javax.net.ssl.SSLContext;
+import org.ferrohsm.core.config.ConfigKey;
 import org.ferrohsm.rest.http.Causes;
+import org.ferrohsm.rest.watch.ListenerMetrics;
+import org.ferrohsm.rest.watch.ListenerMetrics.Refusal;
 import org.ferrohsm.rest.watch.Log;
-import org.ferrohsm.rest.watch.RelayMetrics;
-import org.ferrohsm.rest.watch.RelayMetrics.Refusal;
 
-/** The listener for network clients. It ends TLS, and gives each connection a thread and a connection to the daemon. */
-public final class RelayListener implements AutoCloseable {
+/** The listener for network clients, and that for KMIP. It ends TLS, and gives each connection a thread. */
+public final class TlsListener implements AutoCloseable {
+    /** What is spoken over the connections. */
+    public interface Protocol {
+        Connection connect(TlsListener listener, Socket socket);
+    }
+
     private static final int BACKLOG = 1024;
     private static final long FULL_PAUSE = TimeUnit.MILLISECONDS.toNanos(100);
 
@@ -34,15 +38,16 @@ public final class RelayListener implements AutoCloseable {
     /** How long it waits after that for the calls that are running. */
     private static final long LAST_CALLS = TimeUnit.SECONDS.toNanos(5);
 
+    final ListenerMetrics metrics;
+    final Log log;
+    final LongSupplier nanos;
+
     private final ServerSocket server = new ServerSocket();
-    private final DaemonAccess daemon;
+    private final Protocol protocol;
     private final ConnectionLimits limits;
-    private final RelayMetrics metrics;
-    private final Log log;
-    private final LongSupplier nanos;
-    private final Set<Relay> relays = ConcurrentHashMap.newKeySet();
+    private final Set<Connection> open = ConcurrentHashMap.newKeySet();
     private final ExecutorService threads = Executors.newCachedThreadPool(task -> {
-        Thread thread = new Thread(task, "ferrohsm-relay");
+        Thread thread = new Thread(task, "ferrohsm-connection");
         thread.setDaemon(true);
         return thread;
     });
@@ -54,20 +59,21 @@ public final class RelayListener implements AutoCloseable {
     /**
      * Binds the address.
      *
-     * @param sockets where the daemon may be
+     * @param setting where the address comes from
      * @param connections how many the clients may have in all
      */
-    public RelayListener(
+    public TlsListener(
+            ConfigKey setting,
             InetSocketAddress address,
             SSLContext tls,
-            List<Path> sockets,
+            Protocol protocol,
             int connections,
-            RelayMetrics metrics,
+            ListenerMetrics metrics,
             Log log,
             LongSupplier nanos)
             throws IOException {
         this.tls = tls;
-        this.daemon = new DaemonAccess(sockets, nanos);
+        this.protocol = protocol;
         this.limits = new ConnectionLimits(connections);
         this.metrics = metrics;
         this.log = log;
@@ -79,7 +85,7 @@ public final class RelayListener implements AutoCloseable {
             server.close();
             throw new IOException(
                     "cannot listen at " + address.getHostString() + ":" + address.getPort() + " (" + Causes.of(e)
-                            + "): change serve.listen-remote",
+                            + "): change " + setting.key(),
                     e);
         }
     }
@@ -99,7 +105,7 @@ public final class RelayListener implements AutoCloseable {
 
     /** Closes the connections that have stalled. To be called a few times a second. */
     public void closeOverdue() {
-        relays.forEach(Relay::closeIfOverdue);
+        open.forEach(Connection::closeIfOverdue);
     }
 
     private void accept() {
@@ -117,32 +123,31 @@ public final class RelayListener implements AutoCloseable {
     }
 
     private void serve(Socket socket) {
-        Relay relay = new Relay(this, socket, daemon, metrics, log, nanos);
-        relays.add(relay);
-        limits.arrive(relay, socket.getInetAddress()).ifPresent(dropped -> dropped.drop(Refusal.CROWDED));
+        Connection connection = protocol.connect(this, socket);
+        open.add(connection);
+        limits.arrive(connection, socket.getInetAddress()).ifPresent(dropped -> dropped.drop(Refusal.CROWDED));
         try {
             threads.execute(() -> {
                 try {
-                    relay.run(tls);
+                    connection.run(tls);
                 } finally {
-                    leave(relay);
+                    leave(connection);
                 }
             });
         } catch (RejectedExecutionException e) {
-            leave(relay);
+            leave(connection);
         }
     }
 
-    private void leave(Relay relay) {
-        relay.close();
-        limits.leave(relay);
-        relays.remove(relay);
+    private void leave(Connection connection) {
+        connection.close();
+        limits.leave(connection);
+        open.remove(connection);
         metrics.connections(limits.admitted());
     }
 
-    /** The daemon has accepted this connection's credential. False if there is no place for it. */
-    boolean admit(Relay relay, String client) {
-        Optional<Relay> leaving = limits.admit(relay, client);
+    boolean admit(Connection connection, String client) {
+        Optional<Connection> leaving = limits.admit(connection, client);
         metrics.connections(limits.admitted());
         if (leaving.isPresent()) {
             log.sayRarely(
@@ -150,7 +155,7 @@ public final class RelayListener implements AutoCloseable {
             metrics.refused(Refusal.FULL);
             leaving.get().dismiss();
         }
-        return !leaving.equals(Optional.of(relay));
+        return !leaving.equals(Optional.of(connection));
     }
 
     /** Whether a call is run, which {@code stays} if a move would lose an operation. */
@@ -177,7 +182,7 @@ public final class RelayListener implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } finally {
-            relays.forEach(Relay::close);
+            open.forEach(Connection::close);
         }
     }
 }

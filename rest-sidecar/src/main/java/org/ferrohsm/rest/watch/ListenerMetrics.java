@@ -8,8 +8,8 @@ import io.prometheus.metrics.model.snapshots.MetricSnapshot;
 import java.util.List;
 import java.util.Locale;
 
-/** What the relay for network clients counts. */
-public final class RelayMetrics {
+/** What the listener for network clients counts, and that for KMIP. */
+public final class ListenerMetrics {
     /** Why a connection was not admitted. */
     public enum Refusal {
         TLS,
@@ -29,12 +29,18 @@ public final class RelayMetrics {
         }
     }
 
-    private final Counter refused =
-            Metrics.counter("remote_refused", "Connections of network clients that were not admitted.", "reason");
-    private final Histogram calls = Metrics.histogram("remote_call", "Time to answer a network client's call.");
+    private final String name;
+    private final String clients;
+    private final Counter refused;
+    private final Histogram calls;
     private volatile int connections;
 
-    public RelayMetrics() {
+    ListenerMetrics(String name, String clients) {
+        this.name = name;
+        this.clients = clients;
+        refused =
+                Metrics.counter(name + "_refused", "Connections of " + clients + " that were not admitted.", "reason");
+        calls = Metrics.histogram(name + "_call", "Time to answer the calls of " + clients + ".");
         for (Refusal refusal : Refusal.values()) {
             refused.initLabelValues(refusal.label());
         }
@@ -56,6 +62,6 @@ public final class RelayMetrics {
         return List.of(
                 refused.collect(),
                 calls.collect(),
-                Metrics.gauge("remote_connections", "Connections of network clients.", connections));
+                Metrics.gauge(name + "_connections", "Connections of " + clients + ".", connections));
     }
 }

@@ -1,0 +1,127 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.rest.kmip;
+
+import java.net.Socket;
+import java.security.cert.X509Certificate;
+import java.time.Clock;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.ferrohsm.core.admin.KmipOperations;
+import org.ferrohsm.core.admin.ServiceOperations;
+import org.ferrohsm.core.admin.ServiceOperations.Identity;
+import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.rest.http.Problem;
+import org.ferrohsm.rest.relay.Connection;
+import org.ferrohsm.rest.relay.TlsListener;
+import org.ferrohsm.rest.watch.Health;
+import org.ferrohsm.rest.watch.Log;
+import org.ferrohsm.rest.watch.Metrics;
+
+/** Turns KMIP's operations into calls to the daemon, which checks the credential, the rights and the policy. */
+public final class KmipServer implements TlsListener.Protocol {
+    /** How many messages of one client are in memory at once. With its response, each can take a few MiB. */
+    private static final int TURNS = 8;
+
+    private final KmipOperations daemon;
+    private final ServiceOperations service;
+    private final Function<X509Certificate, String> credentials;
+    private final String url;
+    private final Health health;
+    private final Metrics metrics;
+    private final Log log;
+    private final Clock clock;
+    private final Map<String, Semaphore> turns = new ConcurrentHashMap<>();
+
+    /**
+     * @param credentials finds the credential of a certificate's holder, or fails
+     * @param url the service's own, for links to requests for approval
+     */
+    public KmipServer(
+            KmipOperations daemon,
+            ServiceOperations service,
+            Function<X509Certificate, String> credentials,
+            String url,
+            Health health,
+            Metrics metrics,
+            Log log,
+            Clock clock) {
+        this.daemon = daemon;
+        this.service = service;
+        this.credentials = credentials;
+        this.url = url;
+        this.health = health;
+        this.metrics = metrics;
+        this.log = log;
+        this.clock = clock;
+    }
+
+    @Override
+    public Connection connect(TlsListener listener, Socket socket) {
+        return new KmipConnection(listener, socket, this);
+    }
+
+    String credentialOf(Optional<X509Certificate> peer) {
+        try {
+            return credentials.apply(peer.orElseThrow(() -> Problem.unauthenticated(
+                    "missing", "the client has sent no certificate: see `ferrohsm client kmip`")));
+        } catch (HsmException e) {
+            log.sayRarely(String.valueOf(e.getMessage()));
+            throw Problem.unauthenticated(
+                    "certificate", "the certificate is not that of a KMIP client: see the service's log");
+        }
+    }
+
+    /** Whose limits apply. */
+    String clientOf(String credential) {
+        Identity identity = service.identify(credential);
+        return identity.slot() + " " + identity.client().name();
+    }
+
+    Semaphore turnsOf(String client) {
+        return turns.computeIfAbsent(client, absent -> new Semaphore(TURNS, true));
+    }
+
+    /** Each item asks for the credential, so that a failure to find it is that item's result. */
+    Batch newBatch(Supplier<String> credential) {
+        return new Batch(
+                new Batch.Server() {
+                    @Override
+                    public List<Item> perform(Operation operation, Item payload, Batch batch) {
+                        if (operation == Operation.QUERY || operation == Operation.DISCOVER_VERSIONS) {
+                            // A test of the connection must fail if the daemon is away, or the credential revoked.
+                            service.identify(credential.get());
+                        }
+                        return new Call(daemon, credential.get(), payload, batch, clock).perform(operation);
+                    }
+
+                    @Override
+                    public KmipException explain(RuntimeException failure) {
+                        return failure instanceof KmipException known ? known : translate(failure);
+                    }
+
+                    @Override
+                    public void count(String operation, String result) {
+                        metrics.answeredKmip(operation, result);
+                    }
+                },
+                clock);
+    }
+
+    private KmipException translate(RuntimeException failure) {
+        Problem problem = health.explain(Problem.of(failure));
+        metrics.failed(problem);
+        if (problem.status() >= 500) {
+            log.failed(UUID.randomUUID(), failure);
+        }
+        UUID request = failure instanceof HsmException known ? known.subject().orElse(null) : null;
+        return ResultReason.of(failure)
+                .because((request == null ? "" : Problem.page(url, request) + " - ") + problem.detail());
+    }
+}
