@@ -67,6 +67,17 @@ class Rendering(unittest.TestCase):
         self.assertEqual(({"policy.json": EVERYTHING["policy"]}, ["pay.wasm"]), (plan["files"], plan["token"]["modules"]))
         self.assertIn("serve.rate = 1000000\n", self.all["ConfigMap", "hsm-config"]["data"]["service.conf"])
 
+    def test_kmip_has_a_port_only_when_it_is_enabled(self):
+        client = {"owners": ["dba"], "allow": ["kmip"], "keys": ["db1/*"], "kmip": ["db1.pem"]}
+        values = {"clients": {"db1": client}, "files": {"db1.pem": "text"}}
+        objects = render({**values, "kmip": {"enabled": True}})
+        settings = {("ConfigMap", "hsm-config"), ("ConfigMap", "hsm-hooks")}
+        self.assertEqual({("Service", "hsm"), ("StatefulSet", "hsm"), ("NetworkPolicy", "hsm"), *settings},
+                         {key for key, each in objects.items() if " 5696" in json.dumps(each) or ":5696" in json.dumps(each)})
+        self.assertEqual(client, json.loads(objects["ConfigMap", "hsm-plan"]["data"]["plan.json"])["token"]["clients"]["db1"])
+        self.assertNotIn("kmip", template({"kmip": None}))
+        self.assertIn("clients.db1.kmip needs kmip.enabled", str(template(values, check=False)))
+
     def test_the_network_policy_admits_the_release_its_clients_prometheus_and_named_peers(self):
         policy = self.all["NetworkPolicy", "hsm"]["spec"]
         [namespaces, peer] = policy["ingress"][0]["from"]

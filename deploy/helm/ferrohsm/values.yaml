@@ -43,7 +43,7 @@ webhooks: {}
 policy: ""
 # Name and base64 of each module that the policy names: {pay.wasm: AGFzbQ...}. Together they must stay under 300 KB.
 modules: {}
-# Name and text of each file that people and clients refer to: public keys and CAs.
+# Name and text of each file that people and clients refer to: public keys and certificates.
 files: {}
 # Removes the clients, people and webhooks that these values lack. Set false if you also add some with the command.
 prune: true
@@ -158,6 +158,12 @@ service:
 
 # The port for PKCS#11 and Java clients, 8445.
 remote:
+  enabled: false
+  nodePort: 0
+
+# The port for KMIP clients, 5696. A client names its certificates, which are among the `files`:
+#   db1: {owners: [dba], allow: [kmip, create, fetch, edit], keys: ["db1/*"], kmip: [db1.pem]}
+kmip:
   enabled: false
   nodePort: 0
 

@@ -27,6 +27,7 @@
 {{- $service := dict
   "serve.listen" "https://0.0.0.0:8443"
   "serve.listen-remote" ($v.remote.enabled | ternary "0.0.0.0:8445" "")
+  "serve.listen-kmip" (($v.kmip).enabled | empty | ternary "" "0.0.0.0:5696")
   "serve.folder" (include "ferrohsm.tlsSecret" . | empty | ternary "/run/service/tls" "/run/tls")
   "serve.clients.folder" "/run/service/clients" -}}
 daemon.conf: |

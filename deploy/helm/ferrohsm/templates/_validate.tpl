@@ -20,6 +20,14 @@
 {{- if and $v.remote.nodePort (or (not $v.remote.enabled) (eq $v.service.type "ClusterIP")) }}
 {{- fail "remote.nodePort needs remote.enabled, and the service.type NodePort or LoadBalancer" }}
 {{- end }}
+{{- if and ($v.kmip).nodePort (or (not $v.kmip.enabled) (eq $v.service.type "ClusterIP")) }}
+{{- fail "kmip.nodePort needs kmip.enabled, and the service.type NodePort or LoadBalancer" }}
+{{- end }}
+{{- range $name, $client := $v.clients }}
+{{- if and $client.kmip (not ($v.kmip).enabled) }}
+{{- fail (printf "clients.%s.kmip needs kmip.enabled" $name) }}
+{{- end }}
+{{- end }}
 {{- if and ($v.jwks).ca (not ($v.jwks).url) }}
 {{- fail "jwks.ca needs jwks.url" }}
 {{- end }}

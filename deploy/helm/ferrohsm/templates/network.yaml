@@ -19,6 +19,9 @@ spec:
     {{- if $v.remote.enabled }}
     - {name: remote, port: 8445, targetPort: remote{{ with $v.remote.nodePort }}, nodePort: {{ . }}{{ end }}}
     {{- end }}
+    {{- if ($v.kmip).enabled }}
+    - {name: kmip, port: 5696, targetPort: kmip{{ with $v.kmip.nodePort }}, nodePort: {{ . }}{{ end }}}
+    {{- end }}
 ---
 # Every pod, also a sealed one: PKCS#11 and Java clients choose for themselves, and Prometheus must see them all.
 apiVersion: v1
@@ -86,6 +89,9 @@ spec:
         - {port: 8443, protocol: TCP}
         {{- if $v.remote.enabled }}
         - {port: 8445, protocol: TCP}
+        {{- end }}
+        {{- if ($v.kmip).enabled }}
+        - {port: 5696, protocol: TCP}
         {{- end }}
       from:
         - namespaceSelector:

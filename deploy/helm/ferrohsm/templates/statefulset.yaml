@@ -118,6 +118,9 @@ spec:
             {{- if $v.remote.enabled }}
             - {name: remote, containerPort: 8445}
             {{- end }}
+            {{- if ($v.kmip).enabled }}
+            - {name: kmip, containerPort: 5696}
+            {{- end }}
           startupProbe:
             httpGet: {scheme: HTTPS, port: https, path: /health/live}
             periodSeconds: 2

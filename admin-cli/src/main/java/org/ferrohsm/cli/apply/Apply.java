@@ -13,6 +13,7 @@ import java.util.stream.Collectors;
 import org.ferrohsm.cli.command.Hsm;
 import org.ferrohsm.cli.command.Invocation;
 import org.ferrohsm.cli.command.Safekeeping;
+import org.ferrohsm.cli.command.ServiceFolder;
 import org.ferrohsm.cli.command.UnknownNames;
 import org.ferrohsm.cli.command.Verb;
 import org.ferrohsm.cli.governance.Invitations;

@@ -37,7 +37,7 @@ final class RecordFilter {
     private static final Pattern NO_CHANGE =
             Pattern.compile("LOG_.*|TOKEN_STATE|CLOCK_SET|CHECKPOINT.*|ANCHOR_.*|APPROVAL_.*"
                     + "|LOGIN|LOGOUT|SIGN_IN|SIGN_OUT|UNSEAL|BACKUP|OBJECT_DAMAGED|CLIENT_CALL|CLIENT_TRACE|JWT_CHECK|RESULT_READ"
-                    + "|SIGN|VERIFY|ENCRYPT|DECRYPT|DIGEST_KEY|KEY_WRAP|KEY_READ|KEY_RELEASE|KEY_USE_.*");
+                    + "|SIGN|VERIFY|ENCRYPT|DECRYPT|DIGEST_KEY|KEY_WRAP|KEY_READ|KEY_FETCH|KEY_RELEASE|KEY_USE_.*");
 
     private static final Pattern UUID_TEXT = Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
 

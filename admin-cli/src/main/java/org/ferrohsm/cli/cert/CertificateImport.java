@@ -33,6 +33,7 @@ final class CertificateImport {
 
     private record Step(NamedChange change, String what) {}
 
+    private final Invocation invocation;
     private final Hsm hsm;
     private final Session session;
     private final KeyChanges changes;
@@ -41,8 +42,10 @@ final class CertificateImport {
     private final List<Step> steps = new ArrayList<>();
     private final List<String> statements = new ArrayList<>();
     private int stored;
+    private boolean hasChanged;
 
     CertificateImport(Invocation invocation, Hsm hsm, Session session, CertificateBundle bundle) {
+        this.invocation = invocation;
         this.hsm = hsm;
         this.session = session;
         this.changes = new KeyChanges(invocation, hsm, session);
@@ -71,9 +74,23 @@ final class CertificateImport {
 
     /** Returns a sentence for each certificate. */
     List<String> apply() {
+        try {
+            store();
+            return statements;
+        } catch (RuntimeException e) {
+            if (hasChanged) {
+                invocation.remark(
+                        "Some of the certificates were stored before this failure. Run the command again to store the rest.");
+            }
+            throw e;
+        }
+    }
+
+    private void store() {
         for (int from = 0; from < additions.size(); from += KeyOperations.MAX_IMPORTED) {
             int to = Math.min(additions.size(), from + KeyOperations.MAX_IMPORTED);
             hsm.admin().keys().importObjects(session.handle(), additions.subList(from, to));
+            hasChanged = true;
         }
         for (Step step : steps) {
             Plan done = changes.apply(step.change()).plan();
@@ -81,9 +98,9 @@ final class CertificateImport {
                 statements.add(PRESENT + step.what());
             } else {
                 statements.addAll(List.of(STORED + step.what(), KeyChanges.done(done)));
+                hasChanged = true;
             }
         }
-        return statements;
     }
 
     /** How many certificates were new to their places. */

@@ -27,7 +27,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "add",
         description = {
-            "adds a program or a person as a client of the HTTP service, or of PKCS#11 and Java over the network",
+            "adds a program or a person as a client of the HTTP service, of KMIP, or of PKCS#11 and Java over the network",
             "A client can do only what is listed here. If a policy is in force, its own quorum must approve."
         })
 public final class ClientAdd extends Verb {
@@ -53,7 +53,7 @@ public final class ClientAdd extends Verb {
             split = ",",
             paramLabel = "RIGHT",
             description =
-                    "sign, verify, encrypt, decrypt, rewrap, wrap, unwrap, derive, decapsulate, create, rotate, destroy, edit, suspend, cosign, introspect, review, audit, audit-all, backup, monitor, remote, release")
+                    "sign, verify, encrypt, decrypt, rewrap, wrap, unwrap, derive, decapsulate, create, rotate, destroy, edit, suspend, cosign, introspect, review, audit, audit-all, backup, monitor, remote, release, kmip, fetch")
     List<Right> rights = new ArrayList<>();
 
     @Option(
@@ -96,7 +96,7 @@ public final class ClientAdd extends Verb {
                     ExitCode.USAGE, "say which keys these rights are for: --keys LABEL, or --keys '*' for all");
         }
         Client client = new Client(name, owners, rights, keys, issuers, subjects);
-        client.releaseConflict().ifPresent(why -> {
+        client.releaseConflict().or(client::kmipConflict).ifPresent(why -> {
             throw new CliException(ExitCode.USAGE, why);
         });
         try (Hsm hsm = invocation.open()) {
@@ -104,12 +104,9 @@ public final class ClientAdd extends Verb {
             UnknownNames.in(invocation, hsm, session).check(client);
             hsm.admin().clients().put(session.handle(), client, replace);
         }
-        String next = rights.contains(Right.REMOTE)
-                ? "file with "
-                        + choice.passOn(
-                                ShellCommand.of("ferrohsm client remote").argument(name))
-                : "API token with "
-                        + choice.passOn(ShellCommand.of("ferrohsm client token").argument(name));
+        String next = rights.contains(Right.KMIP)
+                ? nextStep("certificate", "kmip")
+                : rights.contains(Right.REMOTE) ? nextStep("file", "remote") : nextStep("API token", "token");
         invocation
                 .output()
                 .statement(
@@ -118,5 +115,10 @@ public final class ClientAdd extends Verb {
                                 : "Added the client " + name + ". Create its " + next + ".",
                         Map.of("client", name));
         return ExitCode.OK;
+    }
+
+    private String nextStep(String credential, String verb) {
+        return credential + " with "
+                + choice.passOn(ShellCommand.of("ferrohsm client " + verb).argument(name));
     }
 }

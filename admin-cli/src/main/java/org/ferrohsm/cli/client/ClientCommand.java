@@ -12,7 +12,7 @@ import picocli.CommandLine.Command;
 @Command(
         name = "client",
         description =
-                "decides who can use the HTTP service, or PKCS#11 and Java over the network, and creates their credentials",
+                "decides who can use the HTTP service, KMIP, or PKCS#11 and Java over the network, and creates their credentials",
         synopsisSubcommandLabel = "VERB")
 public final class ClientCommand implements Noun {
     @Override
@@ -25,6 +25,7 @@ public final class ClientCommand implements Noun {
                 new ClientCertificate(run),
                 new ClientJwt(run),
                 new ClientRemote(run),
+                new ClientKmip(run),
                 new ClientEvidence(run),
                 new ClientIdentities(run),
                 new ClientRevoke(run),

@@ -31,7 +31,7 @@ public final class ClientList extends Verb {
     @Override
     protected ExitCode run() {
         Table table = credentials
-                ? new Table("client", "id", "kind", "expires", "account")
+                ? new Table("client", "id", "kind", "expires", "account", "certificate")
                 : new Table("name", "owners", "rights", "keys", "issuers", "subjects");
         try (Hsm hsm = invocation.open()) {
             for (ClientInfo info :
@@ -44,7 +44,8 @@ public final class ClientList extends Verb {
                                     each.id(),
                                     kind(each),
                                     Table.time(each.expires()),
-                                    each.account().orElse("any")));
+                                    each.presenter().orElse("any"),
+                                    each.kmipCertificate().orElse("")));
                 } else {
                     table.add(
                             client.name(),
@@ -61,6 +62,9 @@ public final class ClientList extends Verb {
     }
 
     private static String kind(CredentialInfo credential) {
+        if (credential.kmipCertificate().isPresent()) {
+            return "KMIP";
+        }
         if (credential.isRemote()) {
             return "remote";
         }

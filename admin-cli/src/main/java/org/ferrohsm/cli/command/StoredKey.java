@@ -24,6 +24,7 @@ import org.ferrohsm.core.ck.Ckk;
 import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.crypto.object.KeyState;
+import org.ferrohsm.crypto.object.KmipKey;
 import org.ferrohsm.crypto.object.PolicyTags;
 import org.ferrohsm.crypto.object.SharedKey;
 import org.ferrohsm.crypto.object.VersionId;
@@ -67,7 +68,10 @@ public record StoredKey(long handle, Template attributes) {
         VersionSettings.DISABLED,
         VersionSettings.ROTATE_AFTER,
         PolicyTags.ATTRIBUTE,
-        KeyState.ATTRIBUTE
+        KeyState.ATTRIBUTE,
+        KmipKey.CLIENT,
+        KmipKey.HELD,
+        KmipKey.LAST_FETCH
     };
 
     private static final List<Map.Entry<String, Long>> FLAGS = List.of(
@@ -205,7 +209,17 @@ public record StoredKey(long handle, Template attributes) {
         fields.put("usage", usage());
         value(KeyState.ATTRIBUTE).ifPresent(state -> fields.put("state", state.asText()));
         value(PolicyTags.ATTRIBUTE).ifPresent(tags -> fields.put("policyTags", tags.asText()));
+        value(KmipKey.CLIENT)
+                .ifPresent(client -> fields.put(flag(KmipKey.HELD) ? "heldFor" : "kmipClient", client.asText()));
+        lastFetch().ifPresent(fetch -> {
+            fields.put("lastFetch", fetch.time().toString());
+            fields.put("fetchedWith", fetch.credential());
+        });
         return fields;
+    }
+
+    public Optional<KmipKey.Fetch> lastFetch() {
+        return value(KmipKey.LAST_FETCH).map(KmipKey.Fetch::of);
     }
 
     /** The key with all that may be shown of it. */

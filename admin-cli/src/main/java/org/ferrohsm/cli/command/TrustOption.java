@@ -40,7 +40,7 @@ public final class TrustOption {
                         .map(Path::of))
                 .map(TrustOption::trusting)
                 .orElse(null);
-        return new ServiceClient(url, tls, invocation.config().proxies());
+        return new ServiceClient(url, tls, invocation.settings().proxies());
     }
 
     private static SSLContext trusting(Path file) {

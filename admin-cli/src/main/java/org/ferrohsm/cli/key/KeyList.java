@@ -2,7 +2,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.cli.key;
 
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.ferrohsm.cli.command.Hsm;
 import org.ferrohsm.cli.command.Invocation;
 import org.ferrohsm.cli.command.KeyName;
@@ -55,11 +57,13 @@ public final class KeyList extends Verb {
                     : keys.among(state).all(session).stream()
                             .filter(key -> key.state().equals(String.valueOf(state)))
                             .toList();
-            invocation
-                    .output()
-                    .table(
-                            List.of("class", "type", "label", "id", "usage", "state"),
-                            found.stream().map(StoredKey::fields).toList());
+            List<Map<String, Object>> rows =
+                    found.stream().map(StoredKey::fields).toList();
+            List<String> columns = new ArrayList<>(List.of("class", "type", "label", "id", "usage", "state"));
+            if (rows.stream().anyMatch(row -> row.containsKey("heldFor"))) {
+                columns.addAll(List.of("heldFor", "lastFetch", "fetchedWith"));
+            }
+            invocation.output().table(columns, rows);
             if (found.isEmpty()) {
                 invocation.remark("The token with " + token.described() + " has no such key.");
             }

@@ -136,7 +136,7 @@ record RemoteSigner(
 
     /** Without a purpose, approvers at least learn the file's name. */
     Call withPurpose(Call call, @Nullable Path file) {
-        String purpose = invocation.config().purpose();
+        String purpose = invocation.settings().purpose();
         if (purpose.isEmpty() && file != null) {
             String name = String.valueOf(file.getFileName());
             purpose = name.length() <= LONGEST_PURPOSE ? name : "";

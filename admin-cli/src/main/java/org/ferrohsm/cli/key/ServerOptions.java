@@ -84,7 +84,7 @@ final class ServerOptions {
             return new GitHubIdentity(
                     invocation.environment(),
                     audience == null ? service.origin() : audience,
-                    invocation.config().proxies(),
+                    invocation.settings().proxies(),
                     Machine.clock());
         }
         String file = invocation.environment().getOrDefault(CredentialFile.VARIABLE, "");

@@ -14,7 +14,6 @@ import org.ferrohsm.cli.output.CliException;
 import org.ferrohsm.cli.output.ExitCode;
 import org.ferrohsm.cli.remote.ServiceClient;
 import org.ferrohsm.core.boot.Machine;
-import org.ferrohsm.core.config.ConfigValues;
 import org.ferrohsm.core.http.Proxies;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -58,7 +57,7 @@ public final class KubernetesCommand implements Noun {
                                 + " never ends: see \"Service meshes\" in docs/operate/kubernetes-platforms.md.");
             }
             Proxies proxies = invocation.config().proxies();
-            ConfigValues.load(invocation.surroundings(), Map.of()).checkServiceSettings();
+            invocation.settings().checkServiceSettings();
             new Preflight(release, Folders.OF_POD, proxies)
                     .check(Plan.read(release.require(release.configMap("hooks"))));
             return ExitCode.OK;

@@ -3,6 +3,7 @@
 package org.ferrohsm.cli.pki;
 
 import java.io.IOException;
+import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -77,7 +78,7 @@ public record Owner(
         return new Owner(newSubject, newNames.stream().distinct().toList(), key, signs, decrypts);
     }
 
-    boolean hasSubject() {
+    public boolean hasSubject() {
         return subject.size() > 0;
     }
 
@@ -128,5 +129,9 @@ public record Owner(
         } else if (!hasSubject()) {
             throw new CliException(ExitCode.USAGE, "there is neither a subject nor a name: give --subject or --name");
         }
+    }
+
+    public boolean hasKeyOf(X509Certificate certificate) {
+        return key().equals(of(certificate.getPublicKey().getEncoded()).key());
     }
 }

@@ -24,6 +24,7 @@ import org.bouncycastle.asn1.x500.X500Name;
 import org.bouncycastle.asn1.x509.BasicConstraints;
 import org.bouncycastle.asn1.x509.ExtendedKeyUsage;
 import org.bouncycastle.asn1.x509.Extension;
+import org.bouncycastle.asn1.x509.ExtensionsGenerator;
 import org.bouncycastle.asn1.x509.GeneralName;
 import org.bouncycastle.asn1.x509.GeneralNames;
 import org.bouncycastle.asn1.x509.KeyPurposeId;
@@ -31,6 +32,7 @@ import org.bouncycastle.asn1.x509.KeyUsage;
 import org.bouncycastle.cert.X509v3CertificateBuilder;
 import org.bouncycastle.cert.jcajce.JcaX509ExtensionUtils;
 import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
+import org.bouncycastle.openssl.jcajce.JcaPEMKeyConverter;
 import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 import org.bouncycastle.util.IPAddress;
@@ -38,7 +40,7 @@ import org.ferrohsm.cli.output.CliException;
 import org.ferrohsm.cli.output.ExitCode;
 import org.ferrohsm.core.text.PemBlock;
 
-/** A CA for the HTTP service's own certificate, in PEM. Its key is in no token, because a sealed service needs TLS too. */
+/** A CA for the service's own certificate or a KMIP client's, in PEM. Its key is in no token, because a sealed service needs TLS too. */
 public record ServerAuthority(byte[] certificate, byte[] key) {
     private static final Duration CLOCK_SKEW = Duration.ofHours(1);
 
@@ -80,6 +82,27 @@ public record ServerAuthority(byte[] certificate, byte[] key) {
                     .addExtension(Extension.subjectAlternativeName, false, new GeneralNames(alternatives));
             return new Issued(
                     sign(fields, pair()), pem("PRIVATE KEY", server.getPrivate().getEncoded()));
+        } catch (GeneralSecurityException | IOException | OperatorCreationException e) {
+            throw unusable(e);
+        }
+    }
+
+    /** A TLS client's certificate in PEM. */
+    public byte[] issueToClient(Owner owner, Instant now, Duration life) {
+        try {
+            ExtensionsGenerator names = new ExtensionsGenerator();
+            owner.extend(names);
+            PublicKey key =
+                    new JcaPEMKeyConverter().setProvider(BouncyCastle.PROVIDER).getPublicKey(owner.key());
+            X509v3CertificateBuilder fields = fields(name(), owner.subject(), key, now, life)
+                    .addExtension(Extension.basicConstraints, true, new BasicConstraints(false))
+                    .addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.digitalSignature))
+                    .addExtension(
+                            Extension.extendedKeyUsage, false, new ExtendedKeyUsage(KeyPurposeId.id_kp_clientAuth));
+            if (!names.isEmpty()) {
+                fields.addExtension(names.getExtension(Extension.subjectAlternativeName));
+            }
+            return sign(fields, pair());
         } catch (GeneralSecurityException | IOException | OperatorCreationException e) {
             throw unusable(e);
         }

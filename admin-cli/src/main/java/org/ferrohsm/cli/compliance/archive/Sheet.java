@@ -30,6 +30,7 @@ public enum Sheet {
             "Keys",
             "token, label, class, type, strength, uses, origin, state, created, age in days, crypto period in days,"
                     + " tags, retention, hold, protection, id"),
+    HELD_KEYS("keys/held.csv", "Keys held for KMIP clients", "token, label, client, state, last fetch, credential, id"),
     CERTIFICATES(
             "keys/certificates.csv",
             "Certificates",

@@ -135,14 +135,16 @@ final class AccessEvidence {
         for (CredentialInfo credential : info.credentials()) {
             String kind = credential.isRemote()
                     ? "network client"
-                    : credential.certificate() ? "certificate or JWT" : "API token";
+                    : credential.kmipCertificate().isPresent()
+                            ? "KMIP certificate"
+                            : credential.certificate() ? "certificate or JWT" : "API token";
             scope.add(
                     Sheet.CREDENTIALS,
                     token.name(),
                     client.name(),
                     credential.id(),
                     kind,
-                    credential.account(),
+                    credential.presenter(),
                     Instant.ofEpochMilli(credential.expires()));
         }
     }

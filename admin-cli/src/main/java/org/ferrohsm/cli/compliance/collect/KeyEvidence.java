@@ -29,6 +29,7 @@ import org.ferrohsm.core.lifecycle.KeyAge;
 import org.ferrohsm.core.profile.Profile;
 import org.ferrohsm.core.token.Identities;
 import org.ferrohsm.crypto.object.KeyState;
+import org.ferrohsm.crypto.object.KmipKey;
 import org.ferrohsm.crypto.object.PolicyTags;
 import org.ferrohsm.crypto.object.VersionId;
 import org.ferrohsm.crypto.object.VersionSettings;
@@ -70,7 +71,10 @@ final class KeyEvidence {
         VersionId.FAMILY,
         VersionSettings.ROTATE_AFTER,
         PolicyTags.ATTRIBUTE,
-        KeyState.ATTRIBUTE
+        KeyState.ATTRIBUTE,
+        KmipKey.CLIENT,
+        KmipKey.HELD,
+        KmipKey.LAST_FETCH
     };
 
     private final Scope scope;
@@ -78,6 +82,7 @@ final class KeyEvidence {
     private final UseEvidence uses;
     private long secrets;
     private long knownElsewhere;
+    private long held;
     private long current;
     private long active;
 
@@ -104,7 +109,7 @@ final class KeyEvidence {
         AttributeSet key = asSet(stored.attributes());
         Algorithm algorithm = Algorithm.of(key);
         uses.identify(stored.uuid(), algorithm);
-        LifecycleRule rule = policy.map(document -> document.lifecycleOf(key)).orElse(LifecycleRule.NONE);
+        LifecycleRule rule = LifecycleRule.of(policy, key);
         boolean isPublic = stored.keyClass() == Cko.CKO_PUBLIC_KEY;
         boolean isActive = !isPublic && stored.state().equals(KeyState.ACTIVE.toString());
         // A key from outside is at least as old as its copy here, and no date that a user sets makes a key younger.
@@ -134,6 +139,18 @@ final class KeyEvidence {
                 isPublic ? "" : protection(key, isCompat),
                 stored.uniqueId());
 
+        if (KmipKey.isHeld(key)) {
+            held++;
+            scope.add(
+                    Sheet.HELD_KEYS,
+                    token.name(),
+                    stored.label(),
+                    KmipKey.client(key),
+                    stored.state(),
+                    stored.lastFetch().map(KmipKey.Fetch::time),
+                    stored.lastFetch().map(KmipKey.Fetch::credential),
+                    stored.uniqueId());
+        }
         String which = token.describe("key", stored.label());
         if (!isPublic) {
             judgeProtection(key, isCompat, which, row);
@@ -150,6 +167,9 @@ final class KeyEvidence {
     }
 
     private static String protection(AttributeSet key, boolean isCompat) {
+        if (KmipKey.isHeld(key)) {
+            return "held for a client";
+        }
         if (isCompat || !key.flag(Cka.CKA_SENSITIVE)) {
             return key.flag(Cka.CKA_EXTRACTABLE) ? "readable" : "not guaranteed";
         }
@@ -290,7 +310,11 @@ final class KeyEvidence {
                 knownElsewhere == 0
                         ? ""
                         : "The value of " + Words.count(knownElsewhere, "key")
-                                + " can be known elsewhere: imported, derived or once readable.");
+                                + " can be known elsewhere: imported, derived or once readable."
+                                + (held == 0
+                                        ? ""
+                                        : " That includes " + Words.count(held, "key")
+                                                + " held for KMIP clients, which can fetch them."));
         assessment.conclude(Check.CRYPTO_PERIODS, current, "active key", "");
         for (Check check : List.of(Check.STRENGTH_112, Check.STRENGTH_128, Check.CNSA_KEYS)) {
             assessment.conclude(check, active, "active key", "");

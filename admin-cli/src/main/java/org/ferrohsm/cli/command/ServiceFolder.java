@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: The FerroHSM authors
 // SPDX-License-Identifier: Apache-2.0
-package org.ferrohsm.cli.apply;
+package org.ferrohsm.cli.command;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -37,7 +37,7 @@ import org.ferrohsm.platform.Durable;
 import org.ferrohsm.platform.PrivateFiles;
 
 /** Keeps the service's credential files as the token has them. Those of other clients and tokens are left alone. */
-final class ServiceFolder {
+public final class ServiceFolder {
 
     private static final String PART = ".apply-part-";
 
@@ -47,13 +47,13 @@ final class ServiceFolder {
     private final Path folder;
     private final Path serviceFolder;
 
-    ServiceFolder(HsmConfig config) {
+    public ServiceFolder(HsmConfig config) {
         folder = ServiceFolders.clients(config::value).toAbsolutePath();
         serviceFolder = Path.of(config.value(ConfigKey.SERVE_FOLDER));
     }
 
     /** The service does not run as root, so root takes the owner of its folder for it. */
-    String defaultAccount() {
+    public String defaultAccount() {
         if (!Accounts.isRoot()) {
             return Machine.account();
         }
@@ -66,7 +66,7 @@ final class ServiceFolder {
     }
 
     /** Checked first, so that nothing changes unless its files can be written. */
-    void requireWritable(String account) {
+    public void requireWritable(String account) {
         try {
             create(folder, account);
             Files.delete(PrivateFiles.createTempFile(folder, PART));
@@ -96,7 +96,7 @@ final class ServiceFolder {
      * Writes and removes files, and says what it did. It asks again afterwards, because a process that shares the folder may have
      * written newer files in between.
      */
-    List<String> update(long slot, Supplier<List<ServiceFile>> source) {
+    public List<String> update(long slot, Supplier<List<ServiceFile>> source) {
         List<String> done = new ArrayList<>();
         try {
             List<ServiceFile> written = null;
@@ -123,14 +123,14 @@ final class ServiceFolder {
                 done.add("Did not check " + path + ": only root, the daemon's user and " + file.account() + " can.");
             } else if (!file.text().equals(read(path))) {
                 create(folder, file.account());
-                if (!read(path).isEmpty() && !isOwn(slot, path)) {
+                if (file.name().endsWith(JwtCredentialFile.SUFFIX)
+                        && !read(path).isEmpty()
+                        && !isOwn(slot, path)) {
                     done.add(
                             "Replacing " + path
                                     + ", which `ferrohsm client jwt` wrote. Its credential stays valid until `ferrohsm client revoke`.");
                 }
-                boolean isReadable = write(path, file);
-                done.add("Wrote " + path + "."
-                        + (isReadable ? "" : " Give it to " + file.account() + ", whose service must read it."));
+                done.add(write(path, file));
             }
         }
         if (!Files.isDirectory(folder) || !Files.isReadable(folder)) {
@@ -142,6 +142,15 @@ final class ServiceFolder {
                     done.add("Removed " + path + ".");
                 }
             }
+        }
+    }
+
+    /** Writes one file, and says so. */
+    public String put(ServiceFile file) {
+        try {
+            return write(folder.resolve(file.name()), file);
+        } catch (IOException e) {
+            throw failure(e);
         }
     }
 
@@ -194,13 +203,14 @@ final class ServiceFolder {
     }
 
     /** The service sees the old file or the new one, never a part. */
-    private boolean write(Path path, ServiceFile file) throws IOException {
+    private String write(Path path, ServiceFile file) throws IOException {
         Path part = folder.resolve(PART + UUID.randomUUID());
         try {
             Durable.write(PrivateFiles.create(part), file.text().getBytes(StandardCharsets.UTF_8));
             boolean isReadable = giveTo(part, file.account());
             Durable.move(part, path);
-            return isReadable;
+            return "Wrote " + path + "."
+                    + (isReadable ? "" : " Give it to " + file.account() + ", whose service must read it.");
         } finally {
             Files.deleteIfExists(part);
         }
