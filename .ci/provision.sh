@@ -4,7 +4,7 @@
 #
 # Installs what the build, the tests and the demo need and this machine lacks. Looks for commands and files first, so that
 # it costs nothing where all is there; runs apt-get only when something is missing and only when it may, and else names
-# the packages. With arguments, looks for those sets only: build demo test fuzz chroot engine image release large packages bench pages seals attested service cluster cosigners network chart plot,
+# the packages. With arguments, looks for those sets only: build demo test fuzz chroot engine image release large packages bench pages seals attested service cluster cosigners kmip network chart plot,
 # lint, and lint-* for each linter. With dnf, pacman, apk or Homebrew it only names packages, from package-names.txt.
 set -u
 
@@ -62,11 +62,17 @@ cluster /usr/lib/python3/dist-packages/cryptography python3-cryptography
 cluster /usr/lib/*/faketime/libfaketimeMT.so.1 libfaketime
 cluster openssl        openssl
 cluster go             golang-go
+kmip  /usr/lib/python3*/ensurepip python3-venv
+kmip  ceph-mon         ceph-mon
+kmip  ceph-osd         ceph-osd
+kmip  radosgw          radosgw
 windows wine           wine
 windows /usr/lib/wine/wine64 wine64
 windows /bin/ip        iproute2
+windows /usr/lib/postgresql/*/bin/initdb postgresql
 windows busybox        busybox
 windows openssl        openssl
+windows osslsigncode   osslsigncode
 network /usr/sbin/nft  nftables
 network /bin/ip        iproute2
 network /usr/sbin/haproxy haproxy
@@ -111,6 +117,7 @@ cross-test busybox     busybox
 cross-test /lib/ld-musl-*.so.1 musl
 cross-test file        file
 cross-test ruby        ruby
+cross-test llvm-objdump llvm
 large /usr/bin/time    time
 packages debootstrap   debootstrap
 packages podman        podman

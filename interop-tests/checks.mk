@@ -220,6 +220,11 @@ releases.run = interop-tests/releases/tools.sh "$(CURDIR)/target/releases" \
 
 # Other programs, and input from outside
 
+kmip.about = has PyKMIP, MongoDB's driver, OpenBao's wrapper and Ceph use the KMIP listener; runs OASIS's cases; needs Go 1.25
+kmip.packages = cluster kmip
+kmip.run = (cd interop-tests/kmip/openbao && go build -buildvcs=false -o "$(CURDIR)/target/kmip/" .) \
+	&& interop-tests/kmip/run.sh $(call unittests,kmip) $(if $(ONLY)$(CHECKS),,&& $(JUNIT) interop-tests KmipReplayTest)
+
 openpgp.about = has gpg, apt, rpm and git check signatures by keys of TYPES ("rsa:3072 ed25519"), and restores the certificates
 openpgp.packages = openpgp
 openpgp.run = interop-tests/openpgp/check.sh $(TYPES)
@@ -228,7 +233,7 @@ openpgp.run = interop-tests/openpgp/check.sh $(TYPES)
 fuzz.about = fuzzes all decoders, or TARGETS ("reply message"), for SECONDS (60) each
 fuzz.needs =
 fuzz.packages = build fuzz
-fuzz.run = $(MVN) -Dspotless.check.skip -Pfuzz -pl pkcs11-bridge,admin-cli -am test-compile dependency:build-classpath \
+fuzz.run = $(MVN) -Dspotless.check.skip -Pfuzz -pl pkcs11-bridge,admin-cli,rest-sidecar -am test-compile dependency:build-classpath \
 	-Dmdep.outputFile=target/fuzz-classpath && $(MAKE) -s -C pkcs11-native all fuzz JAVA_HOME=$(JDK) \
 	&& JAVA_HOME=$(JDK) scripts/fuzz.sh $(or $(SECONDS),60) $(TARGETS)
 
@@ -268,9 +273,10 @@ modules-openssl.run = interop-tests/modules/openssl.sh dist $(or $(PROVIDER),/us
 # Other platforms
 
 # Maven cannot start a Java under Wine, so it only compiles the tests, and fetches the launcher that fits them.
-WINDOWS_SUITES = $(MVN) -Dspotless.check.skip -pl jca-provider -am test-compile dependency:build-classpath -Dmdep.outputFile=target/test.cp \
+WINDOWS_SUITES = $(MVN) -Dspotless.check.skip -pl interop-tests -am test-compile dependency:build-classpath -Dmdep.outputFile=target/test.cp \
 	&& $(MVN) -N dependency:copy -Dmdep.stripVersion -DoutputDirectory=target/windows \
 	"-Dartifact=org.junit.platform:junit-platform-launcher:$$(sed 's/.*junit-platform-engine-//; s/[.]jar.*//' token-store/target/test.cp)"
+WINDOWS_JSIGN = $(MVN) -N dependency:copy -Dmdep.stripVersion -DoutputDirectory=target/windows '-Dartifact=net.jsign:jsign:$${jsign.version}'
 
 cross.about = builds the packages for other platforms, and tries them with glibc 2.28 and musl; ONLY selects checks; needs micromamba
 cross.needs = cross-packages
@@ -279,8 +285,9 @@ cross.run = interop-tests/platforms/cross.sh $(ONLY)
 
 windows-test.about = runs the provider, the command and their tests under Wine, or ONLY some checks; needs micromamba for a Windows JDK
 windows-test.needs = windows-packages
-windows-test.packages = windows
-windows-test.run = $(if $(filter suites test-token,$(or $(ONLY),suites)),$(WINDOWS_SUITES) &&) JAVA_HOME=$(JDK) interop-tests/platforms/wine.sh dist
+windows-test.packages = windows fuzz
+windows-test.run = $(if $(filter suites test-token calls failover,$(or $(ONLY),suites)),$(WINDOWS_SUITES) &&) \
+	$(if $(filter jsign,$(or $(ONLY),jsign)),$(WINDOWS_JSIGN) &&) JAVA_HOME=$(JDK) interop-tests/platforms/wine.sh dist
 
 # The manual and the release
 
@@ -288,6 +295,11 @@ pages.about = follows every page of the manual, or PAGES, in bash and zsh
 pages.needs = dist deps
 pages.packages = pages
 pages.run = interop-tests/pages/run.sh dist $(PAGES)
+
+site.about = builds the manual as a site with search, in target/site/html
+site.needs =
+site.packages = lint-python
+site.run = scripts/site/build.sh
 
 packages.about = as root: installs, upgrades and removes the release on a fresh Debian 12, and tries the image
 packages.needs = release image
@@ -340,6 +352,10 @@ bench-service.about = the processor time of an HTTP request, against SoftHSM2 an
 bench-service.packages = service
 bench-service.run = $(call service_check,bench)
 bench-service.alias = service-bench
+
+bench-kmip.about = Get and Locate against PyKMIP's server, and Locate among 1,000 and MANY (100,000) keys, in rounds of SECONDS (2)
+bench-kmip.packages = cluster lint-python
+bench-kmip.run = interop-tests/kmip/run.sh bench.py $(or $(SECONDS),2) $(MANY)
 
 bench-sdk.about = each SDK against a plain HTTP client, and its memory while it encrypts 1 GiB
 bench-sdk.run = sdk/benchmark.sh

@@ -10,7 +10,7 @@ import java.util.function.LongSupplier;
 import org.ferrohsm.client.daemon.DaemonCryptoki;
 import org.ferrohsm.core.config.ConfigValues;
 import org.ferrohsm.rest.http.Router;
-import org.ferrohsm.rest.relay.RelayListener;
+import org.ferrohsm.rest.relay.TlsListener;
 import org.ferrohsm.rest.watch.Log;
 
 /** What {@code ferrohsm serve} runs, without a process of its own. */
@@ -43,8 +43,13 @@ public final class ServiceInThisJvm implements AutoCloseable {
     }
 
     /** Needs {@code serve.listen-remote} in the configuration. */
-    public RelayListener relay() {
+    public TlsListener relay() {
         return service.relay().orElseThrow();
+    }
+
+    /** Needs {@code serve.listen-kmip}. */
+    public int kmipPort() {
+        return service.kmip().orElseThrow().port();
     }
 
     public List<Router.Route> routes() {

@@ -25,6 +25,7 @@ record ChangeRules(Outcome call, Model model, Consumer<String> broken) {
             broken.accept("5: a refused call changed the token");
         }
         call.before().items().forEach(this::checkHarm);
+        call.before().keys().stream().filter(Item::held).forEach(this::checkHeld);
         if (call.effect() != Effect.RAW) {
             call.before().keys().forEach(this::checkWhole);
             checkAdded();
@@ -49,13 +50,16 @@ record ChangeRules(Outcome call, Model model, Consumer<String> broken) {
             case REPLACE -> added && call.removed(aim.key());
             case ADD_VERSION -> added && after.labelled(aim.name).size() == 1;
             case ROTATE -> added && after.labelled(aim.name).size() == 1 && allNamed(key -> !key.is(Item.ACTIVE));
-            case SUSPEND, RESUME, RETIRE, COMPROMISE, ARCHIVE, RECALL, TRASH ->
+            case ACTIVATE, SUSPEND, RESUME, RETIRE, COMPROMISE, ARCHIVE, RECALL, TRASH ->
                 call.named().stream()
                         .filter(call.effect()::fits)
                         // A client does not end an emergency stop, as retiring would.
                         .filter(key -> !(aim.move.isOverHttp() && key.is(Item.SUSPENDED)))
                         .allMatch(key -> after.find(key)
-                                .filter(now -> now.is(call.effect().to))
+                                .filter(now -> now.is(call.effect().to)
+                                        || (key.held()
+                                                && call.effect() == Effect.RESUME
+                                                && now.is(Item.PLANNED, Item.RETIRED)))
                                 .isPresent());
             case RESTORE -> allNamed(Item::isVisible);
             case PURGE -> call.named().stream().allMatch(key -> after.find(key).isEmpty());
@@ -201,6 +205,16 @@ record ChangeRules(Outcome call, Model model, Consumer<String> broken) {
         }
     }
 
+    /** No walk lasts the 30 days for which the trash keeps a KMIP client's key, unless its tag has a shorter time. */
+    private void checkHeld(Item key) {
+        if (call.after().find(key).filter(Item::held).isEmpty() && !key.tags().equals(Policy.KEPT)) {
+            broken.accept("6: a KMIP client's key is gone");
+        }
+        if (call.effect() == Effect.JOB && !call.after().items().contains(key) && !key.is(Item.TRASHED)) {
+            broken.accept("6: a job has changed a KMIP client's key");
+        }
+    }
+
     private void checkRetention(Item key) {
         if (key.tags().equals(Policy.HELD)) {
             broken.accept("6: a key on hold was destroyed or trashed");
@@ -244,7 +258,7 @@ record ChangeRules(Outcome call, Model model, Consumer<String> broken) {
                 !now.state().equals(key.state()) && (key.is(Item.TRASHED) || !now.is(Item.SUSPENDED, Item.TRASHED));
         boolean standing = call.effect() == Effect.JOB
                 ? model.age(key).compareTo(Policy.PERIOD) >= 0
-                : move.isOverHttp() && call.aim().doors.policy == Policy.LENIENT;
+                : move.isThrough("kmip") || (move.isOverHttp() && call.aim().doors.policy == Policy.LENIENT);
         return ((replaced || moved) && !standing)
                 || !now.tags().equals(key.tags())
                 || (!now.name().equals(key.name()) && move.isOverHttp());

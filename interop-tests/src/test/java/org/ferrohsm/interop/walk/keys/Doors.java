@@ -15,6 +15,7 @@ final class Doors implements AutoCloseable {
     final RawDoor raw;
     final JavaDoor java;
     final HttpDoor rest;
+    final KmipDoor kmip;
     final Approvers approvers;
 
     /** The key that {@code import pem} is given again and again. */
@@ -30,6 +31,7 @@ final class Doors implements AutoCloseable {
         raw = new RawDoor(site.node, kind);
         java = new JavaDoor(site.node, kind);
         rest = new HttpDoor(web, kind, false);
+        kmip = new KmipDoor(site.connectKmip());
         approvers = new Approvers(raw.cryptoki.administration().governance(), raw.session.handle(), site.clock);
         wrappedCargo = raw.wrappedCargo();
     }
@@ -45,6 +47,7 @@ final class Doors implements AutoCloseable {
     public void close() {
         try (raw) {
             java.close();
+            kmip.client().close();
         }
     }
 }

@@ -13,6 +13,7 @@ enum Effect {
     ROTATE,
     /** Transit's rotation, which leaves the older version active. */
     ADD_VERSION,
+    ACTIVATE(Item.ACTIVE, Item.PLANNED),
     SUSPEND(Item.SUSPENDED, Item.ACTIVE),
     RESUME(Item.ACTIVE, Item.SUSPENDED),
     RETIRE(Item.RETIRED, Item.ACTIVE, Item.SUSPENDED),

@@ -15,6 +15,7 @@ import org.ferrohsm.core.ck.Cko;
  * @param value in hexadecimal, a certificate or what tells a key's value from others
  * @param uses those of the attributes such as CKA_SIGN that are true
  * @param disabled whether it is below Vault's minimum version for decryption
+ * @param held whether a KMIP client can fetch it
  */
 record Item(
         String uid,
@@ -26,7 +27,9 @@ record Item(
         String value,
         String tags,
         Set<Long> uses,
-        boolean disabled) {
+        boolean disabled,
+        boolean held) {
+    static final String PLANNED = "planned";
     static final String ACTIVE = "active";
     static final String SUSPENDED = "suspended";
     static final String RETIRED = "retired";

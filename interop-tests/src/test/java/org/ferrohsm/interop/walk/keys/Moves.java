@@ -16,7 +16,15 @@ import org.ferrohsm.interop.walk.Web;
 /** Every way to change a key, through every door. */
 final class Moves {
     static final List<Move> ALL = Stream.of(
-                    command(), states(), jobs(), rest(), restStates(), TransitMoves.all(), java(), raw())
+                    command(),
+                    states(),
+                    jobs(),
+                    rest(),
+                    restStates(),
+                    TransitMoves.all(),
+                    java(),
+                    raw(),
+                    KmipDoor.moves())
             .flatMap(Function.identity())
             .toList();
 

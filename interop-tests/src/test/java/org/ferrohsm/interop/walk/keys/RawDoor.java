@@ -29,6 +29,7 @@ import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.mechanism.parameter.GcmParameters;
 import org.ferrohsm.crypto.mechanism.family.EcdsaSignature;
+import org.ferrohsm.crypto.object.KmipKey;
 import org.ferrohsm.interop.walk.Answer;
 import org.ferrohsm.interop.walk.Node;
 
@@ -63,7 +64,8 @@ final class RawDoor implements Door, AutoCloseable {
                             Cka.CKA_CHECK_VALUE,
                             STATE,
                             TAGS,
-                            DISABLED))
+                            DISABLED,
+                            KmipKey.HELD))
             .toArray();
     private static final MechanismCall KWP = MechanismCall.of(Ckm.CKM_AES_KEY_WRAP_KWP);
     private static final MechanismCall ECDSA = MechanismCall.of(Ckm.CKM_ECDSA_SHA256);
@@ -124,7 +126,8 @@ final class RawDoor implements Door, AutoCloseable {
                 USES.stream()
                         .filter(use -> AttributeValue.of(true).equals(read.get(use)))
                         .collect(Collectors.toSet()),
-                bytes(read, DISABLED).length > 0);
+                bytes(read, DISABLED).length > 0,
+                read.get(KmipKey.HELD) != null);
     }
 
     private static byte[] bytes(Template read, long type) {

@@ -3,13 +3,17 @@
 package org.ferrohsm.interop.walk.keys;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZoneOffset;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
+import javax.net.ssl.SSLContext;
 import org.ferrohsm.client.Cryptoki;
 import org.ferrohsm.client.Session;
 import org.ferrohsm.core.boot.TestTokens;
@@ -17,6 +21,8 @@ import org.ferrohsm.core.ck.Cku;
 import org.ferrohsm.interop.walk.Node;
 import org.ferrohsm.interop.walk.Web;
 import org.ferrohsm.rest.boot.ServiceInThisJvm;
+import org.ferrohsm.rest.kmip.KmipClient;
+import org.jspecify.annotations.Nullable;
 
 /** The machine and the service that all rounds share, with a clock that stands still until a step moves it. */
 final class Site implements AutoCloseable {
@@ -27,9 +33,11 @@ final class Site implements AutoCloseable {
     final Writes writes = new Writes();
     final Node node;
     final ServiceInThisJvm service;
+    private @Nullable SSLContext kmipIdentity;
 
     Site(Path folder) throws IOException {
         node = new Node(folder, "memory:");
+        Files.writeString(node.file("ferrohsm.conf"), "serve.listen-kmip = 127.0.0.1:0\n", StandardOpenOption.APPEND);
         node.start(clock, writes::around);
         service = new ServiceInThisJvm(node.environment(), clock);
     }
@@ -40,11 +48,12 @@ final class Site implements AutoCloseable {
         node.start(clock, writes::around);
         node.asOfficer("token init --label walk --pin env:PIN").succeeded();
         node.asOfficer(
-                        "client add app --owner owner --keys * --allow create,rotate,destroy,edit,suspend,encrypt,decrypt,sign,verify,wrap,unwrap")
+                        "client add app --owner owner --keys * --allow create,rotate,destroy,edit,suspend,encrypt,decrypt,sign,verify,wrap,unwrap,kmip,fetch")
                 .succeeded();
         Web web = new Web(
                 service.url(),
                 node.asOfficer("client token app").succeeded().result().strip());
+        kmipIdentity = Node.unchecked(() -> KmipClient.enrol(node, "app"));
         if (policy != Policy.NONE) {
             try (Cryptoki cryptoki = node.connect()) {
                 Session officer = cryptoki.open(0);
@@ -53,6 +62,10 @@ final class Site implements AutoCloseable {
             }
         }
         return web;
+    }
+
+    KmipClient connectKmip() {
+        return new KmipClient(Objects.requireNonNull(kmipIdentity), service.kmipPort());
     }
 
     void pass(Duration time) {

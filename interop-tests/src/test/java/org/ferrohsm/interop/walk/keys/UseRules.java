@@ -37,6 +37,7 @@ final class UseRules {
             if (used && !items.equals(checked.put(name, items))) {
                 checkNewData(token, name, broken);
                 token.versions(name).forEach(key -> checkOldData(token, key, broken));
+                token.versions(name).stream().filter(Item::held).forEach(key -> doors.kmip.check(key, broken));
                 if (doors.kind == Kind.EC && model.isRegular(name)) {
                     checkCertificates(token, name, broken);
                 }

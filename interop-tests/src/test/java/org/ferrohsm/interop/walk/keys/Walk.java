@@ -54,6 +54,7 @@ final class Walk {
                                 any(List.of(0, 6, 9)),
                                 move -> EnumSet.range(Effect.SUSPEND, Effect.PURGE)
                                         .contains(move.effect())),
+                        some(any(List.of(0, 0, 6)), move -> move.isThrough("kmip")),
                         some(7, move -> true))
                 .flatMap(List::stream)
                 .toList();

@@ -60,6 +60,7 @@ final class Company implements AutoCloseable {
 
     final Node node;
     final Web web;
+    final List<String> kmipClients;
     final CiJob job;
     final Cryptoki cryptoki;
     final Session user;
@@ -83,6 +84,7 @@ final class Company implements AutoCloseable {
                 .succeeded();
         web = new Web(
                 url, node.asOfficer("client token app").succeeded().result().strip());
+        kmipClients = KmipMoves.enrol(node);
         cryptoki = node.connect();
         other = node.connect();
         user = cryptoki.open(0);

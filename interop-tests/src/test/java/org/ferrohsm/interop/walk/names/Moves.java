@@ -57,7 +57,7 @@ final class Moves {
 
     private static NavigableMap<String, Move> all() {
         NavigableMap<String, Move> moves = new TreeMap<>();
-        Stream.of(pkcs11(), command(), java(), http(), officer(), GuardedUses.ALL)
+        Stream.of(pkcs11(), command(), java(), http(), officer(), KmipMoves.ALL, GuardedUses.ALL)
                 .forEach(moves::putAll);
         return Collections.unmodifiableNavigableMap(moves);
     }

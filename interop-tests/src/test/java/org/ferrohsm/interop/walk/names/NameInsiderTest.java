@@ -99,6 +99,7 @@ class NameInsiderTest {
                                 "transit",
                                 "the policy's answer to cert-crl",
                                 "the policy's answer to key-wrap",
+                                "kmip-create",
                                 "the CI job"))
                 .forEach(each -> assertTrue(reached.contains(each), "the search never got as far as " + each));
     }

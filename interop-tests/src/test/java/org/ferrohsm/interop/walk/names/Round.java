@@ -48,7 +48,7 @@ final class Round implements AutoCloseable {
         if (answer.done()) {
             reached.add(step.move());
         }
-        if (GuardedUses.ALL.containsKey(step.move())) {
+        if (GuardedUses.ALL.containsKey(step.move()) || step.move().equals(KmipMoves.FETCH)) {
             if (answer.done()) {
                 return Set.of(step.move() + " uses an approved key without votes");
             }
