@@ -24,6 +24,8 @@ names=$(echo "$tests" | tr , ' ')
 for name in $names; do
     reports "$name" -delete
 done
+# Tests in every module load these libraries, and no module depends on the one that builds them.
+make -s -j "$(nproc)" -C pkcs11-native all
 mvn -q -B -ntp -Dspotless.check.skip -pl "$modules" -am -Dsurefire.failIfNoSpecifiedTests=false "$@"
 for name in $names; do
     ran=$(reports "$name" -exec cat {} + | awk '/^ *<testcase / { n++ } /^ *<skipped/ { n-- } END { print n + 0 }')
