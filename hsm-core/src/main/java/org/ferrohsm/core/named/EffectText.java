@@ -46,7 +46,25 @@ final class EffectText {
                 .anyMatch(step -> Edits.exempts(draft, step.object(), draft.change.after(step.object())));
         return clauses
                 + (groups.size() > MOST_CLAUSES ? "; and " + (groups.size() - MOST_CLAUSES) + " more changes" : "")
-                + (exempts ? ", which exempts it from a policy rule" : "");
+                + (exempts ? ", which exempts it from a policy rule" : "")
+                + text.keptByClient();
+    }
+
+    /** A KMIP client remembers one version, so a change to another may not have the effect that the operator expects. */
+    private String keptByClient() {
+        if (!draft.has(Action.ADD, Action.RETIRE, Action.COMPROMISE, Action.RESTORE)
+                || draft.authority == Authority.KMIP) {
+            return "";
+        }
+        return draft.key.visible().stream()
+                .filter(version ->
+                        KmipKey.isKnownToClient(version.key().attributes()) && Additions.mayBeInUse(version.key()))
+                .filter(version -> draft.steps.stream()
+                        .noneMatch(step -> step.number == version.number() && step.action != Action.RELABEL))
+                .findFirst()
+                .map(version -> " (the KMIP client "
+                        + KmipKey.client(version.key().attributes()) + " still has version " + version.number() + ")")
+                .orElse("");
     }
 
     /** Steps that differ only in their version share a clause. */

@@ -8,6 +8,7 @@ import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.crypto.object.HsmObject;
 import org.ferrohsm.crypto.object.KeyState;
+import org.ferrohsm.crypto.object.KmipKey;
 import org.ferrohsm.crypto.object.PolicyTags;
 import org.ferrohsm.crypto.object.SharedKey;
 import org.ferrohsm.crypto.object.VersionId;
@@ -35,7 +36,12 @@ final class Rotations {
             requireCovered(draft, model, model);
         }
         // A suspended or compromised version keeps its state: retiring it would allow more.
-        List<HsmObject> retired = retires ? active(draft, draft.key.visible()) : List.of();
+        // So does one that a KMIP client has created, because the client never learns of the next.
+        List<HsmObject> retired = retires
+                ? active(draft, draft.key.visible()).stream()
+                        .filter(key -> !KmipKey.isKnownToClient(key.attributes()))
+                        .toList()
+                : List.of();
         retired.forEach(key -> requireCovered(draft, key, model));
         new Additions(draft).succeed(model);
         retired.forEach(key -> retire(draft, key));

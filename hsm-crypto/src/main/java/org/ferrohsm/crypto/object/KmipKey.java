@@ -67,4 +67,9 @@ public final class KmipKey {
         AttributeValue state = key.get(RESUMES_AS);
         return state == null ? KeyState.ACTIVE : KeyState.stored(state.asText());
     }
+
+    /** Whether the client has created or edited this version. It does not know one that a rotation has added. */
+    public static boolean isKnownToClient(AttributeSet key) {
+        return key.contains(DETAILS);
+    }
 }

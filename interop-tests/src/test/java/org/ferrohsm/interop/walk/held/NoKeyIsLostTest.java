@@ -116,6 +116,23 @@ class NoKeyIsLostTest {
     }
 
     @Test
+    void the_clients_version_stays_active_after_a_rotation_and_the_operator_is_told() {
+        UUID key = server.active("master");
+
+        for (String line : List.of("key rotate db/master", "key compromise db/master")) {
+            String text = server.node.asUser(line).succeeded().text();
+            assertTrue(text.contains("the KMIP client db still has version 1"), text);
+            assertEquals(State.ACTIVE, server.state(key));
+        }
+        assertFalse(server.node
+                .asUser("key compromise db/master@1")
+                .succeeded()
+                .text()
+                .contains("still has"));
+        assertEquals(State.COMPROMISED, server.state(key));
+    }
+
+    @Test
     void a_key_outside_the_clients_labels_is_refused_and_not_missing() {
         UUID key = server.active("master");
 

@@ -49,7 +49,8 @@ record ChangeRules(Outcome call, Model model, Consumer<String> broken) {
             case ADD_IF_MISSING -> after.keys().stream().anyMatch(key -> Authority.isOf(key, aim.doors.repeated));
             case REPLACE -> added && call.removed(aim.key());
             case ADD_VERSION -> added && after.labelled(aim.name).size() == 1;
-            case ROTATE -> added && after.labelled(aim.name).size() == 1 && allNamed(key -> !key.is(Item.ACTIVE));
+            case ROTATE ->
+                added && after.labelled(aim.name).size() == 1 && allNamed(key -> key.held() || !key.is(Item.ACTIVE));
             case ACTIVATE, SUSPEND, RESUME, RETIRE, COMPROMISE, ARCHIVE, RECALL, TRASH ->
                 call.named().stream()
                         .filter(call.effect()::fits)
