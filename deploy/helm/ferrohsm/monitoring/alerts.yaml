@@ -48,7 +48,7 @@ groups:
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: A client's last credential expires within a week, or a short-lived one has not been replaced in time. See `ferrohsm client list --credentials`.
+          summary: A client's last credential or a KMIP certificate expires within a week, or a short-lived one has not been replaced in time. See `ferrohsm client list --credentials`.
       - alert: FerroHsmCertificateExpiring
         expr: ferrohsm_certificate_expiry_seconds < 14 * 86400 unless ferrohsm_certificate_expiry_seconds > ferrohsm_certificate_lifetime_seconds / 4
         for: 5m

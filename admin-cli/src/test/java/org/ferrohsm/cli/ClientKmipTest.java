@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import org.ferrohsm.core.admin.KmipFile;
 import org.ferrohsm.core.fault.HsmException;
@@ -82,6 +83,32 @@ class ClientKmipTest extends KmipFixture {
             return assertThrows(HsmException.class, () -> admin.kmip().fetch(old, key));
         });
         assertArrayEquals(VALUE, fetch(credential("new.crt"), key));
+    }
+
+    @Test
+    void a_change_that_revokes_the_certificates_says_so() throws IOException {
+        assertContains(exits(0, ENROL).out(), "to the client. ");
+        String credential = credential("db1/client.pem");
+        UUID key = register(credential, "master");
+
+        assertFalse(exits(0, ADD + " --replace --owner olga" + SO).err().contains("revoked"));
+        assertContains(exits(0, ADD + " --replace" + SO).err(), "revoked all credentials of db1");
+        assertRefused(credential, key);
+    }
+
+    @Test
+    void other_credentials_do_not_hide_a_certificate_that_expires_soon() {
+        selfSigned("primary");
+        openssl("req -x509 -key primary.key -days 2 -subj /CN=replica -out replica.crt");
+        pin("primary.crt");
+        Instant expires = Instant.parse(pin("replica.crt").get("expires").asText());
+        exits(0, ADD + " --replace --allow monitor" + SO);
+        String token = exits(0, "client token db1" + SO).out().strip();
+
+        assertEquals(
+                Optional.of(expires.toEpochMilli()),
+                call(admin -> admin.service().status(token)).nextExpiry());
+        assertContains(call(admin -> admin.overview().system(token)).toString(), "a KMIP certificate of");
     }
 
     @Test

@@ -99,14 +99,19 @@ public final class ClientAdd extends Verb {
         client.releaseConflict().or(client::kmipConflict).ifPresent(why -> {
             throw new CliException(ExitCode.USAGE, why);
         });
-        try (Hsm hsm = invocation.open()) {
-            Session session = pin.login(invocation, hsm, choice.in(hsm));
-            UnknownNames.in(invocation, hsm, session).check(client);
-            hsm.admin().clients().put(session.handle(), client, replace);
-        }
         String next = rights.contains(Right.KMIP)
                 ? nextStep("certificate", "kmip")
                 : rights.contains(Right.REMOTE) ? nextStep("file", "remote") : nextStep("API token", "token");
+        try (Hsm hsm = invocation.open()) {
+            Session session = pin.login(invocation, hsm, choice.in(hsm));
+            UnknownNames.in(invocation, hsm, session).check(client);
+            boolean hadCredentials = replace && hasCredentials(hsm, session);
+            hsm.admin().clients().put(session.handle(), client, replace);
+            if (hadCredentials && !hasCredentials(hsm, session)) {
+                invocation.remark(
+                        "Warning: this change revoked all credentials of " + name + ". Create a new " + next + ".");
+            }
+        }
         invocation
                 .output()
                 .statement(
@@ -115,6 +120,12 @@ public final class ClientAdd extends Verb {
                                 : "Added the client " + name + ". Create its " + next + ".",
                         Map.of("client", name));
         return ExitCode.OK;
+    }
+
+    private boolean hasCredentials(Hsm hsm, Session session) {
+        return hsm.admin().clients().list(session.handle()).stream()
+                .anyMatch(each ->
+                        each.client().name().equals(name) && !each.credentials().isEmpty());
     }
 
     private String nextStep(String credential, String verb) {

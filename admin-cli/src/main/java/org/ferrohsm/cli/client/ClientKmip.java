@@ -162,7 +162,7 @@ public final class ClientKmip extends CredentialVerb {
                 .output()
                 .statement(
                         "Enrolled the certificate with the SHA-256 " + fingerprint + ", valid until " + expires
-                                + ". Give the files in " + target + " to the client.\n" + wrote
+                                + ". Give the files in " + target + " to the client. " + wrote
                                 + " Every node that has serve.listen-kmip needs that file.",
                         Map.of(
                                 "id", made.info().id(),

@@ -70,10 +70,10 @@ public final class Clients {
                 .toList();
     }
 
-    /** When the next client will be left without a valid credential. */
+    /** When the next client will be left without a valid credential, or a KMIP certificate will expire. */
     public Optional<Long> nextExpiry(UUID token) {
         return list(token).stream()
-                .flatMap(each -> each.credentials().stream().map(CredentialInfo::expires).max(Long::compare).stream())
+                .flatMap(each -> Stream.concat(each.lastExpiry().stream(), each.kmipExpiries().stream()))
                 .filter(time -> time > clock.millis())
                 .min(Long::compare);
     }
@@ -207,7 +207,8 @@ public final class Clients {
             }
             long now = Math.max(rows.book().now(), clock.millis());
             if (expires <= now) {
-                throw Fault.ARGUMENTS_BAD.because("the certificate expired at " + end + ": get a new one");
+                throw Fault.ARGUMENTS_BAD.because("the certificate expired at " + end + ": replace it for the client "
+                        + name + " (its SHA-256 is " + fingerprint + ")");
             }
             requireUnenrolled(rows, fingerprint, now);
             String what = "create a KMIP credential for the certificate with the SHA-256 " + fingerprint

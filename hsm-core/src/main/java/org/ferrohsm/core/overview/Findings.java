@@ -7,8 +7,10 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.ferrohsm.core.admin.ClientOperations.ClientInfo;
-import org.ferrohsm.core.admin.ClientOperations.CredentialInfo;
 import org.ferrohsm.core.admin.ClientOperations.Right;
 import org.ferrohsm.core.admin.CosignerOperations;
 import org.ferrohsm.core.admin.OverviewOperations.Finding;
@@ -162,16 +164,22 @@ public final class Findings {
         return this;
     }
 
-    /** The clients whose last credential has expired or is about to. Without {@code byName} they are only counted. */
+    /** The clients whose last credential, or a KMIP certificate, has expired or is about to. Without {@code byName} they are only counted. */
     public Findings clients(List<ClientInfo> clients, boolean byName) {
-        expiring(clients, Long.MIN_VALUE, now, byName)
-                .ifPresent(who ->
-                        fail("the last credential of " + who + " has expired", "ferrohsm client list --credentials"));
-        expiring(clients, now, now + EXPIRES_SOON.toMillis(), byName)
-                .ifPresent(who -> warn(
-                        "the last credential of " + who + " expires within " + EXPIRES_SOON.toDays() + " days",
-                        "ferrohsm client list --credentials"));
+        expiries(clients, "the last credential", each -> each.lastExpiry().stream(), byName);
+        expiries(clients, "a KMIP certificate", each -> each.kmipExpiries().stream(), byName);
         return this;
+    }
+
+    private void expiries(
+            List<ClientInfo> clients, String what, Function<ClientInfo, Stream<Long>> times, boolean byName) {
+        String command = "ferrohsm client list --credentials";
+        long soon = now + EXPIRES_SOON.toMillis();
+        who(clients, each -> times.apply(each).anyMatch(time -> time <= now), byName)
+                .ifPresent(who -> fail(what + " of " + who + " has expired", command));
+        who(clients, each -> times.apply(each).anyMatch(time -> time > now && time <= soon), byName)
+                .ifPresent(who ->
+                        warn(what + " of " + who + " expires within " + EXPIRES_SOON.toDays() + " days", command));
     }
 
     /** {@code approver invite} can give the right, but only {@code apply} makes the credential that it needs. */
@@ -187,13 +195,9 @@ public final class Findings {
         return this;
     }
 
-    private static Optional<String> expiring(List<ClientInfo> clients, long after, long until, boolean byName) {
+    private static Optional<String> who(List<ClientInfo> clients, Predicate<ClientInfo> affected, boolean byName) {
         List<String> names = clients.stream()
-                .filter(each -> each.credentials().stream()
-                        .map(CredentialInfo::expires)
-                        .max(Long::compare)
-                        .filter(time -> time > after && time <= until)
-                        .isPresent())
+                .filter(affected)
                 .map(each -> each.client().name())
                 .toList();
         if (names.size() > 1) {

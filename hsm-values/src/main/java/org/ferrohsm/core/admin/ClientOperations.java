@@ -148,7 +148,23 @@ public interface ClientOperations {
     }
 
     /** A client with its credentials. */
-    record ClientInfo(Client client, List<CredentialInfo> credentials) {}
+    record ClientInfo(Client client, List<CredentialInfo> credentials) {
+        /** When its last credential expires, not counting those for KMIP. */
+        public Optional<Long> lastExpiry() {
+            return credentials.stream()
+                    .filter(each -> each.kmipCertificate().isEmpty())
+                    .map(CredentialInfo::expires)
+                    .max(Long::compare);
+        }
+
+        /** When each KMIP certificate expires. None replaces another: a primary and its replicas can have one each. */
+        public List<Long> kmipExpiries() {
+            return credentials.stream()
+                    .filter(each -> each.kmipCertificate().isPresent())
+                    .map(CredentialInfo::expires)
+                    .toList();
+        }
+    }
 
     /** A new credential. The token does not keep the secret. */
     record NewCredential(CredentialInfo info, String secret) {}
