@@ -77,8 +77,10 @@ final class Arrivals {
     /** A standing approval does not cover it. */
     static void requireAdministration(Draft draft, String what) {
         if (draft.authority != Authority.USER && draft.authority != Authority.CHANGE) {
-            throw Reason.POLICY_DENIED.because(
-                    what + " needs the approval of the administration: use `ferrohsm key generate` or `key import`");
+            throw Reason.POLICY_DENIED.because(what + " needs the approval of the administration"
+                    + (draft.authority == Authority.KMIP
+                            ? ", which a KMIP client cannot request: choose another Name"
+                            : ": use `ferrohsm key generate` or `key import`"));
         }
         draft.needsAdministration = draft.authority == Authority.USER;
     }

@@ -38,7 +38,7 @@ import org.junit.jupiter.api.Test;
 class GovernedNamesTest extends SiteTest {
     private static final String POLICY = """
             {"ferrohsm-policy": 1, "version": 1, "default": "allow",
-             "administration": {"approvals": [{"group": "board", "count": 1}], "operations": ["rotate", "attributes"]},
+             "administration": {"approvals": [{"group": "board", "count": 1}], "operations": ["initialise", "rotate", "attributes"]},
              "rules": [
               {"name": "release", "keys": {"tags": ["release"]}, "operations": ["sign", "destroy", "export"],
                "approvals": [{"group": "board", "count": 1}]},

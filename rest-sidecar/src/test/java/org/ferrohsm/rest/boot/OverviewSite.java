@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 abstract class OverviewSite {
     static final String POLICY = """
             {"ferrohsm-policy": 1, "version": 1, "default": "allow",
-             "administration": {"approvals": [{"group": "board", "count": 1}], "operations": ["rotate", "attributes"]},
+             "administration": {"approvals": [{"group": "board", "count": 1}], "operations": ["initialise", "rotate", "attributes"]},
              "rules": [
               {"name": "release", "keys": {"tags": ["release"]}, "operations": ["sign"], "approvals": [{"group": "board", "count": 2}]},
               {"name": "keep", "keys": {"tags": ["release"]}, "operations": ["destroy", "export"], "effect": "deny"},

@@ -165,6 +165,11 @@ public record PolicyDocument(
             warnings.add(
                     "the user PIN alone can change the uses and dates of a key that needs approvals: add \"attributes\" to the \"operations\" of \"administration\"");
         }
+        if (!administered.contains(GovernedOperation.INITIALISE)
+                && rules.stream().anyMatch(rule -> rule.operations().contains(GovernedOperation.DESTROY))) {
+            warnings.add(
+                    "the SO alone can erase the token, whatever the rules for \"destroy\" say: add \"initialise\" to the \"operations\" of \"administration\"");
+        }
         return warnings;
     }
 

@@ -72,6 +72,18 @@ class HeldKeyPolicyTest {
     }
 
     @Test
+    void a_policy_that_guards_destroying_but_not_initialising_gets_a_warning() {
+        rule("'destroy'", QUORUM);
+
+        String text = server.node
+                .run("policy check {}", folder.resolve("policy.json"))
+                .succeeded()
+                .text();
+
+        assertTrue(text.contains("the SO alone can erase the token"), text);
+    }
+
+    @Test
     void a_client_cannot_rename_its_key_away_from_a_rule() {
         UUID key = server.active("master");
         server.govern(
@@ -95,13 +107,14 @@ class HeldKeyPolicyTest {
     }
 
     @Test
-    void an_activation_covers_the_fetches_of_a_servers_start() {
+    void an_activation_covers_several_fetches_of_one_key() {
         rule("'fetch'", QUORUM + ", 'activation': {'uses': 2}");
         UUID key = server.register("master");
 
         waits(() -> server.fetch(key));
         server.approve();
         server.fetch(key);
+        waits(() -> server.fetch(server.register("other")));
         server.fetch(key);
         waits(() -> server.fetch(key));
         assertEquals(
