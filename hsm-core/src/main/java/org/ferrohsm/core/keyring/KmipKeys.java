@@ -146,7 +146,7 @@ public final class KmipKeys {
 
     /** A key keeps its name when it gets another label, or goes to the archive. */
     private void requireFree(KmipView view, String name) {
-        if (search.having(view, new Details(Optional.of(name), List.of())).stream()
+        if (search.named(view, new Details(Optional.of(name), List.of())).stream()
                 .anyMatch(HsmObject::holdsSecret)) {
             throw Reason.LABEL_TAKEN.because("a key with that name already exists");
         }

@@ -37,7 +37,29 @@ final class KmipSearch {
     /** How many keys of each term are read to choose the rarest. */
     private static final int FEW = 16;
 
+    /** Keeps pages small among 100,000 keys. SQLite reads all of a large entry each time that a search passes it. */
+    private static final int LEVELS = 4;
+
     private record Answer(ByteBuffer question, List<UUID> ids) {}
+
+    private record Candidates(KmipView view, List<UUID> indexed, List<UUID> damaged) {
+        /** Leaves out those in the trash. */
+        Stream<HsmObject> matching(Details details) {
+            return indexed.stream()
+                    .flatMap(id -> {
+                        RunningCall.checkpoint();
+                        return Stream.ofNullable(view.access().load(id));
+                    })
+                    .filter(key -> view.owns(key)
+                            && !KmipView.isTrashed(key)
+                            && KmipDetails.includes(KmipDetails.of(key.attributes()), details));
+        }
+
+        /** A damaged object could be a match, and loading it says what is wrong. */
+        void requireNoDamage() {
+            damaged.forEach(view.access()::load);
+        }
+    }
 
     /** Clients read a long answer in pages of 16. */
     private static final class Cache {
@@ -47,7 +69,7 @@ final class KmipSearch {
     private final TermIndex index;
 
     KmipSearch(SecureRandom random) {
-        index = new TermIndex("kmip-", KmipSearch::terms, random);
+        index = new TermIndex("kmip-", LEVELS, KmipSearch::terms, random);
     }
 
     Located locate(KmipView view, Query query, long offset, long limit) {
@@ -75,14 +97,8 @@ final class KmipSearch {
     }
 
     private List<UUID> matches(KmipView view, Query query) {
-        List<HsmObject> keys = having(view, query.details());
-        if (keys.isEmpty() && query.details().attributes().isEmpty()) {
-            keys = query.details()
-                    .name()
-                    .flatMap(name -> view.prefix().map(prefix -> labelled(view, prefix + name)))
-                    .orElse(keys);
-        }
-        return keys.stream()
+        Details details = query.details();
+        return (details.name().isPresent() ? namedOrLabelled(view, details).stream() : having(view, details))
                 .filter(key -> query.kind().isEmpty() || query.kind().equals(KmipView.kind(key)))
                 .filter(key -> query.state().isEmpty() || query.state().get() == view.state(key))
                 .map(HsmObject::id)
@@ -92,25 +108,40 @@ final class KmipSearch {
                 .toList();
     }
 
-    /** The client's own keys with these details, except those in the trash. */
-    List<HsmObject> having(KmipView view, Details details) {
-        TokenAccess access = view.access();
-        List<Term> terms = terms(view.caller().client().name(), details);
-        // The first is that of all the client's keys.
-        List<Term> narrow =
-                terms.size() == 1 ? terms : terms.subList(1, details.name().isPresent() ? 2 : terms.size());
-        List<List<UUID>> found =
-                index.findPrivate(access, List.of(rarest(access, narrow), TermIndex.DAMAGED), Integer.MAX_VALUE);
-        List<HsmObject> keys = load(access, found.get(0))
-                .filter(key -> view.owns(key)
-                        && !KmipView.isTrashed(key)
-                        && KmipDetails.includes(KmipDetails.of(key.attributes()), details))
-                .toList();
-        if (keys.isEmpty() || details.name().isEmpty()) {
-            // Any of these could be a match, and loading it says what is wrong.
-            found.get(1).forEach(access::load);
+    private List<HsmObject> namedOrLabelled(KmipView view, Details details) {
+        List<HsmObject> own = named(view, details);
+        if (!own.isEmpty() || !details.attributes().isEmpty()) {
+            return own;
+        }
+        return details.name()
+                .flatMap(name -> view.prefix().map(prefix -> labelled(view, prefix + name)))
+                .orElse(own);
+    }
+
+    /** The client's own keys with these details, which include a name. Names are unique, so damage elsewhere hides no second key. */
+    List<HsmObject> named(KmipView view, Details details) {
+        Candidates candidates =
+                candidates(view, terms(view.caller().client().name(), details).get(1));
+        List<HsmObject> keys = candidates.matching(details).toList();
+        if (keys.isEmpty()) {
+            candidates.requireNoDamage();
         }
         return keys;
+    }
+
+    /** The same without a name. They are opened one at a time, since all of them may not fit in memory. */
+    private Stream<HsmObject> having(KmipView view, Details details) {
+        List<Term> terms = terms(view.caller().client().name(), details);
+        // The first is that of all the client's keys.
+        List<Term> narrow = terms.size() == 1 ? terms : terms.subList(1, terms.size());
+        Candidates candidates = candidates(view, rarest(view.access(), narrow));
+        candidates.requireNoDamage();
+        return candidates.matching(details);
+    }
+
+    private Candidates candidates(KmipView view, Term term) {
+        List<List<UUID>> found = index.findPrivate(view.access(), List.of(term, TermIndex.DAMAGED), Integer.MAX_VALUE);
+        return new Candidates(view, found.get(0), found.get(1));
     }
 
     /** The index can have a key twice, so a short sample only chooses the term, and may not be all of its keys. */
@@ -120,13 +151,6 @@ final class KmipSearch {
         }
         List<List<UUID>> samples = index.findPrivate(access, terms, FEW);
         return terms.get(samples.indexOf(Collections.min(samples, Comparator.comparingInt(List::size))));
-    }
-
-    private static Stream<HsmObject> load(TokenAccess access, List<UUID> ids) {
-        return ids.stream().flatMap(id -> {
-            RunningCall.checkpoint();
-            return Stream.ofNullable(access.load(id));
-        });
     }
 
     /** The keys from other interfaces that have this label. */

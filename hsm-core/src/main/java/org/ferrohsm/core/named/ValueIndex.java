@@ -26,6 +26,8 @@ import org.ferrohsm.crypto.object.HsmObject;
 
 /** Finds stored keys and certificates by their value, and certificates by their issuer. It finds hidden ones too. */
 public final class ValueIndex {
+    private static final int LEVELS = 3;
+
     private static final int ALL = Integer.MAX_VALUE;
 
     /** Of an issuer's certificates, one of the newest usually settles the question. */
@@ -34,7 +36,7 @@ public final class ValueIndex {
     private final TermIndex index;
 
     public ValueIndex(SecureRandom random) {
-        this.index = new TermIndex("", ValueIndex::terms, random);
+        this.index = new TermIndex("", LEVELS, ValueIndex::terms, random);
     }
 
     /** For each object, the stored ones of its class that have the same value. */

@@ -70,20 +70,15 @@ public final class HashTree {
 
     /** For many values in one transaction: it reads each page once. */
     Reader reader(StoreReader tx, UUID token, byte[] digest) {
-        Map<String, SortedMap<byte[], byte[]>> pages = new HashMap<>();
+        Map<String, byte[]> pages = new HashMap<>();
         return name -> {
-            byte[] below = digest;
-            for (int level = 0; ; level++) {
-                SortedMap<byte[], byte[]> page = pages.get(place(name, level));
-                if (page == null) {
-                    page = page(tx, token, name, level, below);
-                    pages.put(place(name, level), page);
-                }
-                if (level == levels) {
-                    return Optional.ofNullable(page.get(name));
-                }
-                below = page.getOrDefault(key(name, level), NOTHING);
+            byte[] value = digest;
+            for (int level = 0; level <= levels; level++) {
+                byte[] expected = value;
+                byte[] page = pages.computeIfAbsent(place(name, level), place -> page(tx, token, place, expected));
+                value = find(page, level == levels ? name : key(name, level));
             }
+            return value.length == 0 ? Optional.empty() : Optional.of(value);
         };
     }
 
@@ -98,8 +93,8 @@ public final class HashTree {
     }
 
     private byte[] put(StoreWriter tx, UUID token, byte[] digest, SortedMap<byte[], byte[]> values, int level) {
-        byte[] place = values.firstKey();
-        SortedMap<byte[], byte[]> page = page(tx, token, place, level, digest);
+        String place = place(values.firstKey(), level);
+        SortedMap<byte[], byte[]> page = decode(page(tx, token, place, digest));
         SortedMap<byte[], byte[]> changes = level == levels ? values : values();
         if (level < levels) {
             Map<byte[], SortedMap<byte[], byte[]>> parts = new TreeMap<>(Arrays::compareUnsigned);
@@ -111,11 +106,11 @@ public final class HashTree {
         page.putAll(changes);
         page.values().removeIf(value -> value.length == 0);
         if (page.isEmpty()) {
-            tx.removeEntry(token, place(place, level));
+            tx.removeEntry(token, place);
             return NOTHING;
         }
         byte[] bytes = encode(page);
-        tx.putEntry(token, place(place, level), bytes);
+        tx.putEntry(token, place, bytes);
         return digest(bytes);
     }
 
@@ -126,17 +121,17 @@ public final class HashTree {
                 .forEach(name -> tx.removeEntry(token, name));
     }
 
-    private SortedMap<byte[], byte[]> page(StoreReader tx, UUID token, byte[] name, int level, byte[] digest) {
+    private static byte[] page(StoreReader tx, UUID token, String place, byte[] digest) {
         if (digest.length == 0) {
-            return values();
+            return NOTHING;
         }
-        byte[] page = tx.entry(token, place(name, level)).orElse(NOTHING);
+        byte[] page = tx.entry(token, place).orElse(NOTHING);
         if (!Arrays.equals(digest(page), digest)) {
-            throw Fault.DEVICE_ERROR.because("entry " + place(name, level) + " of token " + token
+            throw Fault.DEVICE_ERROR.because("entry " + place + " of token " + token
                     + " is not the one that was written last: the store has been changed or damaged; restore it from a"
                     + " backup");
         }
-        return decode(page);
+        return page;
     }
 
     /** The entry of the page that has {@code name} on a level. */
@@ -164,6 +159,20 @@ public final class HashTree {
                 .putShort((short) value.length)
                 .put(value));
         return out.array();
+    }
+
+    /** A key's value, or no bytes. Decoding the whole page for one value would cost more than reading it. */
+    private static byte[] find(byte[] page, byte[] key) {
+        ByteBuffer in = ByteBuffer.wrap(page);
+        for (int start = 0; start < page.length; ) {
+            int keyEnd = start + 1 + page[start];
+            int end = keyEnd + Short.BYTES + Short.toUnsignedInt(in.getShort(keyEnd));
+            if (Arrays.equals(page, start + 1, keyEnd, key, 0, key.length)) {
+                return Arrays.copyOfRange(page, keyEnd + Short.BYTES, end);
+            }
+            start = end;
+        }
+        return NOTHING;
     }
 
     private static SortedMap<byte[], byte[]> decode(byte[] page) {

@@ -30,7 +30,6 @@ import org.ferrohsm.store.api.StoreWriter;
  */
 final class TermEntries implements AutoCloseable {
     private static final String PREFIX = "terms/";
-    private static final int LEVELS = 3;
     private static final int SALT = 16;
     private static final int MARK_BYTES = 1 + 3 * Long.BYTES;
     private static final byte[] NOTHING = new byte[0];
@@ -63,10 +62,10 @@ final class TermEntries implements AutoCloseable {
     private final SecretBytes hashing;
 
     /** {@code name} tells a token's indexes apart. */
-    TermEntries(TokenKeys keys, String name, boolean isPrivate) {
+    TermEntries(TokenKeys keys, String name, int levels, boolean isPrivate) {
         token = keys.token();
         entry = PREFIX + name + (isPrivate ? "private" : "public");
-        tree = new HashTree(entry + "/", LEVELS);
+        tree = new HashTree(entry + "/", levels);
         sealing = derive(keys, isPrivate, "ferrohsm term sealing" + name);
         naming = derive(keys, isPrivate, "ferrohsm term names");
         hashing = derive(keys, isPrivate, "ferrohsm term values");
@@ -115,23 +114,21 @@ final class TermEntries implements AutoCloseable {
     }
 
     /**
-     * For each term, the last {@code most} objects that were indexed with it, oldest first. They may have been destroyed since.
+     * For each term, the last objects that were indexed with it, up to its limit and oldest first. They may have been destroyed since.
      *
      * @throws org.ferrohsm.core.fault.HsmException DEVICE_ERROR if a page is missing, damaged or an older one
      */
-    Map<ByteBuffer, List<UUID>> find(StoreReader tx, Head head, List<ByteBuffer> terms, int most) {
+    Map<ByteBuffer, List<UUID>> find(StoreReader tx, Head head, Map<ByteBuffer, Integer> limits) {
         HashTree.Reader items = tree.reader(tx, token, head.digest);
         Map<ByteBuffer, List<UUID>> found = new HashMap<>();
-        for (ByteBuffer term : terms) {
-            found.computeIfAbsent(term, same -> {
-                List<UUID> ids = new ArrayList<>();
-                long count = count(items, head, term);
-                for (long number = Math.max(0, count - most); number < count; number++) {
-                    ids.add(id(items, name(head, term, number)));
-                }
-                return ids;
-            });
-        }
+        limits.forEach((term, most) -> {
+            List<UUID> ids = new ArrayList<>();
+            long count = count(items, head, term);
+            for (long number = Math.max(0, count - most); number < count; number++) {
+                ids.add(id(items, name(head, term, number)));
+            }
+            found.put(term, ids);
+        });
         return found;
     }
 

@@ -35,15 +35,20 @@ public final class TermIndex {
     /** That of objects which did not open. They may be repaired, so every lookup tries them again. */
     public static final Term DAMAGED = Term.of("damaged", 0, new byte[0]);
 
-    private record Snapshot(TermEntries.Head head, List<ObjectPosition> tail, Map<ByteBuffer, List<UUID>> ids) {}
+    /** The index, and the first rows that it lacks. */
+    private record Progress(TermEntries.Head head, List<ObjectPosition> tail) {}
+
+    private record Snapshot(Progress progress, Map<ByteBuffer, List<UUID>> ids) {}
 
     private final String name;
+    private final int levels;
     private final Function<HsmObject, List<Term>> termsOf;
     private final SecureRandom random;
 
-    /** {@code name} and {@code termsOf} are part of the stored format. */
-    public TermIndex(String name, Function<HsmObject, List<Term>> termsOf, SecureRandom random) {
+    /** {@code name}, the {@code levels} of its {@link HashTree} and {@code termsOf} are part of the stored format. */
+    public TermIndex(String name, int levels, Function<HsmObject, List<Term>> termsOf, SecureRandom random) {
         this.name = name;
+        this.levels = levels;
         this.termsOf = termsOf;
         this.random = random;
     }
@@ -73,7 +78,7 @@ public final class TermIndex {
 
     /** Gives a private object more terms, in the transaction that changes it. It is still found by those that it has lost. */
     public void amend(StoreWriter tx, TokenKeys keys, UUID id, List<Term> terms) {
-        try (TermEntries entries = new TermEntries(keys, name, true)) {
+        try (TermEntries entries = new TermEntries(keys, name, levels, true)) {
             entries.amend(tx, id, terms, random);
         }
     }
@@ -88,7 +93,7 @@ public final class TermIndex {
                 terms.stream().<Set<UUID>>map(term -> new LinkedHashSet<>()).toList();
         if (!terms.isEmpty()) {
             for (boolean isPrivate : classes) {
-                try (TermEntries entries = new TermEntries(access.keys(), name, isPrivate)) {
+                try (TermEntries entries = new TermEntries(access.keys(), name, levels, isPrivate)) {
                     List<ByteBuffer> digests =
                             terms.stream().map(entries::digest).toList();
                     Map<ByteBuffer, List<UUID>> ids = new Lookup(access, entries, isPrivate, digests, most).run();
@@ -131,15 +136,10 @@ public final class TermIndex {
         }
 
         private Map<ByteBuffer, List<UUID>> catchUpAndAnswer(Snapshot first) {
-            Snapshot now = first;
-            for (boolean more = true; more && now.tail.size() >= TAIL && append(now); ) {
-                Snapshot next = access.store().read(this::snapshot);
-                more = now.tail.size() == PAGE || next.head.cursor == 0;
-                now = next;
-            }
+            Snapshot now = catchUp(first.progress) ? access.store().read(this::snapshot) : first;
             Map<ByteBuffer, List<UUID>> ids = now.ids;
             List.copyOf(ids.getOrDefault(damaged, List.of())).forEach(id -> enter(id, ids));
-            List<ObjectPosition> page = now.tail;
+            List<ObjectPosition> page = now.progress.tail;
             enter(page, ids);
             while (page.size() == PAGE) {
                 long after = page.get(PAGE - 1).position();
@@ -149,18 +149,36 @@ public final class TermIndex {
             return ids;
         }
 
+        /** Indexes the new rows if there are enough, and returns whether it did. */
+        private boolean catchUp(Progress first) {
+            boolean appended = false;
+            Progress now = first;
+            for (boolean more = true; more && now.tail.size() >= TAIL && append(now); ) {
+                Progress next = access.store().read(tx -> progress(tx, entries.head(tx)));
+                more = now.tail.size() == PAGE || next.head.cursor == 0;
+                now = next;
+                appended = true;
+            }
+            return appended;
+        }
+
+        private Progress progress(StoreReader tx, TermEntries.Head head) {
+            return new Progress(head, tx.findObjects(access.token(), Map.of(), head.cursor, PAGE));
+        }
+
         private Snapshot snapshot(StoreReader tx) {
             return snapshot(tx, entries.head(tx));
         }
 
         private Snapshot snapshot(StoreReader tx, TermEntries.Head head) {
-            Map<ByteBuffer, List<UUID>> ids = entries.find(tx, head, wanted, most);
-            ids.putAll(entries.find(tx, head, List.of(damaged), Integer.MAX_VALUE));
-            return new Snapshot(head, tx.findObjects(access.token(), Map.of(), head.cursor, PAGE), ids);
+            Map<ByteBuffer, Integer> limits = new HashMap<>();
+            wanted.forEach(term -> limits.put(term, most));
+            limits.put(damaged, Integer.MAX_VALUE);
+            return new Snapshot(progress(tx, head), entries.find(tx, head, limits));
         }
 
         /** False if the store takes no write. The answer does not need one, and may be for the change that makes room on a full disk. */
-        private boolean append(Snapshot now) {
+        private boolean append(Progress now) {
             Map<ByteBuffer, List<UUID>> ids = new HashMap<>();
             enter(now.tail, ids);
             try {
