@@ -62,17 +62,18 @@ final class Database {
 
     /** The log and the shared memory that SQLite keeps beside the database as long as there are connections. */
     List<OpenFile> companions() {
-        return companionFiles().stream().map(OpenFile::at).toList();
+        return companionFiles("-wal", "-shm").stream().map(OpenFile::at).toList();
     }
 
-    private List<Path> companionFiles() {
-        return Stream.of("-wal", "-shm")
+    private List<Path> companionFiles(String... suffixes) {
+        return Stream.of(suffixes)
                 .map(suffix -> file.resolveSibling(file.getFileName() + suffix))
                 .toList();
     }
 
     private void protectCompanions() throws IOException {
-        for (Path companion : companionFiles()) {
+        // SQLite replays a rollback journal that it finds, even into a database that has never had one.
+        for (Path companion : companionFiles("-wal", "-shm", "-journal")) {
             PrivateFiles.copyAccessIfInherited(file, companion);
         }
     }

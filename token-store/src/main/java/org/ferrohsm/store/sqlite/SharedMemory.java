@@ -23,6 +23,7 @@ final class SharedMemory {
     /** The memory called {@code name}; its file is made, with the database's permissions, if there is none of that size. */
     static ByteBuffer map(Path database, String name, int size) throws IOException {
         Path file = database.resolveSibling(database.getFileName() + "-" + name);
+        PrivateFiles.copyAccessIfInherited(database, file);
         long found = sizeOf(file);
         if (found != size) {
             create(database, file, size, found >= 0);
