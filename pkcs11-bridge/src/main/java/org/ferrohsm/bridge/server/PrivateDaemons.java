@@ -20,6 +20,7 @@ import org.ferrohsm.core.boot.HsmConfig;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.platform.Host;
 import org.ferrohsm.platform.Locations;
+import org.ferrohsm.platform.PrivateFiles;
 
 /** The private daemons of this process's user, in the folders that the library looks in (pkcs11-native/src/socketfolder.c). */
 public final class PrivateDaemons {
@@ -122,12 +123,12 @@ public final class PrivateDaemons {
                 .toList();
     }
 
-    /** For any store, running or not. */
+    /** For any store, running or not. Another user's folder has none: its logs could name any of our processes. */
     static List<Log> in(Path folder) {
-        try (Stream<Path> files = Files.isDirectory(folder) ? Files.list(folder) : Stream.of()) {
+        try (Stream<Path> files =
+                Files.isDirectory(folder) && PrivateFiles.isOwn(folder) ? Files.list(folder) : Stream.of()) {
             return files.flatMap(file -> read(file).stream()).toList();
         } catch (IOException e) {
-            // Another user's folder.
             return List.of();
         }
     }

@@ -47,6 +47,16 @@ class PrivateStartTest {
     }
 
     @Test
+    void a_log_counts_only_in_a_folder_that_nobody_else_can_write_to() throws IOException {
+        Files.writeString(folder.resolve("planted" + PrivateDaemon.LOG), "1 sqlite:store.db\n");
+        assertEquals(1, PrivateDaemons.in(folder).size());
+
+        Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwxrwxrwx"));
+
+        assertEquals(List.of(), PrivateDaemons.in(folder));
+    }
+
+    @Test
     void one_of_two_daemons_serves_without_native_code_until_it_is_stopped() throws Exception {
         HsmConfig config = HsmConfig.load(environment());
         Process loser = (Process)
