@@ -110,7 +110,9 @@ static bool make_plan(struct plan *plan, const char *program, const char *addres
     char command[PATH_MAX];
     wchar_t given[PATH_MAX];
     GetSystemDirectoryA(system, sizeof system);
-    daemon_variables_fill(variables, settings, environment_value("FERROHSM_JAVA_HOME"), system, inherited);
+    /* An anchor may need git, which has no fixed folder here. */
+    const char *path = environment_value("PATH");
+    daemon_variables_fill(variables, settings, environment_value("FERROHSM_JAVA_HOME"), path != NULL ? path : system, inherited);
     return to_wide(given, program) && GetFullPathNameW(given, PATH_MAX, plan->program, NULL) > 0
         && snprintf(command, sizeof command, "ferrohsm daemon --private %s", address) < PATH_MAX && to_wide(plan->command, command)
         && to_wide(given, strcmp(settings->folder, "/") == 0 ? system : settings->folder) && GetFullPathNameW(given, PATH_MAX, plan->folder, NULL) > 0

@@ -2,10 +2,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.platform;
 
+import java.io.File;
+import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The machine that this process runs on. */
 public final class Host {
@@ -34,6 +38,23 @@ public final class Host {
     /** The PKCS#11 library in an installation. */
     public static Path library(Path home) {
         return home.resolve("lib").resolve(System.mapLibraryName("ferrohsm-pkcs11"));
+    }
+
+    /** How to start a program on the PATH. Windows would first look in the current folder, where anybody may have put one. */
+    public static String program(String name) throws IOException {
+        return IS_WINDOWS ? findExe(name, Objects.requireNonNullElse(System.getenv("PATH"), "")) : name;
+    }
+
+    static String findExe(String name, String path) throws IOException {
+        String file = name.contains(".") ? name : name + ".exe";
+        return Stream.of(path.replace("\"", "").split(";"))
+                .map(File::new)
+                .filter(File::isAbsolute)
+                .map(folder -> new File(folder, file))
+                .filter(File::isFile)
+                .findFirst()
+                .orElseThrow(() -> new IOException(file + " is not on the PATH"))
+                .toString();
     }
 
     public static boolean has(Feature feature) {

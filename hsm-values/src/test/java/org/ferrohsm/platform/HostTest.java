@@ -3,8 +3,11 @@
 package org.ferrohsm.platform;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
@@ -12,6 +15,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
 
 class HostTest {
 
@@ -29,6 +33,15 @@ class HostTest {
         assertEquals(
                 "a PostgreSQL store needs Linux, and this is Windows 11: use a SQLite store here, or run the nodes on Linux and set remote",
                 Feature.CLUSTER.refusal("Windows 11"));
+    }
+
+    @Test
+    void a_windows_program_is_found_only_in_the_absolute_folders_of_the_path(@TempDir Path folder) throws IOException {
+        Path git = Files.createFile(folder.resolve("git.exe"));
+        String path = ";.;\"" + folder + "\"";
+        assertEquals(git.toString(), Host.findExe("git", path));
+        // Maven runs the tests in the folder that has this file.
+        assertThrows(IOException.class, () -> Host.findExe("pom.xml", path));
     }
 
     @Test

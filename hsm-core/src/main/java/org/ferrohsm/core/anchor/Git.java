@@ -19,6 +19,7 @@ import java.util.stream.Stream;
 import org.ferrohsm.audit.log.AnchorException;
 import org.ferrohsm.core.http.Endpoint;
 import org.ferrohsm.core.http.Proxies;
+import org.ferrohsm.platform.Host;
 import org.ferrohsm.platform.PrivateFiles;
 import org.jspecify.annotations.Nullable;
 
@@ -77,7 +78,7 @@ final class Git {
     }
 
     private ProcessBuilder builder(String... arguments) throws IOException {
-        List<String> command = new ArrayList<>(List.of("git", "-C", repository.toString()));
+        List<String> command = new ArrayList<>(List.of(Host.program("git"), "-C", repository.toString()));
         SETTINGS.forEach(setting -> command.addAll(List.of("-c", setting)));
         command.addAll(List.of(arguments));
         ProcessBuilder builder = new ProcessBuilder(command);
