@@ -9,9 +9,8 @@ through_dll \
     CallsIT#wrong_calls_get_the_return_value_that_the_specification_names \
     CallsIT#the_functions_of_3_0_and_3_2_do_what_the_specification_says \
     CallsIT#handles_and_numbers_keep_their_meaning_in_parameters_and_templates \
-    'CallsIT#a_program_ends_in_peace_while_threads_with_small_stacks_sign(java.lang.String)' \
     CallTableIT#every_call_gets_a_code_that_the_specification_allows \
     VectorsIT
 result library 'calls and vectors'
 left_out library 'BatchesIT, ForkIT' 'they fork, or replace functions of glibc'
-left_out library "CallsIT's other tests" 'they need signals or ASan'
+left_out library "CallsIT's other tests" 'they need signals or ASan, or are in the check threads'

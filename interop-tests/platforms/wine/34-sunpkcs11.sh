@@ -10,7 +10,7 @@ new_user
 # Through the link, because SunPKCS11 finds no library whose path has letters beyond ASCII.
 export TEST_LIBRARY="Z:$installation/lib/ferrohsm-pkcs11.dll"
 first='' second=''
-trap 'ferrohsm daemon --stop; kill $first $second 2>/dev/null || true; wait' EXIT
+trap 'rm -f signed; ferrohsm daemon --stop || true; kill $first $second 2>/dev/null || true; wait' EXIT
 
 ferrohsm token init --label local --so-pin env:SO_PIN --pin env:PIN
 windows_java -cp . SunPkcs11

@@ -121,9 +121,20 @@ static void main_exits_and_finalises_then(void)
     exits(NULL);
 }
 
+#ifdef AS_DLL
+/* Windows has ended the other threads by now, and they may hold the library's locks. */
+static void a_call_is_refused(void)
+{
+    CHECK_RV(p11->C_GetSlotInfo(0, &(CK_SLOT_INFO){0}), CKR_CRYPTOKI_NOT_INITIALIZED);
+}
+#endif
+
 static void main_exits_and_threads_go_on_until_it_finalises(void)
 {
     atexit(finalises);
+#ifdef AS_DLL
+    atexit(a_call_is_refused);
+#endif
     RUN(threads_with_small_stacks_sign);
     exit(check_result());
 }

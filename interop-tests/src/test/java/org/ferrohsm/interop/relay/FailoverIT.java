@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.interop.relay;
 
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import java.io.IOException;
@@ -67,6 +68,7 @@ class FailoverIT {
                 }
             }
         }
+        assertFalse(runs.isEmpty(), "no case matches " + wanted);
         return runs;
     }
 }
