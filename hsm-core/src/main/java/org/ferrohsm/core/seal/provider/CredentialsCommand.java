@@ -5,13 +5,11 @@ package org.ferrohsm.core.seal.provider;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.text.ShellCommand;
 import org.ferrohsm.platform.Access;
-import org.ferrohsm.platform.Host;
 import org.ferrohsm.platform.Locations;
 
 /** Runs a seal's {@code credentials-command}, without a shell. Only a file on this machine can name one, never the store or a client. */
@@ -29,17 +27,10 @@ record CredentialsCommand(SealConfig config, SealSettings settings) {
             refuseIfWritable(folder, Access.Limit.NO_WORLD_WRITE);
             refuseIfWritable(folder, Access.Limit.NO_GROUP_WRITE);
         }
-        ProcessBuilder command = new ProcessBuilder(new ArrayList<>(words)).directory(folder.toFile());
+        ProcessBuilder command = new ProcessBuilder(words).directory(folder.toFile());
         command.environment().clear();
         command.environment().putAll(settings.environment());
         try {
-            String program = words.get(0);
-            command.command()
-                    .set(
-                            0,
-                            Path.of(program).getParent() == null
-                                    ? Host.program(program)
-                                    : folder.resolve(program).toAbsolutePath().toString());
             settings.proxies().exportTo(command.environment());
         } catch (IOException e) {
             throw Fault.ARGUMENTS_BAD.because(String.valueOf(e.getMessage()), e);
