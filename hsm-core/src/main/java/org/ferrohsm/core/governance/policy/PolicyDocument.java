@@ -151,9 +151,17 @@ public record PolicyDocument(
                 .containsAll(rule.operations());
     }
 
-    /** Ways in which one person can stop a key whose use needs several, each with its remedy. */
+    /** Ways in which one person can stop or erase a key that the rules guard, each with its remedy. */
     public List<String> warnings() {
         List<String> warnings = new ArrayList<>();
+        boolean keepsKeys = rules.stream()
+                .filter(rule -> rule.operations().contains(GovernedOperation.DESTROY))
+                .anyMatch(rule ->
+                        rule.deny() || rule.possibleApprovals().findAny().isPresent());
+        if (keepsKeys && !administered.contains(GovernedOperation.INITIALISE)) {
+            warnings.add(
+                    "the SO alone can erase the token, whatever the rules for \"destroy\" say: add \"initialise\" to the \"operations\" of \"administration\"");
+        }
         if (rules.stream().flatMap(PolicyRule::possibleApprovals).findAny().isEmpty()) {
             return warnings;
         }
@@ -164,11 +172,6 @@ public record PolicyDocument(
         if (!administered.contains(GovernedOperation.ATTRIBUTES)) {
             warnings.add(
                     "the user PIN alone can change the uses and dates of a key that needs approvals: add \"attributes\" to the \"operations\" of \"administration\"");
-        }
-        if (!administered.contains(GovernedOperation.INITIALISE)
-                && rules.stream().anyMatch(rule -> rule.operations().contains(GovernedOperation.DESTROY))) {
-            warnings.add(
-                    "the SO alone can erase the token, whatever the rules for \"destroy\" say: add \"initialise\" to the \"operations\" of \"administration\"");
         }
         return warnings;
     }

@@ -71,9 +71,10 @@ class HeldKeyPolicyTest {
         assertEquals(List.of(), server.locate(named("")));
     }
 
-    @Test
-    void a_policy_that_guards_destroying_but_not_initialising_gets_a_warning() {
-        rule("'destroy'", QUORUM);
+    @ParameterizedTest
+    @ValueSource(strings = {QUORUM, "'effect': 'deny'"})
+    void a_policy_that_guards_destroying_but_not_initialising_gets_a_warning(String terms) {
+        rule("'destroy'", terms);
 
         String text = server.node
                 .run("policy check {}", folder.resolve("policy.json"))
