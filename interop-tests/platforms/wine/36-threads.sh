@@ -28,12 +28,12 @@ ends() {
     for _ in 1 2 3; do
         status=0
         run 60 "$1" user-1234 "$2" || status=$?
-        if [ $status != 137 ] || ! grep -q ' 0 failures' output; then
+        if [ "$status" != 137 ] || ! grep -q ' 0 failures' output; then
             break
         fi
         echo "$* timed out as it exited"
     done
-    if [ $status != 0 ] || ! grep 'the end' output || grep -q 'instead of' output; then
+    if [ "$status" != 0 ] || ! grep 'the end' output || grep -q 'instead of' output; then
         cat output
         echo "$* ended with $status" >&2
         exit 1
