@@ -1449,7 +1449,7 @@ components:
         fault: {type: string, description: "The token's name for the failure, as in the audit log."}
         title: {type: string}
         status: {type: integer, format: int64, minimum: 0}
-        code: {type: string, description: "For programs: see docs/use/http-api.md."}
+        code: {type: string, description: "For programs: see docs/reference/http.md."}
         reason:
           type: string
           description: >-
