@@ -24,7 +24,7 @@ import org.ferrohsm.platform.Accounts;
 import org.ferrohsm.platform.Feature;
 import org.ferrohsm.platform.Host;
 
-/** Decides whether the command works through a daemon or opens the store itself (docs/operate/daemon.md, "Administration"). */
+/** Decides whether the command works through a daemon or opens the store itself (docs/reference/daemon.md). */
 final class DaemonLookup {
     private final HsmConfig config;
     private final Consumer<String> remarks;

@@ -21,7 +21,7 @@ import org.ferrohsm.platform.Host;
 
 /**
  * Finds or starts the private daemon, which only saves time. If anything is in the way, the command opens the store itself, and
- * then reports what is wrong with it (docs/operate/daemon.md, "The command").
+ * then reports what is wrong with it (docs/reference/daemon.md).
  */
 final class PrivateDaemonLookup {
     private final HsmConfig config;

@@ -14,7 +14,7 @@ import org.ferrohsm.core.mechanism.parameter.MessageParameters;
 import org.ferrohsm.core.session.Session;
 import org.ferrohsm.crypto.mechanism.Mechanism;
 
-/** The rights that a remote client needs to use a key (docs/operate/network.md). They follow from what the mechanism's row gives. */
+/** The rights that a remote client needs to use a key (docs/reference/network-rights.md). They follow from what the mechanism's row gives. */
 final class RightsTable {
     private static final Map<Long, Right> BY_USAGE = Map.of(
             Cka.CKA_SIGN, Right.SIGN,

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** Which vectors are not about the provider, by what docs/reference/mechanisms.md and docs/use/java.md say is left out. */
+/** Which vectors are not about the provider, by what docs/reference/mechanisms.md and docs/reference/java-provider.md say is left out. */
 final class Scope {
     private static final int SMALLEST_MODULUS = 2048;
 
