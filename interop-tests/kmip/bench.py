@@ -20,6 +20,8 @@ from ttlv import Connection, attribute, decode, fields, item, named, payload_of,
 FEW = 1000
 ROUNDS = 5
 WRITERS = 8
+# Java takes about this many seconds to compile a path.
+WARM_UP = 15
 
 
 def ferrohsm(stack: ExitStack, keys: int) -> tuple[KeyServer, Connection]:
@@ -93,6 +95,13 @@ def rate(client: Connection, requests: list[bytes], seconds: float) -> float:
     return len(responses) / passed
 
 
+def listing(client: Connection, keys: int) -> float:
+    began = time.monotonic()
+    (result,) = client.batch(item(Operation.LOCATE, fields(MaximumItems=16)))
+    assert payload_of(result).one("LocatedItems") == keys
+    return time.monotonic() - began
+
+
 def main(seconds: float = 2, many: float = 100_000) -> None:
     with ExitStack() as stack:
         files, small = ferrohsm(stack, FEW)
@@ -102,13 +111,15 @@ def main(seconds: float = 2, many: float = 100_000) -> None:
         print("|---|---|---|---|---|---|")
         for name in calls[0]:
             rounds = [
-                [rate(client, each[name], seconds) for (client, _), each in zip(servers, calls, strict=True)] for _ in range(ROUNDS + 1)
+                [rate(client, each[name], length) for (client, _), each in zip(servers, calls, strict=True)]
+                for length in [WARM_UP, *[seconds] * ROUNDS]
             ]
             peer, few, large = (statistics.median(rates) for rates in zip(*rounds[1:], strict=True))
             print(f"| {name} | {peer:,.1f} | {few:,.0f} | {few / peer:.1f} times | {large:,.0f} | {few / large:.2f} times |", flush=True)
-        print(
-            f"\nMedians of {ROUNDS} rounds of {seconds:g} s, after one to warm up. {os.cpu_count()} cores, load {os.getloadavg()[0]:.1f}."
-        )
+        print(f"\nMedians of {ROUNDS} rounds of {seconds:g} s, after {WARM_UP} s to warm up.")
+        for client, keys in servers[1:]:
+            print(f"The first page of a Locate of all {keys:,} keys takes {listing(client, keys):.2f} s.")
+        print(f"{os.cpu_count()} cores, load {os.getloadavg()[0]:.1f}.")
 
 
 if __name__ == "__main__":
