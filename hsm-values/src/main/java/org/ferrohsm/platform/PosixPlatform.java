@@ -27,6 +27,9 @@ final class PosixPlatform implements Platform {
     private static final int PIPE = 0x1000;
     private static final int SOCKET = 0xC000;
 
+    private static final int NAME_FIELD = 0;
+    private static final int UID_FIELD = 2;
+
     private final boolean isLinux;
 
     PosixPlatform(boolean isLinux) {
@@ -88,9 +91,11 @@ final class PosixPlatform implements Platform {
         return number.map(UID::concat).orElse("user:" + System.getProperty("user.name"));
     }
 
+    /** A minimal image has no {@code id}. */
     @Override
     public Optional<String> accountOf(String user) {
         return SystemProgram.answer("id", "-u", "--", user)
+                .or(() -> inPasswd(NAME_FIELD, user, UID_FIELD))
                 .filter(number -> number.matches("[0-9]+"))
                 .map(UID::concat);
     }
@@ -102,13 +107,16 @@ final class PosixPlatform implements Platform {
             return Optional.empty();
         }
         String number = account.substring(UID.length());
+        return inPasswd(UID_FIELD, number, NAME_FIELD).or(() -> SystemProgram.answer("id", "-un", "--", number));
+    }
+
+    private static Optional<String> inPasswd(int knownField, String value, int wantedField) {
         return read("/etc/passwd").stream()
                 .flatMap(String::lines)
                 .map(line -> line.split(":", -1))
-                .filter(fields -> fields.length > 2 && fields[2].equals(number))
-                .map(fields -> fields[0])
-                .findFirst()
-                .or(() -> SystemProgram.answer("id", "-un", "--", number));
+                .filter(fields -> fields.length > UID_FIELD && fields[knownField].equals(value))
+                .map(fields -> fields[wantedField])
+                .findFirst();
     }
 
     /** The XDG base directory specification. */
