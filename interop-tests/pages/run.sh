@@ -39,12 +39,12 @@ own token init --label demo --so-pin env:SO_PIN >/dev/null
 own key generate --type ec:P-256 --label precious >/dev/null
 own key export precious >"$top/precious.pem"
 
-# The commands of a page. Each Java class is saved to its file, as the reader would, and `make` has already been run.
+# The commands of a page. Each Java class is saved to its file, as the reader would, and `make install` has already been run.
 commands() {
     echo "trap 'ferrohsm daemon --stop' EXIT"
     awk '/^```/ { language = language ? "" : $0; if (class) print "cat >" class ".java <<\"JAVA\"\n" source "JAVA"; class = source = ""; next }
         language == "```java" { source = source $0 "\n"; if (/^public class /) class = $3 }
-        language == "```sh" && !/^make / { print }' "$project/$1"
+        language == "```sh" && !/^make install / { print }' "$project/$1"
 }
 
 echo "SEED=$seed"
