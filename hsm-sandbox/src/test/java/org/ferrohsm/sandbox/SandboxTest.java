@@ -14,6 +14,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.ferrohsm.sandbox.Outcome.Kind;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -24,6 +25,12 @@ class SandboxTest {
     private static final String STEPS = "it took more than 1,000,000 steps";
 
     private final Main sandbox = new Main();
+
+    /** A missing program can skip a class's set-up, but not a source of arguments. */
+    @BeforeAll
+    static void findTheAssembler() {
+        Wasm.deciding(YES);
+    }
 
     private Outcome decide(byte[] module) {
         return sandbox.answer(new Order(true, Wasm.sha256(module), module, new byte[] {'{', '}'}, new byte[3]));

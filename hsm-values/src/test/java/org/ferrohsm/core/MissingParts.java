@@ -35,6 +35,8 @@ public final class MissingParts implements InvocationInterceptor, ExecutionCondi
                     "failed to run command .([^ ]+).: No such file",
                     "No module named '(\\w+)'",
                     "Can't load library: \\S*?(libferrohsm-\\w+\\.so)",
+                    // When one static initialiser fails because of another, Java drops the first cause.
+                    "Exception java.lang.NoClassDefFoundError: Could not initialize class \\S+\\.(LibC) ",
                     "(\\S+) is needed: run `make ")
             .map(Pattern::compile)
             .toList();
