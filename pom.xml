@@ -6,7 +6,7 @@
 
   <groupId>org.ferrohsm</groupId>
   <artifactId>ferrohsm</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
+  <version>1.0.0</version>
   <packaging>pom</packaging>
   <name>FerroHSM</name>
   <description>A software HSM: one token behind PKCS#11, JCA and a command line</description>
@@ -44,7 +44,7 @@
   <properties>
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-    <project.build.outputTimestamp>2026-11-01T00:00:00Z</project.build.outputTimestamp>
+    <project.build.outputTimestamp>2026-12-28T00:00:00Z</project.build.outputTimestamp>
     <!-- Where the tests find the JVM they run on: `make test` runs them on 17 and again on 25. -->
     <test.java.home>${java.home}</test.java.home>
     <test.jvm.args/>

@@ -7,7 +7,7 @@
   <parent>
     <groupId>org.ferrohsm</groupId>
     <artifactId>ferrohsm</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>1.0.0</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
 
