@@ -21,6 +21,7 @@ PRODUCT := hsm-values pkcs11-wire hsm-client token-store hsm-crypto hsm-audit hs
 SOURCES := $(shell find pom.xml .mvn $(PRODUCT) \( -name target -o -path '*/src/test' \) -prune \
 	-o \( -type f -o -type d -path '*/src/*' \) ! -name .jqwik-database -print)
 BUILT := target/built
+OWN_VERSION = $(shell sed -n 's|^  <version>\(.*\)</version>|\1|p' pom.xml)
 OWN_REPOSITORY = file://$$(pwd | sed 's/%/%25/g; s/ /%20/g')/target/repository
 
 .DEFAULT_GOAL := help
@@ -50,10 +51,11 @@ vault-programs:
 .PHONY: build
 build: $(BUILT)  ## compiles and packages what changed
 
+# Maven keeps the jars of other versions, which would then be packaged too.
 # The times in modular jars depend on the time zone, and two builds must be equal.
 $(BUILT): $(SOURCES) | build-deps
 	@echo "Building with $(JDK); the first build takes some minutes and downloads about 200 MB"
-	@rm -rf target/java
+	@rm -rf target/java $$(grep -sLx 'version=$(OWN_VERSION)' */target/maven-archiver/pom.properties | cut -d/ -f1,2)
 	@TZ=UTC $(MVN) -DskipTests -Dmaven.test.skip -Dspotless.check.skip -pl $$(echo $(PRODUCT) | tr ' ' ,) package
 	@touch $@
 

@@ -15,8 +15,11 @@ cp -R "$here/pom.xml" "$here/src" "$here/test-token" "$work"
 cd "$work"
 
 version=$(sed -n 's/.*<version>\(.*\)<.version>.*/\1/p' "$here/../../ferrohsm-bom/pom.xml" | head -n 1)
+downloads=${LOCAL:-$work/local}
+# Maven never downloads a release again once it is in the cache.
+rm -rf "$downloads/org/ferrohsm"
 build() {
-    mvn -q -B -ntp "-Dmaven.repo.local=${LOCAL:-$work/local}" "-Dferrohsm.repository=$url" "-Dferrohsm.version=$version" "$@"
+    mvn -q -B -ntp "-Dmaven.repo.local=$downloads" "-Dferrohsm.repository=$url" "-Dferrohsm.version=$version" "$@"
 }
 build package
 
