@@ -40,10 +40,12 @@ class InstallLinesTest {
                             + "|(?=ferrohsm/ferrohsm))ferrohsm",
                     "\\bsource *= *\"" + PUBLIC_HOST + "?(?:github\\.com/)?ferrohsm/",
                     "(?:git clone|uses:) +(?:https://github\\.com/)?ferrohsm/",
-                    "<groupId>org\\.ferrohsm</groupId>\\s*<artifactId>[^<]*</artifactId>\\s*<version>(?![^<]*-SNAPSHOT<)",
                     "org\\.ferrohsm:[\\w-]+:\\d(?![\\d.]*-SNAPSHOT)")
             .map(Pattern::compile)
             .toList();
+
+    private static final Pattern MAVEN_VERSION =
+            Pattern.compile("<groupId>org\\.ferrohsm</groupId>\\s*<artifactId>[^<]*</artifactId>\\s*<version>");
 
     @Test
     void no_page_value_or_docstring_asks_a_public_registry_for_one_of_our_names() throws IOException {
@@ -88,6 +90,11 @@ class InstallLinesTest {
                 pattern.matcher(joined).results().map(MatchResult::group).forEach(found::add));
         if (joined.contains("add package FerroHsm") && !joined.contains("<package pattern=\"FerroHsm\"")) {
             found.add("a NuGet package without source mapping");
+        }
+        // A pom cannot tie a group to one repository, so the reader must.
+        if (MAVEN_VERSION.matcher(joined).find()
+                && !(joined.contains("<repository>") && joined.contains("Block `org.ferrohsm` from Central"))) {
+            found.add("a Maven dependency without its repository and the advice to block Central");
         }
         return found;
     }
