@@ -67,7 +67,9 @@ record ChangeRules(Outcome call, Model model, Consumer<String> broken) {
             case DESTROY -> call.named().stream().allMatch(call::removed);
             case RENAME -> allNamed(key -> key.name().equals(aim.other));
             case RETAG -> allNamed(key -> key.tags().equals(aim.tag()));
-            case CERTIFY -> allNamed(key -> after.certificates(key).size() == 1);
+            case CERTIFY ->
+                allNamed(key -> after.certificates(key).size() == 1)
+                        || (call.keptOwnCertificate() && call.answer().text().contains("Run the command again"));
             case UNCERTIFY -> allNamed(key -> after.certificates(key).isEmpty());
             case REPAIR ->
                 after.visible(aim.name).stream().map(Item::label).distinct().count()

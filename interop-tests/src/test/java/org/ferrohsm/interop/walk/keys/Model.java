@@ -123,16 +123,9 @@ final class Model {
             call.aim().givenChain().ifPresent(chain -> call.added().forEach(key -> chains.put(key.uid(), chain)));
         } else if (call.effect() == Effect.UNCERTIFY) {
             chains.remove(call.aim().key().uid());
-        } else if (call.effect() == Effect.CERTIFY && !storedOnlyIssuers(call)) {
+        } else if (call.effect() == Effect.CERTIFY && !call.keptOwnCertificate()) {
             chains.put(call.aim().key().uid(), call.aim().givenChain().orElseGet(() -> selfSigned(call)));
         }
-    }
-
-    /** {@code cert import} stores a file's issuers first, and can fail before the key's own certificate. */
-    private static boolean storedOnlyIssuers(Outcome call) {
-        Item key = call.aim().key();
-        return !call.answer().done()
-                && call.after().certificates(key).equals(call.before().certificates(key));
     }
 
     private static List<Certificate> selfSigned(Outcome call) {

@@ -31,6 +31,11 @@ record Outcome(Aim aim, Answer answer, Snapshot before, Snapshot after, Set<Stri
         return after.keysSince(before);
     }
 
+    /** {@code cert import} stores a file's issuers first, and can fail before the key's own certificate. */
+    boolean keptOwnCertificate() {
+        return !answer.done() && after.certificates(aim.key()).equals(before.certificates(aim.key()));
+    }
+
     /** Whether a version gave up the plain label, and stayed with its name. */
     boolean steppedBack(Item key) {
         return key.hasPlainLabel()
