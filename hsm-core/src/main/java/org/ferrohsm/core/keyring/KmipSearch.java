@@ -118,7 +118,10 @@ final class KmipSearch {
                 .orElse(own);
     }
 
-    /** The client's own keys with these details, which include a name. Names are unique, so damage elsewhere hides no second key. */
+    /**
+     * The client's own keys with these details, which include a name. Damage is only reported if there is none, so that it does not
+     * stop the use of sound keys. A damaged second key of that name, which only a restore can bring, is then left out.
+     */
     List<HsmObject> named(KmipView view, Details details) {
         Candidates candidates =
                 candidates(view, terms(view.caller().client().name(), details).get(1));
