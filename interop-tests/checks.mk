@@ -301,10 +301,10 @@ site.needs =
 site.packages = lint-python
 site.run = scripts/site/build.sh
 
-packages.about = as root: installs, upgrades and removes the release on a fresh Debian 12, and tries the image
+packages.about = as root: installs, upgrades (FROM a folder of earlier packages) and removes the release on a fresh Debian 12; tries the image
 packages.needs = release image
 packages.packages = packages
-packages.run = interop-tests/packages/run.sh target/release && interop-tests/packages/image.sh
+packages.run = interop-tests/packages/run.sh target/release $(FROM) && interop-tests/packages/image.sh
 
 reproducible.about = builds the release a second time, in another folder, and compares the two
 reproducible.needs = release

@@ -12,6 +12,7 @@ socket=/run/ferrohsm/daemon.sock
 
 as() { runuser -u "$1" -- env PIN=24681357 SO_PIN=97531864 bash -ec "cd; $2"; }
 apt() { apt-get -qy "$@" >/apt.log 2>&1 || { cat /apt.log; return 1; }; }
+purge() { apt purge ferrohsm libferrohsm-pkcs11 libferrohsm-client libferrohsm-tls libferrohsm-java ferrohsm-runtime; }
 # generate LABEL: a command that creates a key through the library
 generate() { echo "pkcs11-tool --module $module --login --pin \$PIN --keypairgen --key-type EC:prime256v1 --label $1 >/dev/null"; }
 
@@ -32,12 +33,19 @@ time { apt install /release/*.deb && as reader '. /first-signature.sh'; }
 
 echo "An upgrade while programs create keys, through a private daemon and through the machine's"
 mkdir /newer
-for package in /release/*.deb; do
-    dpkg-deb -R "$package" /unpacked
-    sed -i -E 's/^Version: .*/&+1/; s/(\(= [^)]*)/\1+1/' /unpacked/DEBIAN/control
-    dpkg-deb -Znone -b /unpacked /newer >/dev/null
-    rm -r /unpacked
-done
+if [ -d /earlier ]; then
+    cp /release/*.deb /newer
+    purge
+    apt install /earlier/*.deb
+else
+    for package in /release/*.deb; do
+        dpkg-deb -R "$package" /unpacked
+        sed -i -E 's/^Version: .*/&+1/; s/(\(= [^)]*)/\1+1/' /unpacked/DEBIAN/control
+        dpkg-deb -Znone -b /unpacked /newer >/dev/null
+        rm -r /unpacked
+    done
+fi
+ferrohsm --version
 install -d -o ferrohsm -g ferrohsm -m 750 /var/lib/ferrohsm /run/ferrohsm
 for user in reader ferrohsm; do
     as $user 'ferrohsm token init --label work --so-pin env:SO_PIN --pin env:PIN'
@@ -52,12 +60,13 @@ for user in reader ferrohsm; do
     programs+=($!)
 done
 apt install /newer/*.deb
+ferrohsm --version
 for user in reader ferrohsm; do
     as $user "$(generate after); echo after >>acknowledged"
 done
 
 echo "Removal while they still run"
-apt purge ferrohsm libferrohsm-pkcs11 libferrohsm-client libferrohsm-tls libferrohsm-java ferrohsm-runtime
+purge
 touch /stop
 wait "${programs[@]}"
 # What systemd would do.

@@ -2,7 +2,8 @@
 # SPDX-FileCopyrightText: The FerroHSM authors
 # SPDX-License-Identifier: Apache-2.0
 #
-# run.sh RELEASE: tries the archive and the Debian packages of a release on a fresh Debian 12 without Java, in a chroot.
+# run.sh RELEASE [EARLIER]: tries the archive and the Debian packages of a release on a fresh Debian 12 without Java, in a chroot.
+# The upgrade starts from the packages in the folder EARLIER, or else from the release itself.
 # Needs root. MIRROR selects the Debian mirror; ROOTFS names an existing minimal Debian to copy instead of downloading one.
 set -euo pipefail
 [ "$(id -u)" = 0 ] || { echo "Only root can create the chroot." >&2; exit 2; }
@@ -18,6 +19,7 @@ else
     debootstrap --variant=minbase --include=openssl,opensc,libargon2-1,adduser,iproute2 bookworm "$root" ${MIRROR:+"$MIRROR"} >/dev/null
 fi
 cp -r "$1" "$root/release"
+[ -z "${2:-}" ] || cp -r "$2" "$root/earlier"
 cp "$here/inside.sh" "$here/client.sh" "$root/"
 sed -n '/^## A first signature/,/^```$/p' "$here/../../README.md" | sed '1,/^```sh/d; $d' >"$root/first-signature.sh"
 # With namespaces of its own, no mount and no process outlives the test.
