@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: The FerroHSM authors
 # SPDX-License-Identifier: Apache-2.0
-"""The same calls to a real Vault and to FerroHSM. Each difference must be a row of docs/use/vault.md, and each row a difference."""
+"""The same calls to a real Vault and to FerroHSM. Each difference must be a row of docs/reference/vault.md, and each row a difference."""
 import secrets
 import subprocess
 import sys
@@ -19,7 +19,7 @@ with Machine() as machine:
     service = machine.serve("http")
     token = machine.client("app")
     until(lambda: machine.http(root).get(f"http://{address}/v1/sys/mounts/secret", timeout=60).ok, 120)
-    pair = Pair(Each("http://" + address, service.url), Each(root, token), machine.http(), rows_of(PROJECT / "docs/use/vault.md"))
+    pair = Pair(Each("http://" + address, service.url), Each(root, token), machine.http(), rows_of(PROJECT / "docs/reference/vault.md"))
     for calls in *vault_key_calls.ALL, *vault_use_calls.ALL:
         try:
             calls(pair)

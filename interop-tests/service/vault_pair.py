@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: The FerroHSM authors
 # SPDX-License-Identifier: Apache-2.0
-"""Sends each call to Vault and to FerroHSM, and holds every difference against the table in docs/use/vault.md."""
+"""Sends each call to Vault and to FerroHSM, and holds every difference against the table in docs/reference/vault.md."""
 import base64
 import json
 import re
