@@ -185,7 +185,7 @@ class ProtocolTest extends SiteTest {
 
     @Test
     void every_documented_problem_has_a_page() throws IOException {
-        List<String> codes = Files.readAllLines(Path.of("../docs/use/http-api.md")).stream()
+        List<String> codes = Files.readAllLines(Path.of("../docs/reference/http.md")).stream()
                 .filter(line -> line.matches("\\| [45]\\d\\d.*"))
                 .flatMap(line ->
                         Stream.of(line.split("\\|", 4)[2].replaceAll("[` ]", "").split(",", -1)))
