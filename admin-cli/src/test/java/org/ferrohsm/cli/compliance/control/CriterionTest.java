@@ -22,7 +22,8 @@ class CriterionTest {
     void every_check_answers_a_criterion_and_is_in_the_manual(Check check) throws IOException {
         assertTrue(
                 Criterion.ALL.stream().anyMatch(criterion -> criterion.checks().contains(check)));
-        assertTrue(Files.readString(Path.of("../docs/operate/compliance.md")).contains("`" + check + "`"));
+        String page = Files.readString(Path.of("../docs/reference/compliance-checks.md"));
+        assertTrue(page.contains("`" + check + "`"));
     }
 
     @ParameterizedTest
