@@ -25,13 +25,15 @@ import org.jspecify.annotations.Nullable;
 
 /** Runs git in one repository, whatever repository the program itself was started for. */
 final class Git {
+    static final String EMAIL = "ferrohsm@localhost";
+
     /** How to reach servers. Other GIT_ variables, which git sets for its hooks, would select another repository. */
     private static final Pattern INHERITED = Pattern.compile(
             "(?!GIT_).*|GIT_(SSH|SSL_|PROXY_|HTTP_|ASKPASS|EXEC_PATH|CONFIG_(GLOBAL|SYSTEM|NOSYSTEM|COUNT|KEY_|VALUE_)).*");
 
     private static final List<String> SETTINGS = List.of(
             "user.name=ferrohsm",
-            "user.email=ferrohsm@localhost",
+            "user.email=" + EMAIL,
             "commit.gpgsign=false",
             "core.fsync=committed",
             "core.fsmonitor=false",

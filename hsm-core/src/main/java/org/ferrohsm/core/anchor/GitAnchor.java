@@ -12,6 +12,7 @@ import java.nio.file.StandardOpenOption;
 import java.sql.Statement;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.ferrohsm.audit.log.Anchor;
 import org.ferrohsm.audit.log.AnchorException;
 import org.ferrohsm.audit.tlog.Checkpoint;
@@ -26,6 +27,8 @@ import org.jspecify.annotations.Nullable;
  * named. It proves something where the history is on another machine that refuses to have it rewritten.
  */
 final class GitAnchor implements Anchor {
+    /** Marks what a server has had, so that it is never squashed, and the server need not be asked before each push. */
+    private static final String PUSHED = "refs/ferrohsm/pushed";
 
     private final String name;
     private final Path repository;
@@ -57,7 +60,9 @@ final class GitAnchor implements Anchor {
             AnchorFiles.lock(turn);
             commit(statement);
             if (remote != null) {
+                squashBacklog(remote.url());
                 push(remote.url());
+                git.run("update-ref", PUSHED, "HEAD");
             }
         } catch (IOException e) {
             throw AnchorFiles.cannotWrite(repository, e);
@@ -83,6 +88,35 @@ final class GitAnchor implements Anchor {
         if (git.run("status", "--porcelain", "--", file).contains(file)) {
             git.run("commit", "--quiet", "-m", "Checkpoint of " + checkpoint.size() + " records", "--", file);
         }
+    }
+
+    /**
+     * Pushed now, the commits that the server has missed would look timely, and hide the outage from an auditor. They become one,
+     * unless somebody else made or refers to one of them, or the server is new to this history.
+     */
+    private void squashBacklog(String url) throws IOException, InterruptedException, AnchorException {
+        String branch = lastLine(git.run("symbolic-ref", "HEAD"));
+        String exceptBranch = "--exclude=" + branch;
+        if (countCommits("--not", exceptBranch, "--glob=refs/*") < 2
+                || !git.run("ls-remote", "--", url, branch).contains("\t" + branch)) {
+            return;
+        }
+        git.run("fetch", "--quiet", "--", url, branch);
+        long missed = countCommits("--not", "FETCH_HEAD");
+        long own =
+                countCommits("--committer=<" + Git.EMAIL + ">", "--not", "FETCH_HEAD", exceptBranch, "--glob=refs/*");
+        if (missed < 2 || own < missed || missed == countCommits()) {
+            return;
+        }
+        String base = lastLine(git.run("merge-base", "HEAD", "FETCH_HEAD"));
+        String squashed =
+                lastLine(git.run("commit-tree", "-p", base, "-m", "Checkpoint after an outage", "HEAD^{tree}"));
+        git.run("update-ref", "HEAD", squashed);
+    }
+
+    private long countCommits(String... limits) throws IOException, InterruptedException, AnchorException {
+        Stream<String> arguments = Stream.concat(Stream.of("rev-list", "--count", "HEAD"), Stream.of(limits));
+        return Long.parseLong(lastLine(git.run(arguments.toArray(String[]::new))));
     }
 
     private void push(String url) throws IOException, InterruptedException, AnchorException {
