@@ -78,7 +78,8 @@ WRAPPED_reply := -Wl,--wrap=message_wipe
 GENERATOR := generator/src/main/java
 TABLES := functions.def attributes.def mechanisms.def $(wildcard spec/*.csv)
 STAMP := $(OUT)/generated/stamp
-HEADERS := $(wildcard src/*.h src/*/*.h src/*.inc tests/*.h fuzz/*.h)
+# The pom has the version that the library reports.
+HEADERS := $(wildcard src/*.h src/*/*.h src/*.inc tests/*.h fuzz/*.h ../pom.xml)
 FUZZ_SANITIZE := -fsanitize=fuzzer-no-link,address,undefined -fno-sanitize-recover=all -fno-omit-frame-pointer
 
 .PHONY: all windows windows-tests macos asan tsan fuzz test test-release test-asan test-32 help clean

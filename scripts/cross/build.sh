@@ -60,11 +60,12 @@ for package in "$@"; do
             ;;
         zip)
             tree windows-x86_64 windows-x86_64
-            rm -f "$packages/$name.zip"
+            rm -f "$packages"/*.zip
             (cd "$cross/trees" && find "$name" -type f | LC_ALL=C sort | zip -q -X "-$level" "../packages/$name.zip" -@)
             ;;
         msi)
             tree windows-x86_64 windows-x86_64
+            rm -f "$packages"/*.msi
             scripts/cross/msi.sh "$cross/trees/$name" "$packages/$name.msi"
             ;;
         macos)
