@@ -81,7 +81,7 @@ class Home(contextlib.ExitStack):
             "HOME": str(self.home), "PATH": f"{PROJECT}/dist/bin:{Path(sys.executable).parent}:{os.environ['PATH']}",
             "FERROHSM_CONF": str(self.home / "ferrohsm.conf"), "SO_PIN": "97531864", "PIN": "24681357",
             "PASSPHRASE": "correct horse battery", "AWS_EC2_METADATA_DISABLED": "true", "CHECKPOINT_DISABLE": "1"}
-        self.write("ferrohsm.conf", "pin.argon2.memory-kib = 19456\npin.argon2.passes = 2\n" + settings.format(home=self.home))
+        self.write("ferrohsm.conf", "pin.argon2.memory-kib = 19456\npin.argon2.passes = 2\n" + settings.format(home=self.home) + "\n")
 
     def write(self, name, text):
         (self.home / name).write_text(text)
