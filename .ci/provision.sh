@@ -4,7 +4,7 @@
 #
 # Installs what the build, the tests and the demo need and this machine lacks. Looks for commands and files first, so that
 # it costs nothing where all is there; runs apt-get only when something is missing and only when it may, and else names
-# the packages. With arguments, looks for those sets only: build demo test fuzz chroot engine image release large packages bench pages seals attested service cluster cosigners kmip network chart plot,
+# the packages. With arguments, looks for those sets only: build demo test fuzz chroot engine image release large packages bench pages seals attested service monitoring cluster cosigners kmip network chart plot,
 # lint, and lint-* for each linter. With dnf, pacman, apk or Homebrew it only names packages, from package-names.txt.
 set -u
 
@@ -151,6 +151,7 @@ attested /usr/lib/python3/dist-packages/PyKCS11 python3-pykcs11
 service curl           curl
 service chromium       chromium
 service wrk            wrk
+monitoring promtool   prometheus
 service pebble         pebble
 service softhsm2-util  softhsm2
 service /usr/lib/python3*/ensurepip python3-venv

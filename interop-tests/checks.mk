@@ -186,8 +186,8 @@ service-openapi.about = checks the API against openapi.yaml, with Schemathesis
 service-openapi.packages = service
 service-openapi.run = $(call service_check,openapi)
 
-service-monitoring.about = checks the metrics, alerts and dashboard queries; needs prometheus and promtool
-service-monitoring.packages = service
+service-monitoring.about = checks the metrics, alerts and dashboard queries with Prometheus
+service-monitoring.packages = service monitoring
 service-monitoring.run = $(call service_check,monitoring)
 
 service-kubernetes.about = checks the KMS plugin; needs etcd and kube-apiserver

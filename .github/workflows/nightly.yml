@@ -51,7 +51,7 @@ jobs:
           micromamba-binary-path: /usr/local/bin/micromamba
       # The programs that Debian lacks.
       - if: matrix.name == 'seals' || startsWith(matrix.name, 'service-')
-        run: micromamba create -qy -p /opt/programs --override-channels -c conda-forge etcd kubernetes-server prometheus vault=2.0
+        run: micromamba create -qy -p /opt/programs --override-channels -c conda-forge etcd kubernetes-server vault=2.0
       - if: matrix.name == 'modules-openssl'
         run: |
           echo 'deb http://deb.debian.org/debian bookworm-backports main' >/etc/apt/sources.list.d/backports.list
