@@ -22,6 +22,8 @@ SOURCES := $(shell find pom.xml .mvn $(PRODUCT) \( -name target -o -path '*/src/
 	-o \( -type f -o -type d -path '*/src/*' \) ! -name .jqwik-database -print)
 BUILT := target/built
 OWN_VERSION = $(shell sed -n 's|^  <version>\(.*\)</version>|\1|p' pom.xml)
+OTHER_VERSIONS = $(filter-out %-$(OWN_VERSION).jar,$(wildcard ferrohsm-embedded/target/classes/META-INF/ferrohsm/hsm-core-*.jar))
+MAVEN_OUTPUT := $(patsubst %/pom.xml,%/target,$(wildcard */pom.xml))
 OWN_REPOSITORY = file://$$(pwd | sed 's/%/%25/g; s/ /%20/g')/target/repository
 
 .DEFAULT_GOAL := help
@@ -55,7 +57,7 @@ build: $(BUILT)  ## compiles and packages what changed
 # The times in modular jars depend on the time zone, and two builds must be equal.
 $(BUILT): $(SOURCES) | build-deps
 	@echo "Building with $(JDK); the first build takes some minutes and downloads about 200 MB"
-	@rm -rf target/java $$(grep -sLx 'version=$(OWN_VERSION)' */target/maven-archiver/pom.properties | cut -d/ -f1,2)
+	@rm -rf target/java $(if $(OTHER_VERSIONS),$(MAVEN_OUTPUT))
 	@TZ=UTC $(MVN) -DskipTests -Dmaven.test.skip -Dspotless.check.skip -pl $$(echo $(PRODUCT) | tr ' ' ,) package
 	@touch $@
 
@@ -136,7 +138,7 @@ format: | deps  ## formats the Java sources
 
 .PHONY: clean
 clean:  ## removes what was built
-	@rm -rf dist target $(patsubst %/pom.xml,%/target,$(wildcard */pom.xml))
+	@rm -rf dist target $(MAVEN_OUTPUT)
 
 include sdk/sdk.mk
 include interop-tests/checks.mk
