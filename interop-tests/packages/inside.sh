@@ -26,7 +26,7 @@ echo "The network client's packages alone, with that archive as the node"
 ip link set lo up
 apt install /release/libferrohsm-client_*.deb /release/libferrohsm-tls_*.deb
 [ ! -e /usr/lib/ferrohsm/lib/java ]
-as reader "/client.sh \$PWD/archive/bin/ferrohsm"
+as reader '/client.sh "$PWD/archive/bin/ferrohsm"'
 
 echo "The README's first signature, from the packages"
 time { apt install /release/*.deb && as reader '. /first-signature.sh'; }
