@@ -6,7 +6,7 @@ info:
   version: '1'
   description: >-
     Keys, JWT issuers and approvals. The credential selects the token. A client certificate can take the place of the API token.
-    Vault's transit routes, below /v1, are described in docs/use/vault.md.
+    Vault's transit routes, below /v1, are described in docs/reference/vault.md.
   license: {name: Apache-2.0}
 servers:
   - url: /
@@ -1011,7 +1011,7 @@ paths:
           in: path
           required: true
           description: The list's id and `.crl`, as `ferrohsm cert crl` prints it.
-          schema: {type: string}
+          schema: {type: string, pattern: '^[0-9a-f]{40}\.crl$'}
       responses:
         '200':
           description: The list in DER.
@@ -1482,7 +1482,7 @@ components:
       required: [label, type]
       properties:
         label: {type: string, pattern: '^[A-Za-z0-9][A-Za-z0-9._-]{0,127}$'}
-        type: {type: string, example: "ec:P-256", description: "One of ec:P-256, ec:P-384, ec:P-521, ec:secp256k1, ed25519, x25519, ml-dsa:44, ml-dsa:65, ml-dsa:87, ml-kem:512, ml-kem:768, ml-kem:1024, rsa:2048, rsa:3072, rsa:4096, aes:128, aes:192, aes:256, hmac:256 to hmac:4096. Other common names, such as RSA-2048, work too."}
+        type: {type: string, example: "ec:P-256", description: "One of ec:P-256, ec:P-384, ec:P-521, ec:secp256k1, ed25519, x25519, ml-dsa:44, ml-dsa:65, ml-dsa:87, ml-kem:512, ml-kem:768, ml-kem:1024, rsa:2048, rsa:3072, rsa:4096, aes:128, aes:192, aes:256, hmac:256 to hmac:4096 in steps of 8. Case, colons, dashes, underscores and spaces are ignored, and other common names, such as prime256v1, work too. The answer is 400 for an unknown name."}
         usage:
           description: "One use, or a list. RSA keys sign (the default), encrypt or unwrap; EC keys sign or derive; AES keys encrypt or unwrap. The other types have no choice."
           oneOf:
@@ -2016,7 +2016,7 @@ components:
         wrapped: {type: string, format: byte}
         version: {type: integer, minimum: 1, maximum: 2147483647, description: "The version that wrapped it. The default is the newest."}
         label: {type: string, pattern: '^[A-Za-z0-9][A-Za-z0-9._-]{0,127}$'}
-        type: {type: string, example: aes, description: "One of aes, hmac, rsa, ec, ed25519, x25519, ml-dsa, ml-kem, or a full name such as aes:256, which the key must then match."}
+        type: {type: string, example: aes, description: "One of aes, hmac, rsa, ec, ed25519, x25519, ml-dsa, ml-kem, or a full name such as aes:256, which the key must then match. Case is ignored, and a full name is read as for a new key. The answer is 400 for an unknown name."}
         usage: {type: string, enum: [sign, verify, encrypt, decrypt, derive, encapsulate, decapsulate], description: "The default is that of a generated key of the type."}
         algorithm: {type: string, enum: [AES-KWP, RSA-OAEP-256, RSA-AES-KWP], description: "The default is AES-KWP or RSA-OAEP-256, by the key. Only RSA-AES-KWP lets an RSA key carry a private key."}
         id: {type: string, format: uuid, description: "The id of the version. The answer is 412 if the key has none with this id, or if it has another number."}
@@ -2039,16 +2039,19 @@ components:
       minProperties: 2
       maxProperties: 2
       properties:
-        name: {type: string, minLength: 1, description: "Unique, with at most 255 bytes and no control characters."}
+        name: {type: string, minLength: 1, maxLength: 255, pattern: '^[^\x00-\x1f\x7f-\x9f]+$', description: "At most 255 bytes in UTF-8, without control characters. The answer is 400 if it is longer, or if two files have the same name."}
         digest: {type: string, format: byte, description: "The file's checksum, for a bare signature with an RSA or EC key."}
         state: {type: string, format: byte, description: "The file's hash before its padding (docs/spec/signed-files.md), for a detached OpenPGP signature."}
         data: {type: string, format: byte, description: "The file itself, for any format and key. At most 2 MiB in one call."}
     OpenPgpInput:
       type: object
-      description: Either `userId` or `certificate`.
+      description: Either `userId` or `certificate`. An empty one counts as absent.
+      oneOf:
+        - {required: [userId], properties: {userId: {type: string, minLength: 1}}}
+        - {required: [certificate], properties: {certificate: {type: string, minLength: 1}}}
       additionalProperties: false
       properties:
-        userId: {type: string, maxLength: 200, description: "For a new certificate, such as `Example <release@example.org>`."}
+        userId: {type: string, maxLength: 200, description: "For a new certificate, such as `Example <release@example.org>`. The answer is 400 unless it is one line of visible characters, not blank, with at most 200 UTF-16 code units."}
         certificate: {type: string, description: "An existing certificate of this key, in ASCII armor."}
         replace: {type: boolean, description: "Lets it take the place of another. Needs the right `edit`."}
         version: {type: integer, format: int64, minimum: 0, maximum: 2147483647, description: "The default, 0, is the newest."}
@@ -2089,7 +2092,10 @@ components:
       additionalProperties: false
       required: [ciphertext, nonce, recipient, evidence]
       properties:
-        ciphertext: {type: string, description: "As `encrypt` returned it, for at most 190 bytes."}
+        ciphertext:
+          type: string
+          pattern: '^(fhsm|vault):v[1-9][0-9]{0,8}:[\r\n]*(([A-Za-z0-9+/_-][\r\n]*){4})*(([A-Za-z0-9+/_-][\r\n]*){2}(=[\r\n]*=)?|([A-Za-z0-9+/_-][\r\n]*){3}=?)?[\r\n]*$'
+          description: As `encrypt` returned it, for at most 190 bytes. Its base64 can have either alphabet, line breaks and no padding.
         associatedData: {type: string, format: byte}
         nonce: {type: string, format: byte}
         recipient: {type: string, format: byte, description: "The SubjectPublicKeyInfo of an RSA key of 2048 to 4096 bits."}
