@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.interop.walk;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -12,13 +11,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.KeyFactory;
-import java.security.Signature;
-import java.security.spec.X509EncodedKeySpec;
-import java.time.Clock;
 import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -27,153 +21,18 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.function.Supplier;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.ferrohsm.client.Cryptoki;
-import org.ferrohsm.core.admin.GovernanceOperations;
-import org.ferrohsm.core.boot.TestTokens;
 import org.ferrohsm.core.governance.approval.Dossier;
-import org.ferrohsm.core.governance.approval.Request;
-import org.ferrohsm.core.governance.approval.Verdict;
-import org.ferrohsm.core.governance.approval.Vote;
-import org.ferrohsm.core.governance.people.ApproverKey;
-import org.ferrohsm.core.openpgp.HashState;
-import org.ferrohsm.core.openpgp.OpenPgpCertificate;
-import org.ferrohsm.core.openpgp.Sha2;
-import org.ferrohsm.crypto.engine.Engines;
-import org.ferrohsm.crypto.primitive.HostJce;
-import org.ferrohsm.rest.boot.ServiceInThisJvm;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Files and OpenPGP through the command and the service. gpgv and the JDK judge the signatures. */
+/** What approvers see of files and OpenPGP certificates, and what their approval allows. */
 @Tag("slow")
 @Tag("one-jdk")
-class SignedFilesTest {
-    private static final Pattern REQUEST = Pattern.compile("request ([0-9a-f-]{36})");
-    private static final String POLICY = """
-            {"ferrohsm-policy": 1, "version": 1, "default": "allow",
-             "administration": {"approvals": [{"group": "board", "count": 1}]},
-             "rules": [
-              {"name": "each", "keys": {"labels": ["each*"]}, "operations": ["sign"], "approvals": [{"group": "board", "count": 1}]},
-              {"name": "opened", "keys": {"labels": ["opened"]}, "operations": ["sign"], "approvals": [{"group": "board", "count": 1}],
-               "activation": {"uses": 5}},
-              {"name": "counted", "keys": {"labels": ["counted"]}, "operations": ["sign"], "total": 5}]}
-            """;
-
-    @TempDir
-    static Path home;
-
-    private static Node node;
-    private static ServiceInThisJvm service;
-    private static Web web;
-    private static ApproverKey ann;
-
-    @TempDir
-    Path folder;
-
-    @BeforeAll
-    static void start() throws IOException {
-        node = new Node(home, "sqlite:" + home.resolve("store.db"));
-        node.start();
-        node.asOfficer("token init --label acme --pin env:PIN").succeeded();
-        node.asOfficer("client add ci --owner dev --keys * --allow sign").succeeded();
-        String token = node.asOfficer("client token ci").succeeded().result().strip();
-        node.environment()
-                .put(
-                        "FERROHSM_CREDENTIAL_FILE",
-                        node.write("token", token.getBytes(UTF_8)).toString());
-        node.environment().put("PHRASE", "six words make a long passphrase");
-        node.run("approver keygen {} --passphrase env:PHRASE", node.file("ann.key"))
-                .succeeded();
-        node.asOfficer("approver enroll ann --group board --public {}", node.file("ann.key.pub"))
-                .succeeded();
-        ann = ApproverKey.open(
-                new Engines(),
-                Files.readString(node.file("ann.key")),
-                TestTokens.pin(node.environment().get("PHRASE")));
-        for (String label : List.of("each", "each-set", "each-new", "opened", "counted")) {
-            node.asUser("key generate --type ec:P-256 --label {}", label).succeeded();
-        }
-        for (String label : List.of("each", "each-set")) {
-            node.asUser("key export {} --format openpgp --user-id Example --out {}", label, node.file(label + ".asc"))
-                    .succeeded();
-        }
-        Path policy = node.write("policy.json", POLICY.getBytes(UTF_8));
-        approved(() -> node.asOfficer("policy apply {}", policy)).succeeded();
-        service = new ServiceInThisJvm(node.environment(), Clock.systemUTC());
-        web = new Web(service.url(), token);
-    }
-
-    @AfterAll
-    static void the_log_verifies() throws IOException {
-        try {
-            node.run("audit verify").succeeded();
-        } finally {
-            service.close();
-            node.close();
-        }
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"rsa:2048", "ed25519", "ec:P-256", "ec:P-384", "ec:P-521"})
-    void gpgv_accepts_every_format_from_the_token_and_from_the_service(String type) throws Exception {
-        String label = type.replace(":", "");
-        Path certificate = folder.resolve("key.asc");
-        Path text = file("Release", "Suite: stable \t\r\n-----BEGIN PGP SIGNATURE-----\n\nFrom \u00e9\n\n");
-        node.asUser("key generate --type {} --label {}", type, label).succeeded();
-        refused(node.asUser("key sign {} --format openpgp --in {}", label, text), "has no OpenPGP certificate");
-        node.run(
-                        "key export {} --format openpgp --user-id {} --out {} --server {}",
-                        label,
-                        "Ann <ann@example.org>",
-                        certificate,
-                        service.url())
-                .succeeded();
-
-        for (String format : List.of("openpgp", "openpgp-binary", "openpgp-clear")) {
-            for (String way : List.of("--pin env:PIN", "--server " + service.url() + " --public " + certificate)) {
-                Path out = folder.resolve(format + way.charAt(2));
-                node.run("key sign {} --format {} --in {} --out {} " + way, label, format, text, out)
-                        .succeeded();
-                assertTrue(format.endsWith("clear") ? gpgv(certificate, out) : gpgv(certificate, out, text), format);
-            }
-        }
-        assertFalse(gpgv(certificate, folder.resolve("openpgpp"), certificate));
-    }
-
-    @ParameterizedTest
-    @CsvSource({"rsa:2048, RSA, SHA256withRSA", "ed25519, Ed25519, Ed25519", "ec:P-384, EC, SHA256withECDSA"})
-    void the_bare_signatures_of_a_set_are_ordinary_ones(String type, String family, String algorithm) throws Exception {
-        String label = "bare" + family;
-        node.asUser("key generate --type {} --label {}", type, label).succeeded();
-        node.run("key export {} --format der --out {} --server {}", label, folder.resolve("key"), service.url())
-                .succeeded();
-        List<Path> files = List.of(file("a", "one"), file("b", ""), file("c", "three"));
-
-        node.asUser("key sign {} --files {} {}", label, files.get(0), files.get(1))
-                .succeeded();
-        node.run("key sign {} --files {} --server {}", label, files.get(2), service.url())
-                .succeeded();
-
-        for (Path file : files) {
-            Signature verifier = Signature.getInstance(algorithm);
-            verifier.initVerify(KeyFactory.getInstance(family)
-                    .generatePublic(new X509EncodedKeySpec(Files.readAllBytes(folder.resolve("key")))));
-            verifier.update(Files.readAllBytes(file));
-            assertTrue(verifier.verify(Files.readAllBytes(Path.of(file + ".sig"))), file::toString);
-        }
-    }
-
+class SignedFilesTest extends SignedFilesFixture {
     @Test
     void an_approval_is_spent_once_and_only_on_its_own_set() throws Exception {
         Path a = file("a.jar", "one");
@@ -393,69 +252,5 @@ class SignedFilesTest {
         List<String> names =
                 IntStream.range(0, count).mapToObj(Integer::toString).toList();
         return web.post("keys/" + label + "/sign-files", body(names).replace("openpgp", "bare"));
-    }
-
-    /** Each file's content is its name. */
-    private static String body(List<String> names) {
-        return names.stream()
-                .map(name -> "{'name': '" + name + "', 'state': '"
-                        + Web.base64(
-                                HashState.of(Sha2.SHA256, name.getBytes(UTF_8)).encode()) + "'}")
-                .collect(Collectors.joining(",", "{'format': 'openpgp', 'files': [", "]}"));
-    }
-
-    private Path file(String name, String content) throws IOException {
-        Files.createDirectories(folder.resolve(name).getParent());
-        return Files.writeString(folder.resolve(name), content);
-    }
-
-    private static String sha256(String text) {
-        return HexFormat.of().formatHex(HostJce.sha256().digest(text.getBytes(UTF_8)));
-    }
-
-    private static OpenPgpCertificate read(Path file) throws IOException {
-        return OpenPgpCertificate.read(Files.readAllBytes(file));
-    }
-
-    private boolean gpgv(Path certificate, Path... files) throws Exception {
-        Path ring = Files.write(folder.resolve("ring.gpg"), read(certificate).encoded());
-        List<String> command =
-                new ArrayList<>(List.of("gpgv", "--homedir", folder.toString(), "--keyring", ring.toString()));
-        Stream.of(files).forEach(file -> command.add(file.toString()));
-        return new ProcessBuilder(command)
-                        .redirectError(ProcessBuilder.Redirect.DISCARD)
-                        .start()
-                        .waitFor()
-                == 0;
-    }
-
-    private static void refused(Answer answer, String words) {
-        assertTrue(!answer.done() && answer.text().replaceAll("\\s+", " ").contains(words), answer::toString);
-    }
-
-    private static String requestOf(Answer answer) {
-        Matcher request = REQUEST.matcher(answer.text());
-        assertTrue(!answer.done() && request.find(), answer::toString);
-        return request.group(1);
-    }
-
-    private static Answer approved(Supplier<Answer> work) {
-        approve(requestOf(work.get()));
-        return work.get();
-    }
-
-    private static void approve(String id) {
-        try (Cryptoki daemon = node.connect()) {
-            GovernanceOperations governance = daemon.administration().governance();
-            long session = daemon.open(0).handle();
-            Request request = Dossier.decode(
-                            governance.request(session, UUID.fromString(id)).orElseThrow())
-                    .request();
-            governance.vote(
-                    session,
-                    request.id(),
-                    Vote.cast(request.digest(), Verdict.APPROVE, ann, request.opened())
-                            .encode());
-        }
     }
 }
