@@ -12,5 +12,8 @@ jdk=${2:-$(scripts/build-java.sh)}
     --strip-java-debug-attributes --no-header-files --no-man-pages --compress=2 --output "$1"
 # jlink leaves out what `ferrohsm --version` shows.
 sed -n '/^IMPLEMENTOR=/p; /^JAVA_RUNTIME_VERSION=/p' "${3:-$jdk}/release" >>"$1/release"
+# Where Debian and Alpine, Red Hat, and SUSE keep the system's CAs: see DefaultTrust.
+echo 'ferrohsm.ca.bundles=/etc/ssl/certs/ca-certificates.crt,/etc/pki/ca-trust/extracted/pem/tls-ca-bundle.pem,/etc/ssl/ca-bundle.pem' \
+    >>"$1/conf/security/java.security"
 [ -n "${3:-}" ] ||
     find "$1" -type f \( -name '*.so' -o -path "$1/bin/*" -o -name jspawnhelper -o -name jexec \) -exec strip --strip-unneeded {} +

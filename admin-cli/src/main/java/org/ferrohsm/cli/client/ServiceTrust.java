@@ -4,19 +4,16 @@ package org.ferrohsm.cli.client;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
-import java.security.KeyStore;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import javax.net.ssl.TrustManagerFactory;
-import javax.net.ssl.X509TrustManager;
 import org.ferrohsm.cli.command.TextFile;
 import org.ferrohsm.cli.output.CliException;
 import org.ferrohsm.cli.output.ExitCode;
 import org.ferrohsm.cli.pki.PemText;
 import org.ferrohsm.cli.pki.X509Text;
+import org.ferrohsm.core.http.DefaultTrust;
 
 /** Finds the root with which a client verifies the service. OpenSSL, which most clients use, accepts no intermediate CA for that. */
 final class ServiceTrust {
@@ -35,7 +32,7 @@ final class ServiceTrust {
         Path beside = serviceFolder.resolve("ca.crt");
         return rootOf(chain, chain.stream())
                 .or(() -> Files.exists(beside) ? rootOf(chain, certificates(beside).stream()) : Optional.empty())
-                .or(() -> rootOf(chain, publicRoots()))
+                .or(() -> rootOf(chain, DefaultTrust.roots().stream()))
                 .orElseThrow(() -> new CliException(
                         ExitCode.USAGE, "cannot find the root CA of " + file + ": name its certificate with --ca"));
     }
@@ -58,15 +55,5 @@ final class ServiceTrust {
             throw new CliException(ExitCode.INVALID, file + " has no certificate");
         }
         return found.stream().map(X509Text::read).toList();
-    }
-
-    private static Stream<X509Certificate> publicRoots() {
-        try {
-            TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
-            trust.init((KeyStore) null);
-            return Stream.of(((X509TrustManager) trust.getTrustManagers()[0]).getAcceptedIssuers());
-        } catch (GeneralSecurityException e) {
-            return Stream.empty();
-        }
     }
 }

@@ -8,6 +8,8 @@ import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.Certificate;
+import java.security.cert.X509Certificate;
+import java.util.List;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
@@ -24,6 +26,10 @@ public final class Authorities {
 
     /** The same for the bytes of a file, which may also be DER. */
     public static SSLContext trusting(byte[] certificates) throws GeneralSecurityException, IOException {
+        return trusting(PemBlock.certificates(certificates));
+    }
+
+    static SSLContext trusting(List<X509Certificate> certificates) throws GeneralSecurityException, IOException {
         SSLContext context = SSLContext.getInstance("TLS");
         context.init(null, managers(certificates), null);
         return context;
@@ -31,9 +37,14 @@ public final class Authorities {
 
     /** For a context that also has a key of its own. */
     public static TrustManager[] managers(byte[] certificates) throws GeneralSecurityException, IOException {
+        return managers(PemBlock.certificates(certificates));
+    }
+
+    public static TrustManager[] managers(List<X509Certificate> certificates)
+            throws GeneralSecurityException, IOException {
         KeyStore anchors = KeyStore.getInstance("JKS");
         anchors.load(null, null);
-        for (Certificate each : PemBlock.certificates(certificates)) {
+        for (Certificate each : certificates) {
             anchors.setCertificateEntry("ca" + anchors.size(), each);
         }
         TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");

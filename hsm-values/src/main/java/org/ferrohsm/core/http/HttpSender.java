@@ -17,6 +17,7 @@ import java.security.cert.CertificateException;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -42,7 +43,7 @@ public final class HttpSender {
     /** Made on first use, because that takes longer than most programs run. */
     private @Nullable HttpClient client;
 
-    /** {@code tls} is null for the JVM's own trust store. */
+    /** {@code tls} is null for {@link DefaultTrust}. */
     public HttpSender(Duration limit, @Nullable SSLContext tls, Proxies proxies) {
         this(limit, tls, proxies, MAX_ANSWER);
     }
@@ -215,7 +216,8 @@ public final class HttpSender {
                     .connectTimeout(limit)
                     .proxy(proxies.selector())
                     .followRedirects(HttpClient.Redirect.NEVER);
-            client = (tls == null ? builder : builder.sslContext(tls)).build();
+            Optional.ofNullable(tls).or(DefaultTrust::context).ifPresent(builder::sslContext);
+            client = builder.build();
         }
         return client;
     }

@@ -21,6 +21,7 @@ import java.util.stream.Stream;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import org.ferrohsm.core.http.Authorities;
+import org.ferrohsm.core.http.DefaultTrust;
 import org.ferrohsm.core.http.HttpSender;
 import org.ferrohsm.core.http.Proxies;
 import org.ferrohsm.core.text.PemBlock;
@@ -88,7 +89,9 @@ public record Collector(
             SSLContext tls = SSLContext.getInstance("TLS");
             tls.init(
                     keys,
-                    authorities.isEmpty() ? null : Authorities.managers(SmallText.bytes(authorities.get())),
+                    authorities.isEmpty()
+                            ? Authorities.managers(DefaultTrust.roots())
+                            : Authorities.managers(SmallText.bytes(authorities.get())),
                     null);
             return new HttpSender(LIMIT, tls, proxies);
         } catch (GeneralSecurityException | IllegalArgumentException e) {
