@@ -44,11 +44,12 @@ unpack() {
 for folder in target/java/*/; do
     cp -pu "$folder"*.jar target/java/
 done
+set -- target/java/*.jar pkcs11-bridge/target/ferrohsm-pkcs11-bridge.jar jca-provider/target/ferrohsm-jca.jar \
+    admin-cli/target/ferrohsm-cli.jar rest-sidecar/target/ferrohsm-service.jar pkcs11-helper/target/ferrohsm-pkcs11-helper.jar
 for file in "$dist"/lib/java/*.jar; do
-    [ -e "target/java/${file##*/}" ] || case ${file##*/} in ferrohsm-*-[0-9]*) rm "$file" ;; ferrohsm-*) ;; *) rm -f "$file" ;; esac
+    case "$* " in *"/${file##*/} "*) ;; *) rm -f "$file" ;; esac
 done
-for file in target/java/*.jar pkcs11-bridge/target/ferrohsm-pkcs11-bridge.jar jca-provider/target/ferrohsm-jca.jar \
-    admin-cli/target/ferrohsm-cli.jar rest-sidecar/target/ferrohsm-service.jar pkcs11-helper/target/ferrohsm-pkcs11-helper.jar; do
+for file in "$@"; do
     case $file in
         *AmazonCorrettoCryptoProvider*"$accp".jar) ;;
         *AmazonCorrettoCryptoProvider*) continue ;;
