@@ -45,6 +45,7 @@
 {"daemon.socket", ONE_PATH},
 {"daemon.allow", NO_PATH},
 {"daemon.officers", NO_PATH},
+{"daemon.officers.first-policy", NO_PATH},
 {"daemon.connections", NO_PATH},
 {"daemon.require-login", NO_PATH},
 {"daemon.user.connections", NO_PATH},

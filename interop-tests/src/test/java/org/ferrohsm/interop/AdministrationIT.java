@@ -57,6 +57,7 @@ class AdministrationIT {
                 served,
                 "daemon.allow = " + OFFICER + ", " + CLIENT,
                 "daemon.officers = " + OFFICER,
+                "daemon.officers.first-policy = false",
                 "audit.anchors = file:" + served.resolve("anchor"),
                 "slots.free = false");
         daemon = server.daemon();
@@ -222,15 +223,7 @@ class AdministrationIT {
 
     @Test
     void users_who_cannot_read_the_store_have_the_rights_of_their_accounts() throws IOException {
-        assumeTrue("root".equals(System.getProperty("user.name")));
-        server.run(
-                        "chmod",
-                        "a+x",
-                        served.toString(),
-                        server.socket().resolveSibling("").toString())
-                .succeeded();
-        server.run("chmod", "a+rwX", folder.toString(), server.socket().toString())
-                .succeeded();
+        admitOtherAccounts();
         as(OFFICER, "cat", server.store().toString()).failed();
         as(OFFICER, "cat", server.sealKey().toString()).failed();
         shell(
@@ -248,6 +241,31 @@ class AdministrationIT {
                 .says("daemon.officers")
                 .says("line 3");
         assertNoStoreOfItsOwn();
+    }
+
+    @Test
+    void an_officer_cannot_apply_a_first_policy_in_either_way_if_the_setting_forbids_it() throws IOException {
+        admitOtherAccounts();
+        String token = newToken("veto");
+        Files.writeString(folder.resolve("policy"), """
+                {"ferrohsm-policy": 1, "version": 1, "default": "allow",
+                 "administration": {"approvals": [{"group": "alone", "count": 1}], "operations": ["backup"]}}""");
+        Files.writeString(folder.resolve("setup"), """
+                {"ferrohsm-apply": 1, "tokens": {"veto": {"policy": "policy"}}}""");
+        shell(OFFICER, "policy apply " + file("policy") + token + SO).failed().says("daemon.officers.first-policy");
+        shell(OFFICER, "apply " + file("setup") + SO).failed().says("daemon.officers.first-policy");
+    }
+
+    private void admitOtherAccounts() {
+        assumeTrue("root".equals(System.getProperty("user.name")));
+        server.run(
+                        "chmod",
+                        "a+x",
+                        served.toString(),
+                        server.socket().resolveSibling("").toString())
+                .succeeded();
+        server.run("chmod", "a+rwX", folder.toString(), server.socket().toString())
+                .succeeded();
     }
 
     private Outcome shell(String uid, String... lines) throws IOException {

@@ -94,6 +94,7 @@ public final class ApplyService {
         }
         Declared policy = file.all(Kind.POLICY).get("");
         if (policy != null) {
+            parts.governance().requirePolicyProposer(session);
             policy.line()
                     .check(() -> parts.governance()
                             .checkModules(

@@ -8,6 +8,7 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.ferrohsm.audit.log.AuditLog;
 import org.ferrohsm.audit.log.UsageLeases;
+import org.ferrohsm.core.config.ConfigKey;
 import org.ferrohsm.core.governance.Governance;
 import org.ferrohsm.core.governance.Modules;
 import org.ferrohsm.core.governance.approval.Ballot;
@@ -127,7 +128,8 @@ final class ServiceParts {
                 governed,
                 keyStates,
                 clock);
-        governance = new GovernanceService(governed, mechanisms, gate);
+        governance = new GovernanceService(
+                governed, mechanisms, gate, config.values().flag(ConfigKey.DAEMON_OFFICERS_FIRST_POLICY));
         Links links = CosignerParts.links(config, random);
         SharedSigning signing = new SharedSigning(gate, audit, links, engines);
         saved = new SavedCalls(governed, mechanisms, gate, signing, random);

@@ -18,6 +18,7 @@ import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.governance.ledger.Book;
 import org.ferrohsm.core.governance.policy.GovernedOperation;
+import org.ferrohsm.core.token.TokenDescription;
 import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.StoreWriter;
 import org.ferrohsm.store.api.TokenRow;
@@ -83,7 +84,8 @@ public final class StoreConsent {
             List<HsmException> found = new ArrayList<>();
             for (Governed token : governed(tx, asker)) {
                 if (!governance.isFree(tx, token.book, token.inForce, token.deed, action.data)) {
-                    perform(tx, token, UnaryOperator.identity()).ifPresent(found::add);
+                    perform(tx, token, UnaryOperator.identity())
+                            .ifPresent(refusal -> found.add(withToken(tx, token, refusal)));
                 }
             }
             return found;
@@ -98,11 +100,13 @@ public final class StoreConsent {
                     .findFirst()
                     .orElseThrow(() -> refusals.get(0));
             throw Fault.FUNCTION_REJECTED.awaiting(
-                    first,
-                    refusals.stream()
-                            .map(HsmException::getMessage)
-                            .collect(Collectors.joining("; and in another token ")));
+                    first, refusals.stream().map(HsmException::getMessage).collect(Collectors.joining("; and ")));
         }
+    }
+
+    private HsmException withToken(StoreReader tx, Governed governed, HsmException refusal) {
+        TokenDescription token = erased.slots().description(tx, governed.book.token());
+        return refusal.withPrefix("in the token \"" + token.label() + "\" (slot:" + token.slot() + "), ");
     }
 
     /**

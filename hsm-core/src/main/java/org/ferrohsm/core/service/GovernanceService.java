@@ -47,8 +47,15 @@ public final class GovernanceService {
     private final Administration administration;
     private final MechanismTable mechanisms;
     private final StateGuard states;
+    private final boolean officersApplyFirst;
 
     public GovernanceService(Governance governance, MechanismTable mechanisms, Gate gate) {
+        this(governance, mechanisms, gate, true);
+    }
+
+    /** {@code officersApplyFirst} is the setting {@code daemon.officers.first-policy}. */
+    public GovernanceService(Governance governance, MechanismTable mechanisms, Gate gate, boolean officersApplyFirst) {
+        this.officersApplyFirst = officersApplyFirst;
         this.governance = governance;
         this.administration = new Administration(governance);
         this.mechanisms = mechanisms;
@@ -72,9 +79,17 @@ public final class GovernanceService {
 
     /** See {@link Administration#apply}; the SO proposes it. */
     public void apply(Session session, byte[] text, ModuleCode... modules) {
-        requireOfficer(session);
+        requirePolicyProposer(session);
         check(text);
         administration.apply(session.access().token(), Gate.asker(session), text, List.of(modules));
+    }
+
+    /** A first policy names its own approvers, so whoever applies it can gain a veto over the store's seals and backups. */
+    public void requirePolicyProposer(Session session) {
+        requireOfficer(session);
+        if (!officersApplyFirst && inForce(session.access().token()).isEmpty()) {
+            session.application().caller().requireOwner("give a token its first policy (daemon.officers.first-policy)");
+        }
     }
 
     /** See {@link org.ferrohsm.core.governance.Modules#check}; for the SO. */

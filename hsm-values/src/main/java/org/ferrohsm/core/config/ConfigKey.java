@@ -169,7 +169,7 @@ public enum ConfigKey {
     REMOTE_TIMEOUT(
             "remote.timeout",
             number(15, 1, 3600),
-            "For how many seconds a network client looks for a node that answers, before its call fails."),
+            "For how many seconds a network client looks for a node that responds, before its call fails."),
     REMOTE_CALL_TIMEOUT(
             "remote.call-timeout",
             number(0, 0, 86_400),
@@ -187,6 +187,10 @@ public enum ConfigKey {
             "daemon.officers",
             text(""),
             "Who can create tokens and log in as SO through the daemon, besides root and the daemon's own user. Written like daemon.allow."),
+    DAEMON_OFFICERS_FIRST_POLICY(
+            "daemon.officers.first-policy",
+            flag(true),
+            "Whether officers can give a token its first policy. With false, only root and the daemon's own user can. Every policy can block seal changes and backups for the whole store."),
     DAEMON_CONNECTIONS(
             "daemon.connections", number(4096, 1, 65_536), "How many connections the daemon accepts at once."),
     DAEMON_REQUIRE_LOGIN(
@@ -239,7 +243,7 @@ public enum ConfigKey {
     SERVE_LISTEN_SOCKET(
             "serve.listen-socket",
             path(""),
-            "A Unix socket on which the service also answers, in plain HTTP. Callers need a credential as usual."),
+            "A Unix socket on which the service also listens, in plain HTTP. Callers need a credential as usual."),
     SERVE_URL(
             "serve.url",
             text(""),
@@ -259,7 +263,7 @@ public enum ConfigKey {
     SERVE_ACME_LISTEN(
             "serve.acme.listen",
             text("http://0.0.0.0:80"),
-            "Where the service answers the ACME server's challenge, while it is ordering a certificate."),
+            "Where the service responds to the ACME server's challenge, while it is ordering a certificate."),
     SERVE_ACME_CA("serve.acme.ca", path(""), "A PEM file with the CA of a private ACME server's own TLS certificate."),
     SERVE_ACME_PROFILE(
             "serve.acme.profile",
@@ -276,7 +280,7 @@ public enum ConfigKey {
     SERVE_TIMEOUT(
             "serve.timeout",
             number(30, 1, 999_999),
-            "How many seconds the service waits for the daemon before it answers 503."),
+            "How many seconds the service waits for the daemon before it returns 503."),
     SERVE_OTLP(
             "serve.otlp",
             text(""),

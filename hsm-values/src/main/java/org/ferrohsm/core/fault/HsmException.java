@@ -34,6 +34,19 @@ public final class HsmException extends RuntimeException {
         this.subject = subject;
     }
 
+    private HsmException(String detail, HsmException original) {
+        super(detail, original.getCause());
+        this.fault = original.fault;
+        this.request = original.request;
+        this.reason = original.reason;
+        this.subject = original.subject;
+    }
+
+    /** The same failure, with words before its message that say where it happened. */
+    public HsmException withPrefix(String words) {
+        return new HsmException(words + getMessage(), this);
+    }
+
     /** Which of its fault's causes this is, if that is known. A daemon of an earlier release does not say. */
     public Optional<Reason> reason() {
         return Optional.ofNullable(reason);
