@@ -37,6 +37,7 @@ public final class BackupRestore extends Verb {
     @Override
     protected ExitCode run() {
         HsmConfig config = invocation.config();
+        DaemonAccount.SHIPPED.refuseStoreOfRoot(config);
         HsmRestore.Restored restored;
         SecretBytes secrets = invocation.secrets();
         try (Ceremony ceremony = new Ceremony(config.seals(), System::nanoTime);
@@ -63,6 +64,9 @@ public final class BackupRestore extends Verb {
                                         + ", and a new one has begun: move its verification key " + restored.newKey()
                                         + " to the auditor."),
                         fields);
+        DaemonAccount.SHIPPED
+                .adviceOnStore(config)
+                .ifPresent(advice -> invocation.remark("That store is this account's own. " + advice));
         return ExitCode.OK;
     }
 }

@@ -56,6 +56,7 @@ public final class BackupVerify extends Verb {
         List<String> lines = new ArrayList<>();
         if (failed) {
             lines.add("FAILED: " + file + " cannot be restored here: " + checked.unopened());
+            DaemonAccount.SHIPPED.advice().ifPresent(lines::add);
             lines.add(intact + " To check only that, add --without-seal.");
         } else {
             lines.add("OK: " + intact);

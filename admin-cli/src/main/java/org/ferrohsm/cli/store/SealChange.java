@@ -20,6 +20,7 @@ import org.ferrohsm.cli.input.Confirmation;
 import org.ferrohsm.cli.output.CliException;
 import org.ferrohsm.cli.output.ExitCode;
 import org.ferrohsm.core.admin.SealOperations;
+import org.ferrohsm.core.boot.HsmConfig;
 import org.ferrohsm.core.boot.HsmHost;
 import org.ferrohsm.core.boot.HsmSeals;
 import org.jspecify.annotations.Nullable;
@@ -99,7 +100,9 @@ abstract class SealChange extends Verb {
 
         @Override
         protected ExitCode run() {
-            HsmSeals seals = new HsmSeals(invocation.config());
+            HsmConfig config = invocation.config();
+            DaemonAccount.SHIPPED.refuseStoreOfRoot(config);
+            HsmSeals seals = new HsmSeals(config);
             Optional<String> chosen = options.type(type);
             AtomicReference<HsmSeals.Created> result = new AtomicReference<>();
             options.withSecret(

@@ -73,7 +73,7 @@ public final class Unsealer implements SealKeySource {
             if (slot.type().isManual()) {
                 reasons.add(slot.name() + " " + SealProviders.needs(slot));
                 advice =
-                        "Run `ferrohsm seal unseal` while `ferrohsm daemon` or `ferrohsm serve` is running, or add --secret to a single command";
+                        "Add --secret to the command. If a daemon is waiting to be unsealed, run `ferrohsm seal unseal`";
                 continue;
             }
             try {
