@@ -12,6 +12,7 @@ import org.ferrohsm.cli.command.Invocation;
 import org.ferrohsm.cli.command.PinOption;
 import org.ferrohsm.cli.command.TokenOption;
 import org.ferrohsm.cli.command.Verb;
+import org.ferrohsm.cli.doctor.AuditFindings;
 import org.ferrohsm.cli.doctor.Contents;
 import org.ferrohsm.cli.doctor.Finding;
 import org.ferrohsm.cli.doctor.Installation;
@@ -120,6 +121,7 @@ public final class Doctor extends Verb {
                         "not checked: add --keys, which needs a PIN, to find names for `ferrohsm key repair`",
                         ""));
             }
+            findings.addAll(AuditFindings.of(hsm.admin().audit()));
         } catch (HsmException e) {
             findings.add(problem("store", e));
         }

@@ -69,6 +69,12 @@ public final class AuditVerify implements Callable<Integer> {
     @Nullable
     Path checkpointKeys;
 
+    @Option(
+            names = "--require-anchor",
+            description =
+                    "exit with 16 if no anchor confirms the log, or a configured file or git anchor cannot be read")
+    boolean requireAnchor;
+
     AuditVerify(Invocation invocation) {
         this.invocation = invocation;
     }
@@ -106,7 +112,18 @@ public final class AuditVerify implements Callable<Integer> {
         }
         VerifyView view = new VerifyView(report, what, checkpointKeys != null, stateUnknown, rootDamaged, unread);
         invocation.output().statement(view.lines(), view.fields());
-        return report.isOk() && rootDamaged ? ExitCode.DAMAGED.code() : report.exitCode();
+        if (!report.isOk()) {
+            return report.exitCode();
+        }
+        if (rootDamaged) {
+            return ExitCode.DAMAGED.code();
+        }
+        if (requireAnchor && (report.anchored() == 0 || unread.stream().anyMatch(AnchorCopies.Unread::failed))) {
+            invocation.remark("FAILED: --require-anchor was given, but "
+                    + (report.anchored() == 0 ? "no anchor confirms the log." : "an anchor could not be read."));
+            return ExitCode.ANCHOR_AWAY.code();
+        }
+        return ExitCode.OK.code();
     }
 
     private VerifyReport watched(OptionalLong last, Function<LongConsumer, VerifyReport> verification) {

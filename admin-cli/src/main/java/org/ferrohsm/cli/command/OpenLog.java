@@ -2,12 +2,17 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.cli.command;
 
+import java.nio.file.Files;
 import java.util.function.Supplier;
+import org.ferrohsm.cli.output.CliException;
+import org.ferrohsm.cli.output.ExitCode;
 import org.ferrohsm.core.admin.AuditEvents.EventFilter;
 import org.ferrohsm.core.admin.AuditEvents.EventPage;
 import org.ferrohsm.core.anchor.AnchorCopies;
 import org.ferrohsm.core.boot.HsmAudit;
+import org.ferrohsm.core.boot.HsmConfig;
 import org.ferrohsm.core.boot.PagedLog;
+import org.ferrohsm.core.config.ConfigKey;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.maintenance.AuditService;
 import org.jspecify.annotations.Nullable;
@@ -46,6 +51,7 @@ public record OpenLog(
                     daemon::close);
         }
         try {
+            requireStore(invocation.config());
             HsmAudit local = HsmAudit.open(invocation.config());
             return new OpenLog(
                     local.service(),
@@ -56,6 +62,18 @@ public record OpenLog(
                     local::close);
         } catch (HsmException e) {
             throw Hsm.openFailure(e);
+        }
+    }
+
+    /** An account that has never had a store has not lost its log, and must not get an empty one. */
+    private static void requireStore(HsmConfig config) {
+        if (!config.isSet(ConfigKey.STORE)
+                && config.storeFile().filter(Files::notExists).isPresent()
+                && Files.notExists(config.sealKeyFile())) {
+            throw new CliException(
+                    ExitCode.NOT_FOUND,
+                    config.store() + " does not exist, and no daemon serves this account: name a store with --store,"
+                            + " or ask an officer for `ferrohsm audit export` and read that with --file");
         }
     }
 

@@ -49,7 +49,8 @@ public final class SealFindings {
         return ifAvailable(() -> List.of(seals.rootFingerprint())).stream().findFirst();
     }
 
-    private static <T> List<T> ifAvailable(Supplier<List<T>> operation) {
+    /** Empty for a client that is not an officer, and from a daemon that lacks the operation. */
+    static <T> List<T> ifAvailable(Supplier<List<T>> operation) {
         try {
             return operation.get();
         } catch (HsmException e) {

@@ -32,8 +32,8 @@ import org.ferrohsm.platform.PrivateFiles;
 public final class AnchorCopies {
     private static final Duration FETCH_LIMIT = Duration.ofSeconds(60);
 
-    /** A configured anchor that was not compared. */
-    public record Unread(String name, String why) {
+    /** A configured anchor that was not compared: reading it has {@code failed}, or its kind is never read. */
+    public record Unread(String name, String why, boolean failed) {
         public String sentence() {
             return "The configured anchor " + name + " was not read: " + why + ".";
         }
@@ -132,12 +132,14 @@ public final class AnchorCopies {
                     case "file" -> file(place.name(), Path.of(place.path()), true);
                     case "git" ->
                         git(place.name(), place.remote().isEmpty() ? Path.of(place.path()) : fetch(place), true);
-                    case "tsa" -> unread.add(new Unread(place.name(), "a time-stamp authority keeps no checkpoints"));
+                    case "tsa" ->
+                        unread.add(new Unread(place.name(), "a time-stamp authority keeps no checkpoints", false));
                     default ->
-                        unread.add(new Unread(place.name(), "fetch its checkpoints, and give them with --anchor"));
+                        unread.add(
+                                new Unread(place.name(), "fetch its checkpoints, and give them with --anchor", false));
                 }
             } catch (IOException | AnchorException | InterruptedException e) {
-                unread.add(new Unread(place.name(), why(e)));
+                unread.add(new Unread(place.name(), why(e), true));
             }
         }
 

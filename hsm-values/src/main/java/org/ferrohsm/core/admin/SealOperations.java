@@ -31,11 +31,15 @@ public interface SealOperations {
                 return Optional.of(new Weakness(
                         "if the only seal is lost, so are the store and its backups", "ferrohsm seal add NAME"));
             }
-            return files.isEmpty() || files.size() == seals.size()
-                    ? Optional.empty()
-                    : Optional.of(new Weakness(
-                            "a key file still opens the store without any of the other seals",
-                            "ferrohsm seal remove " + files.get(0).name()));
+            if (files.isEmpty() || files.size() == seals.size()) {
+                return Optional.empty();
+            }
+            boolean othersNeedPeople = seals.stream()
+                    .allMatch(seal -> List.of("file", "shares", "passphrase").contains(seal.type()));
+            return Optional.of(new Weakness(
+                    "a key file still opens the store without any of the other seals"
+                            + (othersNeedPeople ? "; without one, people must unseal the store after every start" : ""),
+                    "ferrohsm seal remove " + files.get(0).name()));
         }
     }
 

@@ -1,0 +1,34 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.cli.doctor;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.ferrohsm.core.admin.AuditOperations;
+
+/** Checks that evidence of the log leaves the machine. A store without anchors is not expected to have an auditor. */
+public final class AuditFindings {
+    private AuditFindings() {}
+
+    /** Sends each anchor a checkpoint, since nothing else shows that it accepts one. */
+    public static List<Finding> of(AuditOperations audit) {
+        List<Finding> findings = new ArrayList<>();
+        SealFindings.ifAvailable(audit::anchor).forEach(anchor -> findings.add(of(anchor)));
+        if (!findings.isEmpty()) {
+            audit.summary()
+                    .keyFile()
+                    .ifPresent(file -> findings.add(Finding.warning(
+                            "audit key",
+                            "the verification key " + file + " is still here, and whoever reads it can forge records",
+                            "move it to the auditor: docs/operate/audit.md")));
+        }
+        return findings;
+    }
+
+    private static Finding of(AuditOperations.AnchorStatus anchor) {
+        return anchor.problem()
+                .map(problem -> Finding.warning(
+                        "anchor", anchor.name() + ": " + problem, "repair it, and run `ferrohsm audit anchor`"))
+                .orElseGet(() -> Finding.ok("anchor", anchor.name() + " accepts checkpoints"));
+    }
+}
