@@ -41,7 +41,7 @@ final class Link {
     private static final Duration CONNECT = Duration.ofSeconds(30);
 
     private static final String NO_NETWORK =
-            "; this process has no network interface but loopback, as under the shipped systemd unit: see docs/operate/daemon.md";
+            "; this process has no network interface but loopback, as under the shipped systemd unit: see docs/start/production.md";
 
     private record Sender(byte[] authorities, HttpSender http) {}
 
