@@ -2,7 +2,7 @@
 # SPDX-FileCopyrightText: The FerroHSM authors
 # SPDX-License-Identifier: Apache-2.0
 #
-# Runs the benchmark of each SDK whose toolchain is installed, and prints the tables of docs/reference/sdks.md.
+# Runs the benchmark of each SDK whose toolchain is installed, and prints the tables of docs/reference/benchmarks.md.
 set -eu
 cd "$(dirname "$0")/.."
 sdk/conformance/service.py -- sdk/each.sh --installed bench >target/sdk-benchmark.txt

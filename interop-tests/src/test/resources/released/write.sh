@@ -2,7 +2,8 @@
 # SPDX-FileCopyrightText: The FerroHSM authors
 # SPDX-License-Identifier: Apache-2.0
 #
-# write.sh DIST FOLDER: has the release in DIST write the stores that ReleasedStoresTest opens, into the new FOLDER.
+# write.sh DIST FOLDER [--clashes]: has the release in DIST write the stores that ReleasedStoresTest opens, into the new FOLDER.
+# --clashes adds those with clashing keys, which only b9c3ed2 could write.
 # Needs curl and jq. The stores of a release are written once, and never changed.
 set -eu
 
@@ -93,40 +94,42 @@ finish() {
     cp .config/ferrohsm/seal.key "$out"
 }
 
-# Transit's versions under one label.
-begin transit
-client
-post /v1/transit/keys/orders '{}'
-post /v1/transit/keys/images '{"type": "ecdsa-p256"}'
-user cert self-sign images --subject CN=images
-data orders
-signature images
-for _ in 2 3; do
-    post /v1/transit/keys/orders/rotate '{}'
+if [ "${3:-}" = --clashes ]; then
+    # Transit's versions under one label.
+    begin transit
+    client
+    post /v1/transit/keys/orders '{}'
+    post /v1/transit/keys/images '{"type": "ecdsa-p256"}'
+    user cert self-sign images --subject CN=images
     data orders
-done
-post /v1/transit/keys/images/rotate '{}'
-signature images
-finish '{}'
+    signature images
+    for _ in 2 3; do
+        post /v1/transit/keys/orders/rotate '{}'
+        data orders
+    done
+    post /v1/transit/keys/images/rotate '{}'
+    signature images
+    finish '{}'
 
-# Two versions 1: one key comes back from the trash, and another is generated under a label in use.
-begin twice
-client
-post /api/v1/keys '{"label": "orders", "type": "aes:256"}'
-data orders
-first=$(user key show orders --json | jq -r '[.] | flatten | .[0].id')
-user key suspend orders
-user key trash orders
-post /api/v1/keys '{"label": "orders", "type": "aes:256"}'
-data orders
-user key restore orders
-user key resume --id "$first"
-user key generate --type ec:P-256 --label images --id 01
-signature images
-user key generate --type ec:P-256 --label images --id 02
-printf 'an order' | user key sign --id 02 --out second.sig
-jq -nc --arg signature "vault:v1:$(base64 -w0 second.sig)" '{name: "images", $signature}' >>data.jsonl
-finish '{}'
+    # Two versions 1: one key comes back from the trash, and another is generated under a label in use.
+    begin twice
+    client
+    post /api/v1/keys '{"label": "orders", "type": "aes:256"}'
+    data orders
+    first=$(user key show orders --json | jq -r '[.] | flatten | .[0].id')
+    user key suspend orders
+    user key trash orders
+    post /api/v1/keys '{"label": "orders", "type": "aes:256"}'
+    data orders
+    user key restore orders
+    user key resume --id "$first"
+    user key generate --type ec:P-256 --label images --id 01
+    signature images
+    user key generate --type ec:P-256 --label images --id 02
+    printf 'an order' | user key sign --id 02 --out second.sig
+    jq -nc --arg signature "vault:v1:$(base64 -w0 second.sig)" '{name: "images", $signature}' >>data.jsonl
+    finish '{}'
+fi
 
 # Clients, an issuer, an approver, a policy, a job, hidden keys, a rotated root key and an approved call.
 begin governed

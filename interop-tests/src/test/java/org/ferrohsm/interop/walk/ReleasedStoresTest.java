@@ -30,13 +30,16 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.FieldSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Stores and backups that the release b9c3ed2 wrote, with {@code released/write.sh}. The clock is set back to that time. */
+/** Stores and backups that releases wrote, with {@code released/write.sh}. The clock is set back to that time. */
 @Tag("slow")
 @SuppressWarnings("NullAway.Init") // Each test begins with open.
 class ReleasedStoresTest {
-    private static final Path STORES = Path.of("src/test/resources/released/b9c3ed2");
+    static final List<String> GOVERNED = List.of("b9c3ed2/governed", "d413a0dd/governed", "1.0.0/governed");
+
+    private static final Path STORES = Path.of("src/test/resources/released");
     private static final String MESSAGE = Web.base64("an order".getBytes(UTF_8));
 
     @TempDir
@@ -73,7 +76,7 @@ class ReleasedStoresTest {
 
     @Test
     void versions_under_one_label_open_before_and_after_their_repair() throws IOException {
-        open("transit", false);
+        open("b9c3ed2/transit", false);
         assertUnchanged();
         assertDataOpens();
 
@@ -94,7 +97,7 @@ class ReleasedStoresTest {
 
     @Test
     void the_tallies_of_an_old_log_begin_after_its_records() throws IOException {
-        open("transit", false);
+        open("b9c3ed2/transit", false);
         node.run("audit checkpoint").succeeded();
         node.asUser("key generate --type aes:256 --label new").succeeded();
         Path file = node.file("disclosure");
@@ -109,9 +112,10 @@ class ReleasedStoresTest {
         node.run("audit verify").succeeded();
     }
 
-    @Test
-    void evidence_is_collected_from_an_old_store_and_its_log() throws IOException {
-        open("governed", false);
+    @ParameterizedTest
+    @FieldSource("GOVERNED")
+    void evidence_is_collected_from_an_old_store_and_its_log(String store) throws IOException {
+        open(store, false);
         Path archive = node.file("evidence.zip");
         JsonNode checks = node.asUser("compliance collect --json --out {}", archive)
                 .succeeded()
@@ -129,7 +133,7 @@ class ReleasedStoresTest {
 
     @Test
     void two_keys_with_one_number_both_open_before_and_after_their_repair() throws IOException {
-        open("twice", false);
+        open("b9c3ed2/twice", false);
         assertUnchanged();
         assertDataOpens();
         assertEquals(
@@ -153,16 +157,17 @@ class ReleasedStoresTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"transit", "twice"})
+    @ValueSource(strings = {"b9c3ed2/transit", "b9c3ed2/twice"})
     void a_backup_with_clashing_keys_restores_whole(String store) throws IOException {
         open(store, true);
         assertUnchanged();
         assertDataOpens();
     }
 
-    @Test
-    void the_clients_the_issuer_the_policy_and_an_approval_still_apply() throws IOException {
-        open("governed", false);
+    @ParameterizedTest
+    @FieldSource("GOVERNED")
+    void the_clients_the_issuer_the_policy_and_an_approval_still_apply(String store) throws IOException {
+        open(store, false);
         assertUnchanged();
 
         assertEquals(401, new Web(service.url(), fact("revoked")).get("whoami").code());
@@ -181,13 +186,14 @@ class ReleasedStoresTest {
         assertTrue(node.asUser("key destroy release").text().contains("ask the release managers"));
     }
 
-    @Test
-    void hidden_versions_come_back_from_a_backup_with_the_old_approvers_key() throws IOException {
-        open("governed", true);
+    @ParameterizedTest
+    @FieldSource("GOVERNED")
+    void hidden_versions_come_back_from_a_backup_with_the_old_approvers_key(String store) throws IOException {
+        open(store, true);
         assertUnchanged();
         ApproverKey ann = ApproverKey.open(
                 new Engines(),
-                Files.readString(STORES.resolve("governed/ann.key")),
+                Files.readString(STORES.resolve(store).resolve("ann.key")),
                 TestTokens.pin("correct horse battery staple"));
 
         List<String> changes = List.of("key recall ledger@1", "key restore ledger@2", "key recall web@1");
