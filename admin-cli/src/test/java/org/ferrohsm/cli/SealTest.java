@@ -38,11 +38,9 @@ class SealTest extends SealCommands {
     void the_key_file_can_only_go_once_the_shares_have_been_shown_to_work() throws IOException {
         run(0, "seal add paper" + SHARES);
         assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(folder.resolve("a"))));
-        assertTrue(
-                operator.runs("doctor")
-                        .out()
-                        .contains(
-                                "a key file still opens the store without any of the other seals; without one, people must unseal"));
+        assertTrue(operator.runs("doctor")
+                .out()
+                .contains("a key file still opens the store without any of the other seals; to start unattended"));
         run(8, "seal remove default --yes");
         run(8, "seal remove default --yes --secret file:@a");
         operator.types(Files.readString(folder.resolve("c")).strip());

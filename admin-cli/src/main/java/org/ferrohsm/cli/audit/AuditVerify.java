@@ -119,7 +119,7 @@ public final class AuditVerify implements Callable<Integer> {
             return ExitCode.DAMAGED.code();
         }
         if (requireAnchor && (report.anchored() == 0 || unread.stream().anyMatch(AnchorCopies.Unread::failed))) {
-            invocation.remark("FAILED: --require-anchor was given, but "
+            invocation.remark("The log is not damaged, but --require-anchor fails: "
                     + (report.anchored() == 0 ? "no anchor confirms the log." : "an anchor could not be read."));
             return ExitCode.ANCHOR_AWAY.code();
         }

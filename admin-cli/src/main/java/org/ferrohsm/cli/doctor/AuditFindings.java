@@ -28,7 +28,9 @@ public final class AuditFindings {
     private static Finding of(AuditOperations.AnchorStatus anchor) {
         return anchor.problem()
                 .map(problem -> Finding.warning(
-                        "anchor", anchor.name() + ": " + problem, "repair it, and run `ferrohsm audit anchor`"))
+                        "anchor",
+                        anchor.name() + ": " + problem.replaceAll("\\s+", " "),
+                        "repair it, and run `ferrohsm audit anchor`"))
                 .orElseGet(() -> Finding.ok("anchor", anchor.name() + " accepts checkpoints"));
     }
 }

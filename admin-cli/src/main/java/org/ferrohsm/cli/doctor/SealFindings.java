@@ -89,8 +89,8 @@ public final class SealFindings {
             warnings(operations).forEach(warning -> findings.add(Finding.warning("seals", warning, "")));
         }
         status.weakness()
-                .ifPresent(weakness -> findings.add(
-                        Finding.warning("seals", weakness.text(), "unless you want that: " + weakness.command())));
+                .ifPresent(weakness -> findings.add(Finding.warning(
+                        "seals", weakness.text(), "unless you accept the risk: " + weakness.command())));
         return findings;
     }
 }

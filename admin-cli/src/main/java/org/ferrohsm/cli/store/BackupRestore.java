@@ -38,6 +38,9 @@ public final class BackupRestore extends Verb {
     protected ExitCode run() {
         HsmConfig config = invocation.config();
         DaemonAccount.SHIPPED.refuseStoreOfRoot(config);
+        DaemonAccount.SHIPPED
+                .adviceOnStore(config)
+                .ifPresent(advice -> invocation.remark("Restoring to this account's own store. " + advice));
         HsmRestore.Restored restored;
         SecretBytes secrets = invocation.secrets();
         try (Ceremony ceremony = new Ceremony(config.seals(), System::nanoTime);
@@ -64,9 +67,6 @@ public final class BackupRestore extends Verb {
                                         + ", and a new one has begun: move its verification key " + restored.newKey()
                                         + " to the auditor."),
                         fields);
-        DaemonAccount.SHIPPED
-                .adviceOnStore(config)
-                .ifPresent(advice -> invocation.remark("That store is this account's own. " + advice));
         return ExitCode.OK;
     }
 }

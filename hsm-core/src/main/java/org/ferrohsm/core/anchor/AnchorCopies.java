@@ -35,7 +35,7 @@ public final class AnchorCopies {
     /** A configured anchor that was not compared: reading it has {@code failed}, or its kind is never read. */
     public record Unread(String name, String why, boolean failed) {
         public String sentence() {
-            return "The configured anchor " + name + " was not read: " + why + ".";
+            return "The configured anchor " + name + " was not read: " + why + (why.endsWith(".") ? "" : ".");
         }
     }
 

@@ -36,10 +36,14 @@ public interface SealOperations {
             }
             boolean othersNeedPeople = seals.stream()
                     .allMatch(seal -> List.of("file", "shares", "passphrase").contains(seal.type()));
-            return Optional.of(new Weakness(
-                    "a key file still opens the store without any of the other seals"
-                            + (othersNeedPeople ? "; without one, people must unseal the store after every start" : ""),
-                    "ferrohsm seal remove " + files.get(0).name()));
+            String risk = "a key file still opens the store without any of the other seals";
+            return Optional.of(
+                    othersNeedPeople
+                            ? new Weakness(
+                                    risk + "; to start unattended without it, first add a KMS or a TPM",
+                                    "ferrohsm seal add NAME")
+                            : new Weakness(
+                                    risk, "ferrohsm seal remove " + files.get(0).name()));
         }
     }
 
