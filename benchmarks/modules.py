@@ -135,11 +135,11 @@ def measure(home: Module, turns: int) -> None:
     signer = Signer(home.library)
     for label in ("counts", "rate", "other", "loops"):
         signer.seconds(label, turns * TURN_SECONDS)
-    heading("time", "ratio", "goal")
+    heading("time", "ratio")
     ratios = [signer.seconds("counts", TURN_SECONDS) / signer.seconds("rate", TURN_SECONDS) for _ in range(turns)]
-    row("a signature with a module of 10,000 steps, to one with `rate`", f"{statistics.median(ratios):.2f}", "at most 3")
+    row("a signature with a module of 10,000 steps, to one with `rate`", f"{statistics.median(ratios):.2f}")
     ratios = beside_a_loop(signer, home.library, turns)
-    row("another key's signature while a module loops, to one without", f"{statistics.median(ratios):.2f}", "at most 1.1")
+    row("another key's signature while a module loops, to one without", f"{statistics.median(ratios):.2f}")
     heading("a module that", "is denied in", "the daemon's memory before", "after")
     for label in FAILING:
         memory = home.memory()

@@ -82,14 +82,14 @@ def main():
                 time.sleep(0.5)
                 measure("two frozen", "other")
 
-    print("| Ed25519 over HTTPS | median | compared with | median | ratio | goal |\n|---|---|---|---|---|---|")
-    for what, name, against, base, goal in [
-        ("a shared key, 2 of 3", "shared", "a governed whole key", "whole", "at most 4"),
-        ("the same with one member frozen", "one frozen", "all running", "shared", "at most 1.2"),
-        ("another key, while 8 calls wait for two frozen members", "two frozen", "all running", "other", "1.0"),
+    print("| Ed25519 over HTTPS | median | compared with | median | ratio |\n|---|---|---|---|---|")
+    for what, name, against, base in [
+        ("a shared key, 2 of 3", "shared", "a governed whole key", "whole"),
+        ("the same with one member frozen", "one frozen", "all running", "shared"),
+        ("another key, while 8 calls wait for two frozen members", "two frozen", "all running", "other"),
     ]:
         first, second = statistics.median(samples[name]), statistics.median(samples[base])
-        print(f"| {what} | {first:.2f} ms | {against} | {second:.2f} ms | {first / second:.2f} | {goal} |")
+        print(f"| {what} | {first:.2f} ms | {against} | {second:.2f} ms | {first / second:.2f} |")
 
 
 if __name__ == "__main__":

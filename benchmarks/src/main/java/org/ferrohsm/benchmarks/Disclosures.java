@@ -56,10 +56,8 @@ public final class Disclosures {
         long start = System.nanoTime();
         long large = summary(config, folder.resolve("long.summary"));
         double summarizing = secondsSince(start);
-        System.out.println("| | measured | goal |\n|---|---|---|");
-        print(
-                "| size of the summary, to that of 1,000 records | %.2f (%d KB) | at most 2 |",
-                (double) large / small, large / 1000);
+        System.out.println("| | measured |\n|---|---|");
+        print("| size of the summary, to that of 1,000 records | %.2f (%d KB) |", (double) large / small, large / 1000);
         try (HsmAudit audit = HsmAudit.open(config)) {
             Path export = folder.resolve("export");
             Path disclosure = folder.resolve("disclosure");
@@ -77,14 +75,14 @@ public final class Disclosures {
             }
             double disclosing = secondsSince(start);
             print(
-                    "| size of a disclosure of `what`, to the export | %.2f | at most 0.6 |",
+                    "| size of a disclosure of `what`, to the export | %.2f |",
                     (double) Files.size(disclosure) / Files.size(export));
             List<NoteKey> keys = AuditEvidence.keys(folder.resolve("long/keys"));
             print(
-                    "| making and checking the summary | %.1f s, %.1f s | |",
+                    "| making and checking the summary | %.1f s, %.1f s |",
                     summarizing, checking(folder.resolve("long.summary"), keys, Summary::check));
             print(
-                    "| making and checking the disclosure | %.1f s, %.1f s | |",
+                    "| making and checking the disclosure | %.1f s, %.1f s |",
                     disclosing,
                     checking(disclosure, keys, in -> Disclosure.check(in, List.of(), 25, new SecureRandom())));
         }

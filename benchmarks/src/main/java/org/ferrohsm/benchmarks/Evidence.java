@@ -76,10 +76,10 @@ public final class Evidence {
         System.out.printf(
                 Locale.ROOT,
                 """
-                | %,d records and %,d keys, in a heap of 160 MiB | measured | goal |
-                |---|---|---|
-                | `compliance collect`, to `audit verify` plus `key list` | %.2f (%.1f s to %.1f s) | at most 2 |
-                | `compliance check`, for %.1f MB | %.1f s | |
+                | %,d records and %,d keys, in a heap of 160 MiB | measured |
+                |---|---|
+                | `compliance collect`, to `audit verify` plus `key list` | %.2f (%.1f s to %.1f s) |
+                | `compliance check`, for %.1f MB | %.1f s |
                 """,
                 records,
                 KEYS,
