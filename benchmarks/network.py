@@ -1,11 +1,12 @@
 # SPDX-FileCopyrightText: The FerroHSM authors
 # SPDX-License-Identifier: Apache-2.0
-"""Measures network clients against their goals, with stored keys on three nodes and PostgreSQL. `make bench WHAT=network` runs it."""
+"""Measures network clients with stored keys on three nodes and PostgreSQL. `make bench WHAT=network` runs it."""
 
 import argparse
 import contextlib
 import json
 import os
+import re
 import socket
 import statistics
 import sys
@@ -18,7 +19,7 @@ from pathlib import Path
 from machine import PROJECT, until
 from nodes import LIBRARY
 from signers import JavaProvider, Library, Load
-from testbed import ADDRESSES, HERE, PORT, Dialogue, Host, Testbed, isolate
+from testbed import ADDRESSES, HERE, PORT, Dialogue, Host, Server, Testbed, isolate
 
 ONE_WAY_MICROSECONDS = 1000
 P256, RSA = "sign_p256", "sign_rsa2048"
@@ -34,8 +35,8 @@ for line in sys.stdin:
 Rate = Callable[[float], float]
 
 
-def row(what: str, result: str, goal: str = "") -> None:
-    print(f"| {what} | {result} | {goal} |")
+def row(what: str, result: str) -> None:
+    print(f"| {what} | {result} |")
 
 
 class DistantTestbed(Testbed):
@@ -82,11 +83,11 @@ class Speed:
         threading.Thread(target=echo, daemon=True).start()
         return lambda seconds: float(dialogue(str(seconds)))
 
-    def compare(self, what: str, ours: Rate, base: Rate, goal: str) -> None:
+    def compare(self, what: str, ours: Rate, base: Rate) -> None:
         """The two take turns, so that their ratio holds when the machine's speed drifts."""
         turns = [(ours(self.seconds), base(self.seconds)) for _ in range(self.rounds)]
         ratio, first, second = statistics.median_low((a / b, a, b) for a, b in turns)
-        row(what, f"{ratio:.2f} ({first:,.0f}/s to {second:,.0f}/s)", goal)
+        row(what, f"{ratio:.2f} ({first:,.0f}/s to {second:,.0f}/s)")
 
     def round_trips(self) -> None:
         """Each request is one packet with the flag PSH."""
@@ -94,7 +95,7 @@ class Speed:
         with self.bed.filtering(f"ip saddr {self.host.address} tcp dport {PORT} tcp flags & psh == psh counter"):
             signatures = self.distant(P256, 2 * self.seconds) * 2 * self.seconds
             rule = json.loads(self.bed.sh("nft --json list chain ip wall inbound"))["nftables"][-1]["rule"]
-        row("round trips for each signature in a loop", f"{rule['expr'][-1]['counter']['packets'] / signatures:.2f}", "1")
+        row("round trips for each signature in a loop", f"{rule['expr'][-1]['counter']['packets'] / signatures:.2f}")
 
     def profile(self, what: str, rate: Rate) -> None:
         def microseconds() -> list[float]:
@@ -111,15 +112,14 @@ class Speed:
             program(P256, warm_up / 4)
             program(RSA, warm_up / 12)
         self.round_trips()
-        for operation, name, goal in (P256, "P-256", "0.2"), (RSA, "RSA-2048", "0.7"):
+        for operation, name in (P256, "P-256"), (RSA, "RSA-2048"):
             self.compare(
                 f"{name}, one thread over loopback, to the local socket",
                 partial(self.loopback, operation),
                 partial(self.local, operation),
-                goal,
             )
-        self.compare("P-256 with 2 ms of round trip, to pings in a row", partial(self.distant, P256), self.pings(), "0.8")
-        self.compare("16 threads there, to one", partial(self.crowd, P256), partial(self.distant, P256), "8")
+        self.compare("P-256 with 2 ms of round trip, to pings in a row", partial(self.distant, P256), self.pings())
+        self.compare("16 threads there, to one", partial(self.crowd, P256), partial(self.distant, P256))
         for what, program in ("local socket", self.local), ("2 ms, one thread", self.distant), ("2 ms, 16 threads", self.crowd):
             self.profile(f"P-256, {what}", partial(program, P256))
         self.host.close()
@@ -130,6 +130,17 @@ def processor_microseconds(process: int | str) -> float:
         user, system = Path(f"/proc/{process}/stat").read_text().rpartition(")")[2].split()[11:13]
         return (int(user) + int(system)) * 1e6 / os.sysconf("SC_CLK_TCK")
     return 0
+
+
+def node_in_use(host: Host) -> Server:
+    """The node that got the last request. The Java provider also has an idle connection for listing tokens, often to another node."""
+    by_idle_time: dict[int, Server] = {}
+    for node in host.bed.nodes:
+        for connection in host.sh(f"ss -HOitn state established dst {node.address}:{PORT}").splitlines():
+            # ss omits a time of zero.
+            milliseconds = re.search(r"lastsnd:(\d+)", connection)
+            by_idle_time[int(milliseconds[1]) if milliseconds else 0] = node
+    return by_idle_time[min(by_idle_time)]
 
 
 def faults(bed: Testbed, kills: int, restarts: int) -> int:
@@ -148,7 +159,7 @@ def faults(bed: Testbed, kills: int, restarts: int) -> int:
             for load in loads:
                 load.await_more(2)
             # Each kill hits a node that is in use, and leaves at least one other that is ready.
-            node = loads[number % 2].signer.host.node()
+            node = node_in_use(loads[number % 2].signer.host)
             starting[node].result()
             until(lambda node=node: any(each.done() for other, each in starting.items() if other is not node))
             (node.kill_door if number // 2 % 2 else node.kill_daemon)()
@@ -164,7 +175,6 @@ def faults(bed: Testbed, kills: int, restarts: int) -> int:
         row(
             f"failed signatures of {load.signer.name} in {kills} kills and {restarts} rolling restarts",
             f"{len(load.errors)} of {load.signatures + len(load.errors):,}; the slowest took {load.longest:.1f} s",
-            "0",
         )
     for error in (library.errors + java.errors)[:5]:
         print(error, file=sys.stderr)
@@ -183,7 +193,7 @@ def main() -> int:
         bed.build()
         bed.sh(f"""cc -O2 '{HERE}/delay.c' -o delay
             cc -O2 -pthread -I/usr/include/p11-kit-1 '{PROJECT}/benchmarks/src/main/c/p11bench.c' -o p11bench -ldl""")
-        print("| | measured | goal |\n|---|---|---|")
+        print("| | measured |\n|---|---|")
         Speed(bed, options.seconds, options.rounds).run(warm_up=36 * options.seconds)
         return 1 if faults(bed, options.kills, options.restarts) else 0
 
