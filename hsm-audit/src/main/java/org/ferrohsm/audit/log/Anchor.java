@@ -47,5 +47,8 @@ public interface Anchor {
          * @throws AnchorException if such a note does not match the log
          */
         boolean isCoveredBy(List<SignedNote> kept) throws AnchorException;
+
+        /** Throws if the log's keys have signed one of {@code kept} for other records. Those of pruned records are ignored. */
+        void requireMatch(List<SignedNote> kept) throws AnchorException;
     }
 }

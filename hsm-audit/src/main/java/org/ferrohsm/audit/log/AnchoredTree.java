@@ -89,24 +89,38 @@ record AnchoredTree(TokenStore store, AuditLog log, AuditSettings settings, Engi
 
         @Override
         public boolean isCoveredBy(List<SignedNote> kept) throws AnchorException {
+            Optional<Checkpoint> later = genuine(kept, checkpoint.size()).findFirst();
+            if (later.isPresent()) {
+                compare(later.get());
+            }
+            return later.isPresent();
+        }
+
+        @Override
+        public void requireMatch(List<SignedNote> kept) throws AnchorException {
+            for (Checkpoint other :
+                    genuine(kept, tree.store.read(Segments::first)).toList()) {
+                compare(other);
+            }
+        }
+
+        private Stream<Checkpoint> genuine(List<SignedNote> notes, long minimumSize) {
             List<NoteKey> keys = tree.keys();
-            Checkpoint later = kept.stream()
-                    .filter(other -> other.claimedSize(checkpoint.origin()) >= checkpoint.size())
+            return notes.stream()
+                    .filter(other -> other.claimedSize(checkpoint.origin()) >= minimumSize)
                     // A torn note lacks a signature.
                     .filter(other -> other.signatures().size() >= keys.size())
-                    .flatMap(other -> tree.verified(other, keys).stream())
-                    .findFirst()
-                    .orElse(null);
-            if (later != null
-                    && (later.size() > tree.size()
-                            || !Arrays.equals(
-                                    later.root(), tree.at(later.size(), known).root()))) {
+                    .flatMap(other -> tree.verified(other, keys).stream());
+        }
+
+        private void compare(Checkpoint other) throws AnchorException {
+            if (other.size() > tree.size()
+                    || !Arrays.equals(other.root(), tree.at(other.size(), known).root())) {
                 throw new AnchorException(
-                        "it has a checkpoint of " + later.size()
+                        "it has a checkpoint of " + other.size()
                                 + " records that does not match this log: an older copy of the store was put back, or two copies are in use",
                         null);
             }
-            return later != null;
         }
     }
 }

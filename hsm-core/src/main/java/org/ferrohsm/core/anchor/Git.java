@@ -34,10 +34,12 @@ final class Git {
     private static final List<String> SETTINGS = List.of(
             "user.name=ferrohsm",
             "user.email=" + EMAIL,
+            "committer.email=" + EMAIL,
             "commit.gpgsign=false",
             "core.fsync=committed",
             "core.fsmonitor=false",
-            "core.useReplaceRefs=false");
+            "core.useReplaceRefs=false",
+            "diff.relative=false");
     private static final Duration NO_LIMIT = Duration.ofMillis(Long.MAX_VALUE);
     private static final int MAX_OUTPUT = 4096;
     private static final int SECONDS_TO_END = 5;
@@ -59,6 +61,13 @@ final class Git {
 
     String run(Duration limit, String... arguments) throws IOException, InterruptedException, AnchorException {
         return run(builder(arguments).redirectErrorStream(true), ProcessBuilder::redirectOutput, limit, arguments[0]);
+    }
+
+    /** Leaves the repository's own index alone. */
+    String runWithIndex(Path index, String... arguments) throws IOException, InterruptedException, AnchorException {
+        ProcessBuilder builder = builder(arguments).redirectErrorStream(true);
+        builder.environment().put("GIT_INDEX_FILE", index.toAbsolutePath().toString());
+        return run(builder, ProcessBuilder::redirectOutput, NO_LIMIT, arguments[0]);
     }
 
     /** For a result of any length. */

@@ -9,10 +9,8 @@ import java.nio.channels.FileChannel;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.sql.Statement;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.ferrohsm.audit.log.Anchor;
 import org.ferrohsm.audit.log.AnchorException;
 import org.ferrohsm.audit.tlog.Checkpoint;
@@ -27,8 +25,8 @@ import org.jspecify.annotations.Nullable;
  * named. It proves something where the history is on another machine that refuses to have it rewritten.
  */
 final class GitAnchor implements Anchor {
-    /** Marks what a server has had, so that it is never squashed, and the server need not be asked before each push. */
-    private static final String PUSHED = "refs/ferrohsm/pushed";
+    /** Another machine can push between a fetch and the next push. */
+    private static final int MAX_PUSHES = 5;
 
     private final String name;
     private final Path repository;
@@ -60,9 +58,7 @@ final class GitAnchor implements Anchor {
             AnchorFiles.lock(turn);
             commit(statement);
             if (remote != null) {
-                squashBacklog(remote.url());
-                push(remote.url());
-                git.run("update-ref", PUSHED, "HEAD");
+                publish(statement, new GitRemote(git, remote.url()));
             }
         } catch (IOException e) {
             throw AnchorFiles.cannotWrite(repository, e);
@@ -90,62 +86,24 @@ final class GitAnchor implements Anchor {
         }
     }
 
-    /**
-     * Pushed now, the commits that the server has missed would look timely, and hide the outage from an auditor. They become one,
-     * unless somebody else made or refers to one of them, or the server is new to this history.
-     */
-    private void squashBacklog(String url) throws IOException, InterruptedException, AnchorException {
-        String branch = lastLine(git.run("symbolic-ref", "HEAD"));
-        String exceptBranch = "--exclude=" + branch;
-        if (countCommits("--not", exceptBranch, "--glob=refs/*") < 2
-                || !git.run("ls-remote", "--", url, branch).contains("\t" + branch)) {
-            return;
-        }
-        git.run("fetch", "--quiet", "--", url, branch);
-        long missed = countCommits("--not", "FETCH_HEAD");
-        long own =
-                countCommits("--committer=<" + Git.EMAIL + ">", "--not", "FETCH_HEAD", exceptBranch, "--glob=refs/*");
-        if (missed < 2 || own < missed || missed == countCommits()) {
-            return;
-        }
-        String base = lastLine(git.run("merge-base", "HEAD", "FETCH_HEAD"));
-        String squashed =
-                lastLine(git.run("commit-tree", "-p", base, "-m", "Checkpoint after an outage", "HEAD^{tree}"));
-        git.run("update-ref", "HEAD", squashed);
-    }
-
-    private long countCommits(String... limits) throws IOException, InterruptedException, AnchorException {
-        Stream<String> arguments = Stream.concat(Stream.of("rev-list", "--count", "HEAD"), Stream.of(limits));
-        return Long.parseLong(lastLine(git.run(arguments.toArray(String[]::new))));
-    }
-
-    private void push(String url) throws IOException, InterruptedException, AnchorException {
-        try {
-            git.run("push", "--quiet", "--", url, "HEAD");
-        } catch (AnchorException e) {
-            if (!String.valueOf(e.getMessage()).contains("[rejected]")) {
-                throw e;
+    private void publish(Statement statement, GitRemote server)
+            throws IOException, InterruptedException, AnchorException {
+        String origin = statement.checkpoint().origin();
+        server.squashBacklog();
+        for (int pushes = 1; ; pushes++) {
+            try {
+                server.push();
+                return;
+            } catch (AnchorException e) {
+                if (pushes == MAX_PUSHES || !GitRemote.hasMoved(e)) {
+                    throw e;
+                }
             }
-            merge(url);
-            git.run("push", "--quiet", "--", url, "HEAD");
-        }
-    }
-
-    /** Another machine has pushed to the branch. Each log has its own file, so only two copies of one store can conflict. */
-    private void merge(String url) throws IOException, InterruptedException, AnchorException {
-        git.run("fetch", "--quiet", "--", url, lastLine(git.run("symbolic-ref", "HEAD")));
-        try {
-            git.run(
-                    "merge",
-                    "--quiet",
-                    "--ff",
-                    "--allow-unrelated-histories",
-                    "-m",
-                    "Merge checkpoints of other logs",
-                    "FETCH_HEAD");
-        } catch (AnchorException e) {
-            git.run("reset", "--merge");
-            throw e;
+            server.fetch();
+            // Another node of this store may have pushed, but a diverged copy of it must not share its history.
+            statement.requireMatch(server.notes(fileOf(origin), origin));
+            server.catchUp();
+            commit(statement);
         }
     }
 

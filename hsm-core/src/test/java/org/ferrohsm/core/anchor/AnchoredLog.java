@@ -85,6 +85,11 @@ final class AnchoredLog implements AutoCloseable {
                 store, log, auditSettings, engines, Anchors.of(places, settings()), 100, Anchoring.WhenAway.CONTINUE);
     }
 
+    /** What another node of the same store has. */
+    Anchoring node(Anchor anchor) {
+        return new Anchoring(store, log, auditSettings, engines, List.of(anchor), 100, Anchoring.WhenAway.CONTINUE);
+    }
+
     private AnchorSettings settings() {
         return new AnchorSettings(
                 folder.resolve("receipts"),

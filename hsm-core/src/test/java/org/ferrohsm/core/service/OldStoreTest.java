@@ -3,6 +3,7 @@
 package org.ferrohsm.core.service;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -17,6 +18,7 @@ import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.session.Session;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -51,5 +53,38 @@ class OldStoreTest {
         assertEquals(Fault.DEVICE_ERROR, e.fault());
         assertTrue(
                 String.valueOf(e.getMessage()).contains("an older copy of the store has been put back"), e::getMessage);
+    }
+
+    @Test
+    void a_diverged_copy_of_the_store_cannot_push_to_a_git_anchor_even_with_a_longer_log() throws Exception {
+        gitInit("--bare", "server");
+        gitInit("--quiet", "first");
+        gitInit("--quiet", "second");
+        Path store = folder.resolve("store.db");
+        assertNull(anchorNewTokens("first", "common"));
+        Path copy = Files.copy(store, folder.resolve("copy"));
+        assertNull(anchorNewTokens("first", "original"));
+        Files.copy(copy, store, StandardCopyOption.REPLACE_EXISTING);
+        String problem = String.valueOf(anchorNewTokens("second", "a", "b", "c", "d"));
+        assertTrue(problem.contains("two copies are in use"), problem);
+    }
+
+    /** Returns the anchor's problem. */
+    private @Nullable String anchorNewTokens(String tree, String... labels) {
+        Map<String, String> settings = Map.of(
+                "audit.anchors",
+                "git:" + folder.resolve(tree),
+                "audit.anchor.git.remote",
+                folder.resolve("server").toString());
+        try (HsmFixture fixture = new HsmFixture(folder, settings)) {
+            List.of(labels).forEach(fixture::newToken);
+            fixture.hsm.checkpoints().make();
+            return fixture.hsm.anchoring().deliver().get(0).problem();
+        }
+    }
+
+    private void gitInit(String option, String name) throws Exception {
+        ProcessBuilder git = new ProcessBuilder("git", "init", option, name).directory(folder.toFile());
+        assertEquals(0, git.start().waitFor());
     }
 }
