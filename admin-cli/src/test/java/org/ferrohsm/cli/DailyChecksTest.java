@@ -27,6 +27,15 @@ class DailyChecksTest extends SealCommands {
     }
 
     @Test
+    void a_log_without_the_required_anchor_is_not_reported_as_ok() {
+        operator.hasToken("demo");
+        assertSays("UNCONFIRMED: ", run(16, "audit verify --require-anchor"));
+        assertSays(
+                "\"ok\":false", run(16, "audit verify --require-anchor --json").replace(" ", ""));
+        assertSays("\"ok\":true", run(0, "audit verify --json").replace(" ", ""));
+    }
+
+    @Test
     void with_anchors_the_doctor_reports_a_broken_one_and_the_verification_key() throws IOException {
         operator.hasToken("demo");
         assertFalse(operator.runs("doctor").out().contains("audit key"));

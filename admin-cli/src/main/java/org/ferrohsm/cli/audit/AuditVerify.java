@@ -110,7 +110,10 @@ public final class AuditVerify implements Callable<Integer> {
         if (report.isOk() && report.count() == 0) {
             throw new CliException(ExitCode.NOT_FOUND, what + " has no records: nothing can be verified");
         }
-        VerifyView view = new VerifyView(report, what, checkpointKeys != null, stateUnknown, rootDamaged, unread);
+        boolean anchorMissing =
+                requireAnchor && (report.anchored() == 0 || unread.stream().anyMatch(AnchorCopies.Unread::failed));
+        VerifyView view =
+                new VerifyView(report, what, checkpointKeys != null, stateUnknown, rootDamaged, unread, anchorMissing);
         invocation.output().statement(view.lines(), view.fields());
         if (!report.isOk()) {
             return report.exitCode();
@@ -118,7 +121,7 @@ public final class AuditVerify implements Callable<Integer> {
         if (rootDamaged) {
             return ExitCode.DAMAGED.code();
         }
-        if (requireAnchor && (report.anchored() == 0 || unread.stream().anyMatch(AnchorCopies.Unread::failed))) {
+        if (anchorMissing) {
             invocation.remark("The log is not damaged, but --require-anchor fails: "
                     + (report.anchored() == 0 ? "no anchor confirms the log." : "an anchor could not be read."));
             return ExitCode.ANCHOR_AWAY.code();

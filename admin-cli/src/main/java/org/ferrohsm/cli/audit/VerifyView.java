@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param stateUnknown why the tokens could not be compared with the log, null if they could
  * @param rootDamaged whether that reason is damage to the root key
  * @param unread the configured anchors that were not compared
+ * @param anchorMissing whether {@code --require-anchor} was given and is not met
  */
 record VerifyView(
         VerifyReport report,
@@ -32,14 +33,16 @@ record VerifyView(
         boolean keysGiven,
         @Nullable String stateUnknown,
         boolean rootDamaged,
-        List<AnchorCopies.Unread> unread) {
+        List<AnchorCopies.Unread> unread,
+        boolean anchorMissing) {
     List<String> lines() {
         List<String> lines = new ArrayList<>();
         if (rootDamaged) {
             lines.add("DAMAGED: the store's root key cannot be read, so its tokens cannot be used.");
         }
         if (report.isOk()) {
-            lines.add((rootDamaged ? "However, " : "OK: ") + what + " is intact, "
+            String verdict = anchorMissing ? "UNCONFIRMED: " : "OK: ";
+            lines.add((rootDamaged ? "However, " : verdict) + what + " is intact, "
                     + Plural.of(report.count() - report.first(), "record") + ", "
                     + Plural.of(report.checkpoints(), "checkpoint") + ".");
         }
@@ -95,7 +98,8 @@ record VerifyView(
                 + (anchor.archived() == 0 ? "" : "; " + anchor.archived() + " not compared without the archives")
                 + (anchor.ignored() == 0
                         ? ""
-                        : "; " + anchor.ignored() + " ignored as incomplete or not signed by this log")
+                        : "; " + anchor.ignored()
+                                + " ignored as incomplete, wrongly signed or from another log (a restore starts a new log)")
                 + ".";
     }
 
@@ -125,7 +129,7 @@ record VerifyView(
 
     Map<String, Object> fields() {
         Map<String, Object> fields = new LinkedHashMap<>();
-        fields.put("ok", report.isOk() && !rootDamaged);
+        fields.put("ok", report.isOk() && !rootDamaged && !anchorMissing);
         if (report.log() != null) {
             fields.put("log", report.log().toString());
         }
