@@ -6,7 +6,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.net.URI;
 import java.nio.ByteBuffer;
-import java.sql.Statement;
 import java.util.HexFormat;
 import java.util.Map;
 import org.ferrohsm.audit.log.Anchor;
