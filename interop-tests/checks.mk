@@ -19,7 +19,8 @@ JUNIT = LC_ALL=C.UTF-8 JAVA_HOME=$(JDK) scripts/junit.sh
 PYTHON = PYTHONPATH=interop-tests/service:interop-tests/cluster:interop-tests/network:interop-tests/seals /usr/bin/python3 -B
 # What Python takes to run the tests in a folder.
 unittests = "$(CURDIR)/interop-tests/run_tests.py" "$(CURDIR)/interop-tests/$1" $(ONLY) $(CHECKS)
-service_check = PATH="$$PATH:$(CURDIR)/target/service/programs/bin" interop-tests/service/run.sh $1 $(SECONDS)
+WITH_VAULT = PATH="$$PATH:$(CURDIR)/target/service/programs/bin"
+service_check = $(WITH_VAULT) interop-tests/service/run.sh $1 $(SECONDS)
 WALK = -Dferrohsm.walk.seeds=$(or $(SEEDS),1-10) "-Dferrohsm.walk.round=$(ROUND)"
 CRASH = -Dferrohsm.crash.store=$(or $(STORE),sqlite) -Dferrohsm.crash.seed=$(or $(SEED),1)
 
@@ -64,9 +65,10 @@ cosigners.run = $(PYTHON) $(call unittests,cosigners)
 
 # Seals, stores and the log
 
-seals.about = tests seals against emulators of the clouds, swtpm and SoftHSM2, and rotates root keys
+seals.about = tests seals against emulators of the clouds, Vault, swtpm and SoftHSM2, and rotates root keys
+seals.needs = dist vault-programs
 seals.packages = seals
-seals.run = interop-tests/seals/run.sh $(call unittests,seals)
+seals.run = $(WITH_VAULT) interop-tests/seals/run.sh $(call unittests,seals)
 
 attested.about = tests attested seals with swtpm, a real guardian and a double of AWS KMS; SAMPLES=FOLDER adds genuine documents
 attested.packages = attested

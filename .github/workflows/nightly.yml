@@ -50,7 +50,7 @@ jobs:
         with:
           micromamba-binary-path: /usr/local/bin/micromamba
       # The programs that Debian lacks.
-      - if: matrix.name == 'seals' || startsWith(matrix.name, 'service-')
+      - if: startsWith(matrix.name, 'service-')
         run: micromamba create -qy -p /opt/programs --override-channels -c conda-forge etcd kubernetes-server vault=2.0
       - if: matrix.name == 'modules-openssl'
         run: |

@@ -2,7 +2,6 @@
 # SPDX-License-Identifier: Apache-2.0
 """Seals in key services."""
 import json
-import shutil
 import unittest
 
 import boto3
@@ -125,7 +124,6 @@ class Others(unittest.TestCase):
         azure.versions.clear()
         machine.run("ferrohsm seal status", 13, "not found")
 
-    @unittest.skipUnless(shutil.which("vault"), "vault is not on the PATH")
     def test_transit_in_vault_needs_the_version_that_wrapped_until_the_seal_is_rotated(self):
         machine = BareMachine(self)
         address = machine.serve("vault server -dev -dev-no-store-token -dev-root-token-id=root -dev-listen-address=127.0.0.1:{port}")
