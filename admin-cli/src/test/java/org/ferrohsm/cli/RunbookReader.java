@@ -116,11 +116,17 @@ final class RunbookReader {
                             .findFirst()
                             .orElseThrow()
                     : step;
-            COMMAND.matcher(text).results().forEach(command -> runs(command.group(1)));
+            COMMAND.matcher(applicable(text)).results().forEach(command -> runs(command.group(1)));
             if (step.contains("[Make a backup]")) {
                 runs("backup create FILE");
             }
         }
+    }
+
+    private String applicable(String step) {
+        boolean usesAnchors =
+                io(() -> Files.readString(operator.configuration())).contains("audit.anchors");
+        return usesAnchors ? step : step.replaceAll("If you use anchors,[^.]*", "");
     }
 
     /** Runs a command with the page's placeholders filled in, and with the shares if there are any. It must succeed, unless the test has given {@code ID} a meaning: then that stands for the request that it opens. */

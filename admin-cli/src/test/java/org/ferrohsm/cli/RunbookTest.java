@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import org.ferrohsm.store.fixture.PostgresServer;
 import org.junit.jupiter.api.BeforeEach;
@@ -105,6 +106,21 @@ class RunbookTest {
         RunbookReader elsewhere = restoredElsewhere();
         assertEquals(1, elsewhere.runs("issuer list --json").json().size());
         assertEquals(2, elsewhere.runs("client list --json").json().size());
+    }
+
+    @Test
+    void after_a_restore_the_old_anchor_confirms_the_new_log() throws IOException {
+        Operator second = operatorAt("second");
+        for (Operator each : List.of(operator, second)) {
+            Files.writeString(
+                    each.configuration(), "audit.anchors = file:" + folder.resolve("notes"), StandardOpenOption.APPEND);
+        }
+        reader.runs("audit anchor");
+
+        reader.at(second).follow("backup.md", "restore");
+
+        Operator.Outcome verified = second.runs("audit", "verify", "--require-anchor");
+        assertEquals(0, verified.code(), verified.out() + verified.err());
     }
 
     private String sealWithShares() {
