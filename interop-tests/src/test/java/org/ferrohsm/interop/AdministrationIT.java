@@ -256,6 +256,14 @@ class AdministrationIT {
         shell(OFFICER, "apply " + file("setup") + SO).failed().says("daemon.officers.first-policy");
     }
 
+    @Test
+    void an_account_outside_the_sockets_group_is_told_to_join_it() throws IOException {
+        admitOtherAccounts();
+        server.run("chmod", "o=", server.socket().toString()).succeeded();
+
+        shell(OFFICER, "token list").failed().says("permission denied. Add this account to the socket's group");
+    }
+
     private void admitOtherAccounts() {
         assumeTrue("root".equals(System.getProperty("user.name")));
         server.run(

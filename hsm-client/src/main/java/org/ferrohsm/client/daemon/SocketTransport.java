@@ -3,6 +3,7 @@
 package org.ferrohsm.client.daemon;
 
 import java.io.IOException;
+import java.net.BindException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -212,9 +213,11 @@ final class SocketTransport implements Transport {
                 failures.add(e);
             }
         }
-        HsmException away = Fault.DEVICE_REMOVED.because(
-                "no daemon answers at " + sockets + ": start it (ferrohsm daemon), set its socket with daemon.socket or"
-                        + " FERROHSM_SOCKET, or set mode = embedded");
+        // Java reports EACCES as a BindException, even from connect.
+        String advice = failures.stream().anyMatch(BindException.class::isInstance)
+                ? "permission denied. Add this account to the socket's group, then log in again or restart the service"
+                : "start it (ferrohsm daemon), set its socket with daemon.socket or FERROHSM_SOCKET, or set mode = embedded";
+        HsmException away = Fault.DEVICE_REMOVED.because("no daemon answers at " + sockets + ": " + advice);
         failures.forEach(away::addSuppressed);
         throw away;
     }
