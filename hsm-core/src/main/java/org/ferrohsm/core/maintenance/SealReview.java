@@ -62,6 +62,13 @@ public record SealReview(SealProviders providers, Predicate<String> isOwnCredent
                         + " have the same key, so neither replaces the other if it is lost or stolen");
             }
         }
+        List<SealSlot> automatic =
+                slots.stream().filter(slot -> !slot.type().isManual()).toList();
+        if (!automatic.isEmpty() && automatic.stream().allMatch(providers::belongsToAnotherMachine)) {
+            warnings.add(
+                    "no seal that opens unattended is configured on this machine, so the store stays sealed after"
+                            + " a restart: add one with `ferrohsm seal add`, or replace a lost one (docs/runbooks/lost-seal.md)");
+        }
         return warnings;
     }
 

@@ -167,8 +167,7 @@ public final class SealProviders {
             if (slot.type().isManual()) {
                 return new SealOperations.Check(slot.name(), SealOperations.Health.MANUAL, needs(slot));
             }
-            if ((slot.type() == SealType.TPM || slot.type().isAttested())
-                    && config(slot.name()).isEmpty()) {
+            if (belongsToAnotherMachine(slot)) {
                 return new SealOperations.Check(
                         slot.name(), SealOperations.Health.ELSEWHERE, "not configured on this machine");
             }
@@ -185,6 +184,17 @@ public final class SealProviders {
             return new SealOperations.Check(slot.name(), SealOperations.Health.OK, provider.location());
         } catch (HsmException e) {
             return new SealOperations.Check(slot.name(), SealOperations.Health.FAILED, String.valueOf(e.getMessage()));
+        }
+    }
+
+    /** Whether the seal is bound to a machine, and has no settings on this one. */
+    public boolean belongsToAnotherMachine(SealSlot slot) {
+        try {
+            return (slot.type() == SealType.TPM || slot.type().isAttested())
+                    && config(slot.name()).isEmpty();
+        } catch (HsmException e) {
+            // Trying the seal reports settings that cannot be read.
+            return false;
         }
     }
 
