@@ -3,10 +3,12 @@
 """Seals in a TPM and in another HSM."""
 import re
 import unittest
+from pathlib import Path
 
 import specification
 from machine import MODULE, BareMachine, stop
 
+MANUAL = Path(__file__).resolve().parents[2] / "docs/operate/seals.md"
 SOFTHSM = "/usr/lib/softhsm/libsofthsm2.so"
 SIGN_PCRS = """tpm2_createpolicy --policy-pcr -l sha256:7,11 -L policy && tpm2_flushcontext -l &&
     openssl dgst -sha256 -sign pcr.key -out "$(od -An -v -tx1 policy | tr -d ' \\n').sig" policy"""
@@ -59,6 +61,37 @@ class Tpm(unittest.TestCase):
         self.machine.configure("chip", type="tpm", tcti=self.tcti)
         run("ferrohsm seal status", 13, "tpm2_unseal failed")
         self.assertEqual("", run("tpm2_getcap handles-saved-session; tpm2_getcap handles-loaded-session"))
+
+    def follow_the_manual(self, bank, digits):
+        run = self.machine.run
+        section = MANUAL.read_text().split("### tpm\n")[1].split("\n### ")[0].replace("sha256:", f"{bank}:")
+        settings, create_key, sign = re.findall(r"(?s)```\w[^\n]*\n(.*?)```", section)
+        for pcr in (0, 2, 4, 7, 8, 9, 14, 15):
+            run(f"tpm2_pcrextend {pcr}:{bank}={pcr:0{digits}}")
+        run(f"set -e\n{create_key}{sign}")
+        self.machine.configure("chip", tcti=self.tcti, **dict(line.split(" = ") for line in settings.splitlines()))
+        for command in re.findall(r"`(ferrohsm seal [^`]+)`", section):
+            run(command.replace("NAME", "chip"))
+        self.assertNotIn("Warning", run("ferrohsm seal status", says="is unsealed"))
+        run(f"tpm2_pcrextend 15:{bank}={1:0{digits}} && ferrohsm seal status", 13, "are not signed")
+        run(f"set -e\n{sign}ferrohsm seal status", says="is unsealed")
+
+    def test_the_manuals_pcr_list_opens_the_store_only_with_signed_values(self):
+        self.follow_the_manual("sha256", 64)
+
+    def test_the_manuals_pcr_list_also_works_in_the_sha384_bank(self):
+        self.follow_the_manual("sha384", 96)
+
+    def test_a_machine_without_the_tpms_settings_is_warned_that_it_will_not_unseal_itself(self):
+        run = self.machine.run
+        shares = "--secret file:A --secret file:B"
+        warning = "stays sealed after a restart"
+        run("ferrohsm seal init paper --threshold 2 --share A --share B")
+        self.assertNotIn(warning, run(f"ferrohsm seal status {shares}"))
+        self.machine.configure("chip", type="tpm", tcti=self.tcti)
+        self.assertNotIn(warning, run(f"ferrohsm seal add chip {shares} && ferrohsm seal status"))
+        run(f"rm chip.conf && ferrohsm seal status {shares}", says=warning)
+        run(f"ferrohsm doctor {shares}", says=warning)
 
 
 class OtherHsm(unittest.TestCase):

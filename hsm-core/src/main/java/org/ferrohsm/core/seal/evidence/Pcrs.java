@@ -14,8 +14,8 @@ public record Pcrs(String bank, SortedMap<Integer, String> values) {
         return values.keySet().stream().map(Object::toString).collect(Collectors.joining(",", bank + ":", ""));
     }
 
-    /** What a quote has for these values. */
-    byte[] digest() {
+    /** What a quote or a TPM policy has for these values. */
+    public byte[] digest() {
         return Hashes.sha256(HexFormat.of().parseHex(String.join("", values.values())));
     }
 

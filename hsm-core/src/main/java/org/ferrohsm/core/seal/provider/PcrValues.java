@@ -15,6 +15,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.core.seal.evidence.Enrolment;
+import org.ferrohsm.core.seal.evidence.Pcrs;
 
 /**
  * What a TPM has in the PCRs of a seal. The tools make and satisfy a policy for any list of PCRs, even if the TPM does not have them.
@@ -68,12 +70,14 @@ record PcrValues(String selection, Map<Integer, String> values) {
     }
 
     /** The values of exactly the selection. */
-    Map<Integer, String> selected() {
+    Pcrs selected() {
         if (!numbers().allMatch(values::containsKey)) {
             throw Fault.ARGUMENTS_BAD.because("the TPM does not have the PCRs " + selection
                     + ": activate their bank, or name one that `tpm2_getcap pcrs` lists");
         }
-        return numbers().distinct().collect(Collectors.toMap(number -> number, values::get));
+        return new Pcrs(
+                selection.substring(0, selection.indexOf(':')),
+                Enrolment.normal(numbers().distinct().collect(Collectors.toMap(number -> number, values::get))));
     }
 
     /** Why a signature of these values would be valid whatever the machine has booted. */

@@ -15,7 +15,6 @@ import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.seal.evidence.Enrolment;
 import org.ferrohsm.core.seal.evidence.Evidence;
 import org.ferrohsm.core.seal.evidence.EvidenceKind;
-import org.ferrohsm.core.seal.evidence.Pcrs;
 
 /**
  * Quotes from this machine's TPM.
@@ -70,11 +69,8 @@ public record TpmEvidence(String tcti, String pcrs) implements EvidenceSource {
             tpm.run("readpublic -c key -f der -o key.der");
             PcrValues values = read(tpm);
             boolean software = new String(tpm.run("getcap properties-fixed"), UTF_8).contains(SOFTWARE_VENDOR);
-            Enrolment enrolment = new Enrolment(
-                    EvidenceKind.TPM,
-                    KmsClient.base64(tpm.read("key.der")),
-                    new Pcrs(pcrs.substring(0, pcrs.indexOf(':')), Enrolment.normal(values.selected())),
-                    software);
+            Enrolment enrolment =
+                    new Enrolment(EvidenceKind.TPM, KmsClient.base64(tpm.read("key.der")), values.selected(), software);
             requireNoOmission(values);
             return new Present(enrolment, values.cautions());
         } catch (IOException e) {

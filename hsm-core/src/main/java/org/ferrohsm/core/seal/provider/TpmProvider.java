@@ -27,6 +27,9 @@ final class TpmProvider implements SealProvider {
 
     private static final int ATTEMPTS = 3;
 
+    /** tpm2_policypcr reads no more PCRs than this itself. For a longer list, it needs the digest of their values. */
+    private static final int MAX_PCRS_WITHOUT_DIGEST = 8;
+
     private final SealConfig config;
     private final String tcti;
     private final String pcrs;
@@ -123,7 +126,7 @@ final class TpmProvider implements SealProvider {
     private void satisfyPolicy(TpmTools tpm) throws IOException {
         loadPolicyKey(tpm);
         tpm.run("startauthsession --policy-session --tpmkey-context parent -S session");
-        tpm.run("policypcr -S session -L policy -l " + pcrs);
+        tpm.run("policypcr -S session -L policy -l " + pcrs + digestArgument(tpm));
         Path signature = config.path("signature-folder").resolve(HexFormat.of().formatHex(tpm.read("policy")) + ".sig");
         if (!Files.isReadable(signature)) {
             throw Fault.DEVICE_ERROR.because(
@@ -132,6 +135,12 @@ final class TpmProvider implements SealProvider {
         tpm.write("signature", SmallText.bytes(signature));
         tpm.run("verifysignature -c signer -g sha256 -m policy -s signature -f rsassa -t ticket");
         tpm.run("policyauthorize -S session -i policy -n signer.name -t ticket");
+    }
+
+    private String digestArgument(TpmTools tpm) {
+        return pcrs.split(",", -1).length > MAX_PCRS_WITHOUT_DIGEST
+                ? " " + HexFormat.of().formatHex(readPcrs(tpm).selected().digest())
+                : "";
     }
 
     /** Derives the storage key from the TPM's seed, which always gives the same one, and returns its name. */
