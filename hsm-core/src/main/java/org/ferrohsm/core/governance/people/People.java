@@ -171,7 +171,11 @@ public final class People {
             approvers.put(name.value(), Approver.decode(name.value(), value));
         });
         fields.requireNoMore();
-        return new People(approvers);
+        People people = new People(approvers);
+        if (people.format() != format) {
+            throw new CborException("the format version does not match the approvers");
+        }
+        return people;
     }
 
     private static void requireName(String name) {
