@@ -13,7 +13,7 @@ import java.util.function.Consumer;
 import org.ferrohsm.cli.command.Hsm;
 import org.ferrohsm.cli.command.Requests;
 import org.ferrohsm.core.boot.HsmConfig;
-import org.ferrohsm.core.governance.approval.Dossier;
+import org.ferrohsm.core.governance.approval.RequestRecord;
 import org.ferrohsm.core.governance.approval.RequestState;
 import org.ferrohsm.core.governance.approval.Verdict;
 import org.ferrohsm.core.governance.approval.Vote;
@@ -39,7 +39,7 @@ record Voter(String name, String publicKey, ApproverKey key) {
     void votes(Operator operator, Verdict verdict) {
         try (Hsm hsm = Hsm.open(HsmConfig.load(operator.environment()))) {
             for (Requests requests : hsm.tokens().stream().map(hsm::requests).toList()) {
-                List<Dossier> pending = requests.open().stream()
+                List<RequestRecord> pending = requests.open().stream()
                         .filter(each -> each.state() == RequestState.PENDING)
                         .toList();
                 if (!pending.isEmpty()) {

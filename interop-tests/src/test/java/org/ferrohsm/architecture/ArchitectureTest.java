@@ -181,7 +181,7 @@ class ArchitectureTest {
         noClasses()
                 .that()
                 .haveNameNotMatching(
-                        ".*\\.(ServiceOperations|ClientKeyOperations|OlderOperations|KeyCallCodec|KeptCall)(\\$.*)?")
+                        ".*\\.(ServiceOperations|ClientKeyOperations|OlderOperations|KeyCallCodec|StoredCall)(\\$.*)?")
                 .should()
                 .dependOnClassesThat(belongToAnyOf(KeyCall.class))
                 .check(CLASSES);

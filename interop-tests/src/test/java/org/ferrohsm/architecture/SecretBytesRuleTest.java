@@ -45,7 +45,7 @@ class SecretBytesRuleTest {
                 .and()
                 .doNotHaveFullyQualifiedName("org.ferrohsm.core.service.AuthenticatedWrapper")
                 .and()
-                .doNotHaveFullyQualifiedName("org.ferrohsm.core.service.Filling")
+                .doNotHaveFullyQualifiedName("org.ferrohsm.core.service.ZeroPadding")
                 // CKM_HKDF_DATA derives an object that anybody may read.
                 .and()
                 .doNotHaveFullyQualifiedName("org.ferrohsm.core.service.DerivedData")

@@ -20,8 +20,8 @@ import org.ferrohsm.core.boot.Machine;
 import org.ferrohsm.core.config.ConfigKey;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
-import org.ferrohsm.core.governance.approval.Dossier;
 import org.ferrohsm.core.governance.approval.Request;
+import org.ferrohsm.core.governance.approval.RequestRecord;
 import org.ferrohsm.core.governance.approval.RequestState;
 import org.ferrohsm.core.governance.approval.RequestWording;
 import org.ferrohsm.core.governance.people.People;
@@ -162,17 +162,17 @@ public final class ApprovalWait {
         Set<String> named = new HashSet<>();
         while (true) {
             long revision = requests.revision();
-            // In this order, the dossier has every vote that led to the state.
+            // In this order, the record has every vote that led to the state.
             RequestState state = requests.state(id);
-            Dossier dossier = requests.find(id).orElseThrow(() -> refused("request " + id + " no longer exists"));
+            RequestRecord record = requests.find(id).orElseThrow(() -> refused("request " + id + " no longer exists"));
             if (!state.isOver()) {
-                report(dossier, requests.voters(dossier.request()), named);
+                report(record, requests.voters(record.request()), named);
             }
             if (state == RequestState.APPROVED) {
-                return Optional.of(dossier.request());
+                return Optional.of(record.request());
             }
             if (state.isOver()) {
-                requireNewPolicy(requests, dossier, state);
+                requireNewPolicy(requests, record, state);
                 return Optional.empty();
             }
             if (timeLeft().isZero()) {
@@ -197,20 +197,20 @@ public final class ApprovalWait {
                         : url + "/#/requests/" + request.id()));
     }
 
-    private void report(Dossier dossier, People people, Set<String> named) {
-        List<String> fresh = RequestWording.approvers(dossier, people).stream()
+    private void report(RequestRecord record, People people, Set<String> named) {
+        List<String> fresh = RequestWording.approvers(record, people).stream()
                 .filter(named::add)
                 .toList();
         if (!fresh.isEmpty()) {
-            String missing = RequestWording.missing(dossier, people);
+            String missing = RequestWording.missing(record, people);
             invocation.remark(
                     "Approved by " + String.join(" and ", fresh) + (missing.isEmpty() ? "." : "; " + missing + "."));
         }
     }
 
     /** Asking again after any other end would pester people who have said no. */
-    private void requireNewPolicy(Requests requests, Dossier dossier, RequestState state) {
-        Request request = dossier.request();
+    private void requireNewPolicy(Requests requests, RequestRecord record, RequestState state) {
+        Request request = record.request();
         boolean newPolicy = requests.governance()
                 .policy(requests.session())
                 .filter(policy -> !Arrays.equals(policy.digest(), request.policyHash()))
@@ -219,7 +219,7 @@ public final class ApprovalWait {
             throw ended(
                     request.id(),
                     state.name().toLowerCase(Locale.ROOT),
-                    RequestWording.reason(dossier, requests.people()));
+                    RequestWording.reason(record, requests.people()));
         }
         invocation.remark("A new policy has ended the request. Asking again.");
     }

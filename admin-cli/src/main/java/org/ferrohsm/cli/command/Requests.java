@@ -9,9 +9,9 @@ import java.util.UUID;
 import org.ferrohsm.core.admin.GovernanceOperations;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
-import org.ferrohsm.core.governance.approval.Dossier;
 import org.ferrohsm.core.governance.approval.FileList;
 import org.ferrohsm.core.governance.approval.Request;
+import org.ferrohsm.core.governance.approval.RequestRecord;
 import org.ferrohsm.core.governance.approval.RequestState;
 import org.ferrohsm.core.governance.approval.Vote;
 import org.ferrohsm.core.governance.change.ChangeText;
@@ -24,12 +24,12 @@ import org.ferrohsm.core.governance.policy.GovernedOperation;
 /** The approval requests of a session's token, decoded. */
 public record Requests(GovernanceOperations governance, long session) {
     /** Oldest first. */
-    public List<Dossier> open() {
-        return governance.requests(session).stream().map(Dossier::decode).toList();
+    public List<RequestRecord> open() {
+        return governance.requests(session).stream().map(RequestRecord::decode).toList();
     }
 
-    public Optional<Dossier> find(UUID id) {
-        return governance.request(session, id).map(Dossier::decode);
+    public Optional<RequestRecord> find(UUID id) {
+        return governance.request(session, id).map(RequestRecord::decode);
     }
 
     /** A request with the text that it is about, if it has one. */
@@ -60,8 +60,8 @@ public record Requests(GovernanceOperations governance, long session) {
         return RequestState.valueOf(governance.state(session, id));
     }
 
-    public Dossier vote(UUID id, Vote vote) {
-        return Dossier.decode(governance.vote(session, id, vote.encode()));
+    public RequestRecord vote(UUID id, Vote vote) {
+        return RequestRecord.decode(governance.vote(session, id, vote.encode()));
     }
 
     /** Those who decide a request: the token's approvers or, for the first change, those that it brings. */

@@ -12,7 +12,7 @@ import org.ferrohsm.cli.command.TokenOption;
 import org.ferrohsm.cli.command.Verb;
 import org.ferrohsm.cli.output.CliException;
 import org.ferrohsm.cli.output.ExitCode;
-import org.ferrohsm.core.governance.approval.Dossier;
+import org.ferrohsm.core.governance.approval.RequestRecord;
 import org.ferrohsm.core.governance.change.RequestFile;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -47,9 +47,9 @@ public final class ApprovalExport extends Verb {
         }
         try (Hsm hsm = invocation.open()) {
             Requests requests = request.among(invocation, hsm, choice);
-            Dossier dossier = request.in(requests);
-            String id = dossier.request().id().toString();
-            RequestFile file = requests.file(dossier.request());
+            RequestRecord record = request.in(requests);
+            String id = record.request().id().toString();
+            RequestFile file = requests.file(record.request());
             TextFile.write(out, (format == 1 ? file.withoutText() : file).write(), false);
             invocation.output().statement("Wrote request " + id + " to " + out + ".", Map.of("id", id));
         }

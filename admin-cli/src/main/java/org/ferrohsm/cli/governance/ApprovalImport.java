@@ -14,7 +14,7 @@ import org.ferrohsm.cli.command.TokenOption;
 import org.ferrohsm.cli.command.Verb;
 import org.ferrohsm.cli.output.ExitCode;
 import org.ferrohsm.core.fault.Fault;
-import org.ferrohsm.core.governance.approval.Dossier;
+import org.ferrohsm.core.governance.approval.RequestRecord;
 import org.ferrohsm.core.governance.approval.Vote;
 import org.ferrohsm.core.text.ArmouredFile;
 import picocli.CommandLine.Command;
@@ -39,7 +39,7 @@ public final class ApprovalImport extends Verb {
         ArmouredFile content = Armour.VOTE.read(TextFile.ascii(file), file.toString());
         Vote vote = content.decode(ApprovalImport::vote);
         try (Hsm hsm = invocation.open()) {
-            Dossier after = hsm.requests(choice.in(hsm)).vote(UUID.fromString(content.id()), vote);
+            RequestRecord after = hsm.requests(choice.in(hsm)).vote(UUID.fromString(content.id()), vote);
             String state = after.state().name().toLowerCase(Locale.ROOT);
             invocation
                     .output()

@@ -13,7 +13,7 @@ import org.ferrohsm.cli.input.Confirmation;
 import org.ferrohsm.cli.output.CliException;
 import org.ferrohsm.cli.output.ExitCode;
 import org.ferrohsm.core.boot.Machine;
-import org.ferrohsm.core.governance.approval.Dossier;
+import org.ferrohsm.core.governance.approval.RequestRecord;
 import org.ferrohsm.core.governance.approval.RequestWording;
 import org.ferrohsm.core.governance.approval.Verdict;
 import org.ferrohsm.core.governance.approval.Vote;
@@ -97,14 +97,14 @@ abstract sealed class ApprovalVote extends Verb {
         }
         try (Hsm hsm = invocation.open()) {
             Requests requests = request.among(invocation, hsm, choice);
-            Dossier dossier = request.in(requests);
-            view.confirm(invocation, ShownRequest.in(requests, dossier), verdict, confirmation);
+            RequestRecord record = request.in(requests);
+            view.confirm(invocation, ShownRequest.in(requests, record), verdict, confirmation);
             ApproverKey opened = key.open(invocation);
             Vote vote = Vote.cast(
-                    dossier.request().digest(), verdict, opened, Machine.clock().millis(), said);
-            Dossier after = requests.vote(dossier.request().id(), vote);
+                    record.request().digest(), verdict, opened, Machine.clock().millis(), said);
+            RequestRecord after = requests.vote(record.request().id(), vote);
             String missing = RequestWording.missing(after, requests.voters(after.request()));
-            invocation.remark("Request " + dossier.request().id() + " is " + RequestText.name(after.state())
+            invocation.remark("Request " + record.request().id() + " is " + RequestText.name(after.state())
                     + (missing.isEmpty() ? "." : ": " + missing + "."));
         }
         return ExitCode.OK;

@@ -208,7 +208,7 @@ public final class ApproverJoin extends Verb {
     }
 
     private static boolean isApproved(ShownRequest shown) {
-        RequestState state = shown.dossier().orElseThrow().state();
+        RequestState state = shown.record().orElseThrow().state();
         return state == RequestState.APPROVED || state == RequestState.CONSUMED;
     }
 
@@ -220,9 +220,9 @@ public final class ApproverJoin extends Verb {
                                         me.groups(), request.quorum().counts().keySet())
                                 && !me.asks(request.subject().requester()))
                         .isPresent()
-                && shown.dossier()
-                        .filter(dossier -> dossier.state() == RequestState.PENDING
-                                && !RequestWording.approvers(dossier, shown.people())
+                && shown.record()
+                        .filter(record -> record.state() == RequestState.PENDING
+                                && !RequestWording.approvers(record, shown.people())
                                         .contains(person))
                         .isPresent();
     }

@@ -21,7 +21,7 @@ import org.ferrohsm.cli.remote.Answer;
 import org.ferrohsm.cli.remote.Call;
 import org.ferrohsm.cli.remote.ServiceClient;
 import org.ferrohsm.core.boot.Machine;
-import org.ferrohsm.core.governance.approval.Dossier;
+import org.ferrohsm.core.governance.approval.RequestRecord;
 import org.ferrohsm.core.governance.approval.RequestWording;
 import org.ferrohsm.core.governance.approval.Verdict;
 import org.ferrohsm.core.governance.approval.Vote;
@@ -103,13 +103,13 @@ final class RemoteRequests implements AutoCloseable {
                 send(Call.get("/api/v1/requests/" + id + "/file")).text(), "the service's answer");
         Answer standing = send(Call.get("/api/v1/requests/" + id + "/standing"));
         try {
-            Dossier dossier = Dossier.decode(bytes(standing, "dossier"));
+            RequestRecord record = RequestRecord.decode(bytes(standing, "dossier"));
             if (!file.request().id().equals(id)
-                    || !Arrays.equals(dossier.request().digest(), file.request().digest())) {
+                    || !Arrays.equals(record.request().digest(), file.request().digest())) {
                 throw standing.unexpected("another request");
             }
             return new ShownRequest(
-                    file, Optional.of(dossier), People.decode(bytes(standing, "people")), Optional.empty());
+                    file, Optional.of(record), People.decode(bytes(standing, "people")), Optional.empty());
         } catch (CborException e) {
             throw standing.unexpected("votes that this release cannot read");
         }
@@ -142,7 +142,7 @@ final class RemoteRequests implements AutoCloseable {
     private String missing(UUID id) {
         try {
             ShownRequest after = fetch(id);
-            return RequestWording.missing(after.dossier().orElseThrow(), after.people());
+            return RequestWording.missing(after.record().orElseThrow(), after.people());
         } catch (CliException e) {
             return "";
         }

@@ -13,7 +13,7 @@ import org.ferrohsm.cli.input.Token;
 import org.ferrohsm.cli.output.CliException;
 import org.ferrohsm.cli.output.ExitCode;
 import org.ferrohsm.cli.output.PlainText;
-import org.ferrohsm.core.governance.approval.Dossier;
+import org.ferrohsm.core.governance.approval.RequestRecord;
 import picocli.CommandLine.Parameters;
 
 /** The argument that says which request. */
@@ -37,9 +37,9 @@ final class RequestChoice {
         return hsm.requests(choice.in(hsm));
     }
 
-    Dossier in(Requests requests) {
-        List<Dossier> open = requests.open().stream()
-                .filter(dossier -> dossier.request().id().toString().startsWith(id))
+    RequestRecord in(Requests requests) {
+        List<RequestRecord> open = requests.open().stream()
+                .filter(record -> record.request().id().toString().startsWith(id))
                 .toList();
         if (open.size() > 1) {
             throw new CliException(

@@ -18,9 +18,9 @@ import org.ferrohsm.core.admin.ClientKeyOperations.ListedFile;
 import org.ferrohsm.core.admin.ClientKeyOperations.RequestedFiles;
 import org.ferrohsm.core.admin.JobOrigin;
 import org.ferrohsm.core.ck.Ckm;
-import org.ferrohsm.core.governance.approval.Dossier;
 import org.ferrohsm.core.governance.approval.Emergency;
 import org.ferrohsm.core.governance.approval.Request;
+import org.ferrohsm.core.governance.approval.RequestRecord;
 import org.ferrohsm.core.governance.approval.RequestState;
 import org.ferrohsm.core.governance.approval.RequestWording;
 import org.ferrohsm.core.governance.approval.Subject;
@@ -142,19 +142,19 @@ final class RequestLines {
     }
 
     private void addProgress() {
-        Optional<Dossier> dossier = shown.dossier();
+        Optional<RequestRecord> record = shown.record();
         long millis = now.toInstant().toEpochMilli();
-        RequestState state = dossier.map(each -> each.isOverdue(millis) ? RequestState.EXPIRED : each.state())
+        RequestState state = record.map(each -> each.isOverdue(millis) ? RequestState.EXPIRED : each.state())
                 .orElse(millis < request.decideBy() ? RequestState.PENDING : RequestState.EXPIRED);
-        if (dossier.isEmpty()) {
+        if (record.isEmpty()) {
             add("Needs", RequestWording.quorum(request.quorum()));
         } else if (state == RequestState.EXPIRED) {
-            List<String> names = RequestWording.approvers(dossier.get(), shown.people());
+            List<String> names = RequestWording.approvers(record.get(), shown.people());
             add("Votes", names.isEmpty() ? "none" : String.join(", ", names));
         } else {
-            add("Votes", RequestWording.votes(dossier.get(), shown.people()));
+            add("Votes", RequestWording.votes(record.get(), shown.people()));
         }
-        dossier.ifPresent(
+        record.ifPresent(
                 each -> RequestWording.comments(each, shown.people()).forEach(comment -> add("Comment", comment)));
         Emergency emergency = request.emergency();
         if (emergency != null && state == RequestState.PENDING) {
@@ -164,14 +164,14 @@ final class RequestLines {
                             + length(emergency.after()));
         }
         String reason =
-                dossier.map(each -> RequestWording.reason(each, shown.people())).orElse("");
+                record.map(each -> RequestWording.reason(each, shown.people())).orElse("");
         switch (state) {
             case PENDING ->
                 add(
                         "Time",
                         "decide within " + length(request.decideBy() - millis) + ", then usable for "
                                 + length(request.useWithin()));
-            case APPROVED -> add("State", approved(dossier.orElseThrow(), millis));
+            case APPROVED -> add("State", approved(record.orElseThrow(), millis));
             case CONSUMED -> add("State", "approved and carried out");
             case DENIED, REVOKED -> add("State", RequestText.name(state) + " " + reason);
             case EXPIRED -> add("State", "expired" + (reason.isEmpty() ? "" : ": " + reason));
@@ -179,9 +179,9 @@ final class RequestLines {
         }
     }
 
-    private static String approved(Dossier dossier, long now) {
-        long until = Optional.ofNullable(dossier.usableUntil()).orElse(now);
-        return "approved; usable " + (dossier.usesLeft() > 1 ? dossier.usesLeft() + " times" : "once") + " within "
+    private static String approved(RequestRecord record, long now) {
+        long until = Optional.ofNullable(record.usableUntil()).orElse(now);
+        return "approved; usable " + (record.usesLeft() > 1 ? record.usesLeft() + " times" : "once") + " within "
                 + length(until - now);
     }
 

@@ -14,9 +14,9 @@ import java.util.Optional;
 import org.ferrohsm.audit.record.Actor;
 import org.ferrohsm.core.admin.JobOrigin;
 import org.ferrohsm.core.ck.Ckm;
-import org.ferrohsm.core.governance.approval.Dossier;
 import org.ferrohsm.core.governance.approval.Emergency;
 import org.ferrohsm.core.governance.approval.Request;
+import org.ferrohsm.core.governance.approval.RequestRecord;
 import org.ferrohsm.core.governance.approval.RequestState;
 import org.ferrohsm.core.governance.approval.RequestWording;
 import org.ferrohsm.core.governance.approval.Subject;
@@ -26,17 +26,17 @@ final class RequestText {
     private RequestText() {}
 
     /** One line of a list. */
-    static Map<String, Object> row(Dossier dossier) {
-        Request request = dossier.request();
+    static Map<String, Object> row(RequestRecord record) {
+        Request request = record.request();
         Map<String, Object> row = new LinkedHashMap<>();
         row.put("id", request.id().toString());
-        row.put("state", name(dossier.state()));
+        row.put("state", name(record.state()));
         row.put("what", RequestWording.action(request));
         row.put("requester", request.subject().requester());
         RequestWording.origin(request).ifPresent(job -> row.put("from", job.line()));
         row.put("quorum", request.quorum().toString());
-        row.put("approvedBy", dossier.approvedBy());
-        row.put("until", instant(until(dossier)));
+        row.put("approvedBy", record.approvedBy());
+        row.put("until", instant(until(record)));
         return row;
     }
 
@@ -56,19 +56,19 @@ final class RequestText {
     /** All of it, for programs. */
     static Map<String, Object> details(ShownRequest shown) {
         Map<String, Object> fields = new LinkedHashMap<>();
-        shown.dossier().ifPresent(dossier -> {
-            fields.put("state", name(dossier.state()));
-            fields.put("approvedBy", dossier.approvedBy());
-            fields.put("until", instant(until(dossier)));
-            if (dossier.usesLeft() > 1) {
-                fields.put("usesLeft", dossier.usesLeft());
+        shown.record().ifPresent(record -> {
+            fields.put("state", name(record.state()));
+            fields.put("approvedBy", record.approvedBy());
+            fields.put("until", instant(until(record)));
+            if (record.usesLeft() > 1) {
+                fields.put("usesLeft", record.usesLeft());
             }
-            List<String> comments = RequestWording.comments(dossier, shown.people());
+            List<String> comments = RequestWording.comments(record, shown.people());
             if (!comments.isEmpty()) {
                 fields.put("comments", comments);
             }
-            if (dossier.reason() != null) {
-                fields.put("reason", dossier.reason());
+            if (record.reason() != null) {
+                fields.put("reason", record.reason());
             }
         });
         fields.putAll(details(shown.request(), shown.user()));
@@ -124,9 +124,9 @@ final class RequestText {
         return fields;
     }
 
-    private static long until(Dossier dossier) {
-        Long usable = dossier.usableUntil();
-        return usable == null ? dossier.request().decideBy() : usable;
+    private static long until(RequestRecord record) {
+        Long usable = record.usableUntil();
+        return usable == null ? record.request().decideBy() : usable;
     }
 
     private static String instant(long millis) {

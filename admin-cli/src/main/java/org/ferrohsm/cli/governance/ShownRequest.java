@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Optional;
 import org.ferrohsm.cli.command.Requests;
 import org.ferrohsm.cli.input.Account;
-import org.ferrohsm.core.governance.approval.Dossier;
 import org.ferrohsm.core.governance.approval.Request;
+import org.ferrohsm.core.governance.approval.RequestRecord;
 import org.ferrohsm.core.governance.change.RequestFile;
 import org.ferrohsm.core.governance.people.People;
 
@@ -15,21 +15,21 @@ import org.ferrohsm.core.governance.people.People;
  * A request, and what is known about it here.
  *
  * @param file the request, with the text of its change if it has one
- * @param dossier its state and votes, which a file does not have
+ * @param record its state and votes, which a file does not have
  * @param user the name of the requester's account, if the request comes from this machine's store
  */
-record ShownRequest(RequestFile file, Optional<Dossier> dossier, People people, Optional<String> user) {
+record ShownRequest(RequestFile file, Optional<RequestRecord> record, People people, Optional<String> user) {
     static ShownRequest of(RequestFile file) {
         return new ShownRequest(file, Optional.empty(), People.NOBODY, Optional.empty());
     }
 
     /** A request of this machine's store. */
-    static ShownRequest in(Requests requests, Dossier dossier) {
-        String account = dossier.request().subject().requester().split(" ", 2)[0];
+    static ShownRequest in(Requests requests, RequestRecord record) {
+        String account = record.request().subject().requester().split(" ", 2)[0];
         return new ShownRequest(
-                requests.file(dossier.request()),
-                Optional.of(dossier),
-                requests.voters(dossier.request()),
+                requests.file(record.request()),
+                Optional.of(record),
+                requests.voters(record.request()),
                 Account.name(account));
     }
 

@@ -12,7 +12,7 @@ import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import org.ferrohsm.cli.command.Requests;
 import org.ferrohsm.cli.output.Output;
-import org.ferrohsm.core.governance.approval.Dossier;
+import org.ferrohsm.core.governance.approval.RequestRecord;
 import org.ferrohsm.core.governance.approval.RequestState;
 
 /** Requests as they change, whoever changes them. */
@@ -38,21 +38,21 @@ final class WatchedRequests {
             TimeUnit.MILLISECONDS.sleep(MILLIS_BETWEEN_LOOKS);
         }
         revision = requests.revision();
-        Map<UUID, Dossier> present = new LinkedHashMap<>();
+        Map<UUID, RequestRecord> present = new LinkedHashMap<>();
         requests.open().forEach(each -> present.put(each.request().id(), each));
         List.copyOf(said.keySet()).forEach(id -> requests.find(id).ifPresent(each -> present.putIfAbsent(id, each)));
         Map<UUID, RequestState> changed = new LinkedHashMap<>();
         List<Map<String, Object>> lines = new ArrayList<>();
-        present.forEach((id, dossier) -> {
+        present.forEach((id, record) -> {
             RequestState state = requests.state(id);
-            Map<String, Object> row = RequestText.row(dossier);
+            Map<String, Object> row = RequestText.row(record);
             row.put("state", RequestText.name(state));
             String now = row.toString();
             if (!now.equals(said.put(id, now))) {
                 changed.put(id, state);
                 lines.add(row);
             }
-            if (state.isOver() && dossier.state().isOver()) {
+            if (state.isOver() && record.state().isOver()) {
                 said.remove(id);
             }
         });

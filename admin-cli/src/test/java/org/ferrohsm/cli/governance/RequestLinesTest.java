@@ -16,8 +16,8 @@ import java.util.TreeMap;
 import java.util.UUID;
 import org.ferrohsm.core.admin.JobOrigin;
 import org.ferrohsm.core.ck.Ckm;
-import org.ferrohsm.core.governance.approval.Dossier;
 import org.ferrohsm.core.governance.approval.Request;
+import org.ferrohsm.core.governance.approval.RequestRecord;
 import org.ferrohsm.core.governance.approval.RequestWording;
 import org.ferrohsm.core.governance.approval.Subject;
 import org.ferrohsm.core.governance.approval.Verdict;
@@ -44,7 +44,7 @@ class RequestLinesTest {
         return Arrays.copyOf(new byte[] {(byte) name.charAt(0)}, 32);
     }
 
-    private static Dossier request(
+    private static RequestRecord request(
             String label, @Nullable String description, @Nullable String purpose, Map<String, Integer> quorum) {
         Subject subject = new Subject(
                 new UUID(1, 1),
@@ -55,7 +55,7 @@ class RequestLinesTest {
                 null,
                 Arrays.copyOf(new byte[] {0x60, (byte) 0xb1, (byte) 0xbf, (byte) 0x8e}, 32),
                 "client:ci owner:dev");
-        return Dossier.opened(new Request(
+        return RequestRecord.opened(new Request(
                 new UUID(3, 3),
                 new byte[32],
                 subject,
@@ -75,18 +75,18 @@ class RequestLinesTest {
                 false));
     }
 
-    private static Dossier voted(Dossier dossier, String name, Verdict verdict, boolean enough) {
-        return dossier.voted(name, new Vote(new byte[32], verdict, key(name), OPENED, new byte[64]), enough, OPENED);
+    private static RequestRecord voted(RequestRecord record, String name, Verdict verdict, boolean enough) {
+        return record.voted(name, new Vote(new byte[32], verdict, key(name), OPENED, new byte[64]), enough, OPENED);
     }
 
-    private static List<String> lines(Dossier dossier, boolean verbose, ZonedDateTime now) {
+    private static List<String> lines(RequestRecord record, boolean verbose, ZonedDateTime now) {
         ShownRequest shown = new ShownRequest(
-                new RequestFile(dossier.request(), Optional.empty()), Optional.of(dossier), PEOPLE, Optional.empty());
+                new RequestFile(record.request(), Optional.empty()), Optional.of(record), PEOPLE, Optional.empty());
         return RequestLines.of(shown, List.of(), Optional.of("matches SHA256SUMS"), verbose, now);
     }
 
-    private static String last(Dossier dossier, ZonedDateTime now) {
-        List<String> lines = lines(dossier, false, now);
+    private static String last(RequestRecord record, ZonedDateTime now) {
+        List<String> lines = lines(record, false, now);
         return lines.get(lines.size() - 1);
     }
 
@@ -94,7 +94,7 @@ class RequestLinesTest {
     void a_sentence_comes_first_and_what_was_checked_is_apart_from_what_was_said() {
         String description =
                 new JobOrigin("acme/app, commit 9f2c41d, run 812").describe("sign once with the key \"release\"");
-        Dossier dossier =
+        RequestRecord record =
                 voted(request("release", description, "Release 1.4.2", TWO), "ann-laptop", Verdict.APPROVE, false);
         assertEquals(
                 List.of(
@@ -105,27 +105,26 @@ class RequestLinesTest {
                         "Data      60b1 bf8e \u2026 matches SHA256SUMS",
                         "Votes     ann; one more of \"release\" is needed",
                         "Time      decide within 23 hours, then usable for 1 hour"),
-                lines(dossier, false, NOW));
+                lines(record, false, NOW));
     }
 
     @Test
     void a_request_that_is_no_longer_pending_says_what_became_of_it() {
-        Dossier pending = request("release", null, null, TWO);
+        RequestRecord pending = request("release", null, null, TWO);
         assertEquals("State     expired", last(pending, NOW.plusDays(1)));
         assertEquals("State     denied by ann", last(voted(pending, "ann-laptop", Verdict.DENY, false), NOW));
-        Dossier approved = voted(pending, "bob", Verdict.APPROVE, true);
+        RequestRecord approved = voted(pending, "bob", Verdict.APPROVE, true);
         assertEquals("State     approved; usable once within 56 minutes", last(approved, NOW));
         assertEquals("State     approved and carried out", last(approved.used(), NOW));
     }
 
     @Test
     void a_person_in_two_groups_fills_one_seat() {
-        Dossier dossier = request("release", null, null, Map.of("admins", 1, "release", 2));
-        assertEquals(
-                "none; one of \"admins\" and two of \"release\" are needed", RequestWording.votes(dossier, PEOPLE));
+        RequestRecord record = request("release", null, null, Map.of("admins", 1, "release", 2));
+        assertEquals("none; one of \"admins\" and two of \"release\" are needed", RequestWording.votes(record, PEOPLE));
         assertEquals(
                 "ann; two more of \"release\" are needed",
-                RequestWording.votes(voted(dossier, "ann-laptop", Verdict.APPROVE, false), PEOPLE));
+                RequestWording.votes(voted(record, "ann-laptop", Verdict.APPROVE, false), PEOPLE));
     }
 
     @ParameterizedTest
@@ -141,8 +140,8 @@ class RequestLinesTest {
                 "                                                    From      acme/app"
             })
     void no_label_or_purpose_adds_a_fact_or_pushes_one_off_the_screen(String text) {
-        Dossier dossier = request(text.repeat(5000 / text.length()), null, text.repeat(200 / text.length()), TWO);
-        List<String> titles = lines(dossier, true, NOW).stream()
+        RequestRecord record = request(text.repeat(5000 / text.length()), null, text.repeat(200 / text.length()), TWO);
+        List<String> titles = lines(record, true, NOW).stream()
                 .skip(1)
                 .filter(line -> !line.startsWith(" "))
                 .map(line -> line.substring(0, 10).strip())
@@ -150,7 +149,7 @@ class RequestLinesTest {
         assertEquals(
                 "Asked by,Says,Data,Votes,Time,Request,Digest,Policy,Key,Tags,Mechanism,Input",
                 String.join(",", titles));
-        List<String> lines = lines(dossier, false, NOW);
+        List<String> lines = lines(record, false, NOW);
         assertTrue(lines.size() <= 21, String.join("\n", lines));
         lines.forEach(line -> assertTrue(line.length() <= 80 && line.matches("[^\\p{C}]*"), line));
     }

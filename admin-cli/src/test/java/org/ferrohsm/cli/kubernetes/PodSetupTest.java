@@ -26,7 +26,7 @@ import org.ferrohsm.cli.command.Hsm;
 import org.ferrohsm.cli.command.Requests;
 import org.ferrohsm.cli.output.CliException;
 import org.ferrohsm.core.fault.HsmException;
-import org.ferrohsm.core.governance.approval.Dossier;
+import org.ferrohsm.core.governance.approval.RequestRecord;
 import org.ferrohsm.core.governance.approval.RequestState;
 import org.ferrohsm.core.governance.approval.Verdict;
 import org.ferrohsm.core.governance.approval.Vote;
@@ -200,7 +200,7 @@ class PodSetupTest {
     private static void approve(Pod pod, ApproverKey key) {
         try (Hsm hsm = pod.open()) {
             Requests requests = hsm.requests(hsm.tokens().get(0));
-            List<Dossier> pending = requests.open().stream()
+            List<RequestRecord> pending = requests.open().stream()
                     .filter(each -> each.state() == RequestState.PENDING)
                     .toList();
             assertEquals(1, pending.size());

@@ -20,8 +20,8 @@ import org.ferrohsm.core.admin.OverviewOperations.Queue;
 import org.ferrohsm.core.admin.ServiceOperations.RequestInfo;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
-import org.ferrohsm.core.governance.approval.Dossier;
 import org.ferrohsm.core.governance.approval.Request;
+import org.ferrohsm.core.governance.approval.RequestRecord;
 import org.ferrohsm.core.governance.approval.RequestWording;
 import org.ferrohsm.core.governance.change.Difference;
 import org.ferrohsm.core.governance.people.People;
@@ -37,24 +37,24 @@ public record ApprovalViews(RequestViews requests, GovernanceService governance,
     /** It has the 18 digits that the service accepts, and no log reaches it. */
     private static final long HIGHEST_CURSOR = 999_999_999_999_999_999L;
 
-    private record Slice(List<Dossier> dossiers, Optional<Long> next) {}
+    private record Slice(List<RequestRecord> records, Optional<Long> next) {}
 
     public ApprovalPage list(Viewer caller, Queue queue, String search, Optional<Long> cursor, long limit) {
         if (cursor.orElse(0L) < 0 || limit < 1 || limit > MAX_PAGE) {
             throw Fault.ARGUMENTS_BAD.because("a page can have 1 to " + MAX_PAGE + " requests");
         }
         People people = requests.people(caller);
-        Map<Queue, List<Dossier>> stored = governance.requests(caller.token()).stream()
+        Map<Queue, List<RequestRecord>> stored = governance.requests(caller.token()).stream()
                 .filter(each -> RequestViews.isVisible(caller, each))
                 .collect(Collectors.groupingBy(each -> queueOf(each, caller, people)));
-        List<Dossier> matching = stored.getOrDefault(queue, List.of()).stream()
+        List<RequestRecord> matching = stored.getOrDefault(queue, List.of()).stream()
                 .filter(each -> RequestViews.mentions(each.request(), search))
                 .toList();
         Slice slice = queue == Queue.PAST
                 ? past(caller, matching, search, cursor, (int) limit)
                 : slice(matching, cursor.orElse(0L), (int) limit);
         return new ApprovalPage(
-                slice.dossiers.stream()
+                slice.records.stream()
                         .map(each -> view(
                                 caller,
                                 each,
@@ -68,14 +68,14 @@ public record ApprovalViews(RequestViews requests, GovernanceService governance,
                 stored.getOrDefault(Queue.OTHERS, List.of()).size());
     }
 
-    private Queue queueOf(Dossier dossier, Viewer caller, People people) {
-        if (dossier.isOverdue(clock.millis())) {
+    private Queue queueOf(RequestRecord record, Viewer caller, People people) {
+        if (record.isOverdue(clock.millis())) {
             return Queue.PAST;
         }
-        return RequestViews.awaits(caller, dossier, people) ? Queue.MINE : Queue.OTHERS;
+        return RequestViews.awaits(caller, record, people) ? Queue.MINE : Queue.OTHERS;
     }
 
-    private static Slice slice(List<Dossier> all, long from, int limit) {
+    private static Slice slice(List<RequestRecord> all, long from, int limit) {
         return new Slice(
                 all.stream().skip(from).limit(limit).toList(),
                 all.size() - from > limit ? Optional.of(from + limit) : Optional.empty());
@@ -85,9 +85,9 @@ public record ApprovalViews(RequestViews requests, GovernanceService governance,
      * The log only learns that a request has expired when the next one is opened, so the {@code overdue} ones come first. Their
      * cursors count down from the highest number, and those of the log are its records' numbers.
      */
-    private Slice past(Viewer caller, List<Dossier> overdue, String search, Optional<Long> cursor, int limit) {
+    private Slice past(Viewer caller, List<RequestRecord> overdue, String search, Optional<Long> cursor, int limit) {
         long before = Math.min(cursor.orElse(HIGHEST_CURSOR), HIGHEST_CURSOR);
-        List<Dossier> found = new ArrayList<>();
+        List<RequestRecord> found = new ArrayList<>();
         for (long shown = HIGHEST_CURSOR - before; shown < overdue.size(); shown++) {
             if (found.size() == limit) {
                 return new Slice(found, Optional.of(HIGHEST_CURSOR - shown));
@@ -98,14 +98,14 @@ public record ApprovalViews(RequestViews requests, GovernanceService governance,
         for (int read = 0; read < MAX_READ; read += limit + 1) {
             List<Event> closed = events.pastRequests(caller.token(), before, limit + 1);
             for (Event event : closed) {
-                Optional<Dossier> dossier = event.request()
+                Optional<RequestRecord> record = event.request()
                         .flatMap(id -> governance.request(caller.token(), id))
                         .filter(each ->
                                 RequestViews.isVisible(caller, each) && RequestViews.mentions(each.request(), search));
-                if (dossier.isPresent() && found.size() == limit) {
+                if (record.isPresent() && found.size() == limit) {
                     return new Slice(found, Optional.of(before));
                 }
-                dossier.ifPresent(found::add);
+                record.ifPresent(found::add);
                 before = event.seq();
             }
             if (closed.size() <= limit) {
@@ -116,17 +116,17 @@ public record ApprovalViews(RequestViews requests, GovernanceService governance,
     }
 
     public Approval show(Viewer caller, UUID id) {
-        Dossier dossier = requests.require(caller, id);
+        RequestRecord record = requests.require(caller, id);
         People people = requests.people(caller);
-        RequestInfo info = requests.view(dossier, people, RequestViews.passkeys(dossier.request(), people));
+        RequestInfo info = requests.view(record, people, RequestViews.passkeys(record.request(), people));
         try {
-            List<Difference.Line> lines = Difference.of(dossier.request(), governance.changeText(caller.token(), id));
-            return view(caller, dossier, people, info, lines(lines), Optional.empty());
+            List<Difference.Line> lines = Difference.of(record.request(), governance.changeText(caller.token(), id));
+            return view(caller, record, people, info, lines(lines), Optional.empty());
         } catch (HsmException e) {
             if (e.fault() != Fault.DATA_INVALID) {
                 throw e;
             }
-            return view(caller, dossier, people, info, List.of(), Optional.of(String.valueOf(e.getMessage())));
+            return view(caller, record, people, info, List.of(), Optional.of(String.valueOf(e.getMessage())));
         }
     }
 
@@ -138,19 +138,19 @@ public record ApprovalViews(RequestViews requests, GovernanceService governance,
 
     private Approval view(
             Viewer caller,
-            Dossier dossier,
+            RequestRecord record,
             People people,
             RequestInfo info,
             List<DifferenceLine> difference,
             Optional<String> unreadable) {
-        Request request = dossier.request();
+        Request request = record.request();
         return new Approval(
                 info,
                 RequestWording.headline(request),
                 RequestWording.askedBy(request),
                 RequestWording.origin(request).map(JobOrigin::line),
-                dossier.isOverdue(clock.millis()) ? "" : RequestWording.missing(dossier, people),
-                RequestViews.role(caller, dossier, people),
+                record.isOverdue(clock.millis()) ? "" : RequestWording.missing(record, people),
+                RequestViews.role(caller, record, people),
                 request.useWithin(),
                 difference,
                 unreadable);

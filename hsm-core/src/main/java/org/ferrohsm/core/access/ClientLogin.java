@@ -42,7 +42,7 @@ final class ClientLogin {
                                     row.client(),
                                     credential,
                                     Requesters.of(name, row.client().owners()),
-                                    rows.book().now())));
+                                    rows.state().now())));
         }
 
         boolean hasExpired(Clock clock) {

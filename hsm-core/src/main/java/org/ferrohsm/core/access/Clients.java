@@ -205,7 +205,7 @@ public final class Clients {
                 throw Fault.ACTION_PROHIBITED.because("the client " + name
                         + " does not have the right kmip: give it that with `ferrohsm client add --replace`");
             }
-            long now = Math.max(rows.book().now(), clock.millis());
+            long now = Math.max(rows.state().now(), clock.millis());
             if (expires <= now) {
                 throw Fault.ARGUMENTS_BAD.because("the certificate expired at " + end + ": replace it for the client "
                         + name + " (its SHA-256 is " + fingerprint + ")");
@@ -279,7 +279,7 @@ public final class Clients {
         String secret = remote
                 ? Credential.newRemoteSecret(keys.token(), session.slot(), name, random)
                 : Credential.newSecret(session.slot(), name, certificate, random);
-        long now = registry.read(keys.token(), rows -> Optional.of(rows.book().now()))
+        long now = registry.read(keys.token(), rows -> Optional.of(rows.state().now()))
                 .orElseGet(clock::millis);
         Credential credential = credential(session, secret, certificate, now + TimeUnit.DAYS.toMillis(days), account);
         return new Prepared(new NewCredential(credential.info(), secret), rows -> {
@@ -338,7 +338,7 @@ public final class Clients {
     }
 
     private void change(Session session, Function<Registry.Rows, Optional<Registry.Change>> planner) {
-        registry.change(session.access().keys(), Gate.asker(session), AuditAction.CLIENT_CHANGE, planner);
+        registry.change(session.access().keys(), Gate.requester(session), AuditAction.CLIENT_CHANGE, planner);
     }
 
     private static Holder holder(Session session) {

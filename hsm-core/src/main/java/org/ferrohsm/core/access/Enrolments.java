@@ -32,7 +32,7 @@ public record Enrolments(Registry registry, Clock clock) {
                         rows -> ClientRow.find(rows, client)
                                 .map(row -> new Enrolled(
                                         row.evidence(),
-                                        Math.max(clock.millis(), rows.book().now()))))
+                                        Math.max(clock.millis(), rows.state().now()))))
                 .orElseThrow(() -> Clients.unknown(client));
     }
 
@@ -98,7 +98,7 @@ public record Enrolments(Registry registry, Clock clock) {
             String what,
             boolean needsApproval,
             Function<ClientRow, List<EnrolledEvidence>> evidence) {
-        registry.change(session.access().keys(), Gate.asker(session), AuditAction.CLIENT_CHANGE, rows -> {
+        registry.change(session.access().keys(), Gate.requester(session), AuditAction.CLIENT_CHANGE, rows -> {
             ClientRow row = ClientRow.find(rows, client).orElseThrow(() -> Clients.unknown(client));
             return Optional.of(Clients.replacement(row, row.client(), evidence.apply(row), what, needsApproval));
         });

@@ -21,7 +21,7 @@ import org.ferrohsm.core.admin.ClientOperations.Identity;
 import org.ferrohsm.core.admin.ClientOperations.IdentityInfo;
 import org.ferrohsm.core.admin.JwtClaims;
 import org.ferrohsm.core.fault.Fault;
-import org.ferrohsm.core.governance.Deed;
+import org.ferrohsm.core.governance.GovernedAction;
 import org.ferrohsm.core.governance.Registry;
 import org.ferrohsm.core.governance.Registry.Rows;
 import org.ferrohsm.core.service.Gate;
@@ -73,7 +73,8 @@ public final class IdentityClaims {
             Map<String, String> valid = new HashMap<>();
             for (ClientInfo client : Clients.list(rows)) {
                 client.credentials().stream()
-                        .filter(credential -> credential.expires() > rows.book().now())
+                        .filter(credential ->
+                                credential.expires() > rows.state().now())
                         .forEach(credential ->
                                 valid.put(credential.id(), client.client().name()));
             }
@@ -101,7 +102,7 @@ public final class IdentityClaims {
         }
 
         String named() {
-            return "the token " + Deed.quoted(registry.label(rows));
+            return "the token " + GovernedAction.quoted(registry.label(rows));
         }
     }
 
@@ -325,6 +326,6 @@ public final class IdentityClaims {
     }
 
     private void change(Session session, Function<Rows, Optional<Registry.Change>> planner) {
-        registry.change(session.access().keys(), Gate.asker(session), AuditAction.CLIENT_CHANGE, planner);
+        registry.change(session.access().keys(), Gate.requester(session), AuditAction.CLIENT_CHANGE, planner);
     }
 }

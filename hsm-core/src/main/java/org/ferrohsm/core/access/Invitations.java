@@ -78,7 +78,7 @@ public final class Invitations {
         }
         String origin = SignInMessage.origin(address);
         rows.edit(holder.token().id(), editor -> {
-            long now = editor.rows().book().now();
+            long now = editor.rows().state().now();
             Optional<InvitationRow> before = live(editor.rows(), person).filter(row -> !again);
             Optional<InvitationRow> open = before.filter(row -> now < row.expires());
             if (open.filter(row -> row.origin().equals(origin) && row.needsKeyFile() == needsKeyFile)
@@ -241,7 +241,7 @@ public final class Invitations {
         if (present.filter(each -> Arrays.equals(each.bytes(), key)).isPresent()) {
             return false;
         }
-        if (now.book().now() >= row.expires()) {
+        if (now.state().now() >= row.expires()) {
             throw expired();
         }
         if (present.isPresent()) {
@@ -285,7 +285,7 @@ public final class Invitations {
                 row.origin(),
                 row.secret(),
                 row.expires(),
-                now.book().now() < row.expires(),
+                now.state().now() < row.expires(),
                 row.needsKeyFile(),
                 keys);
     }
@@ -301,7 +301,7 @@ public final class Invitations {
     }
 
     private boolean isLive(InvitationRow row, PersonRows.Rows now) {
-        long late = now.book().now() - row.expires();
+        long late = now.state().now() - row.expires();
         return row.log().equals(log)
                 && (late < 0
                         || (late < KEPT_MILLIS
@@ -330,7 +330,7 @@ public final class Invitations {
             throw Fault.PIN_INCORRECT.because(
                     "the invitation ended when the store was restored from a backup: ask the security officer for a new link");
         }
-        if (now.book().now() - row.expires() >= KEPT_MILLIS) {
+        if (now.state().now() - row.expires() >= KEPT_MILLIS) {
             throw expired();
         }
         return row;

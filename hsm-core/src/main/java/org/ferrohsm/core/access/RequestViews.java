@@ -25,9 +25,9 @@ import org.ferrohsm.core.admin.ServiceOperations.VotingPasskey;
 import org.ferrohsm.core.ck.Ckm;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.governance.approval.Assertion;
-import org.ferrohsm.core.governance.approval.Dossier;
 import org.ferrohsm.core.governance.approval.FileList;
 import org.ferrohsm.core.governance.approval.Request;
+import org.ferrohsm.core.governance.approval.RequestRecord;
 import org.ferrohsm.core.governance.approval.RequestState;
 import org.ferrohsm.core.governance.approval.RequestWording;
 import org.ferrohsm.core.governance.approval.Subject;
@@ -58,9 +58,9 @@ public final class RequestViews {
             throw Fault.ARGUMENTS_BAD.because("a page must have room for a request");
         }
         People people = people(caller);
-        List<Dossier> visible =
+        List<RequestRecord> visible =
                 open(caller.token()).filter(each -> isVisible(caller, each)).toList();
-        List<Dossier> matching = visible.stream()
+        List<RequestRecord> matching = visible.stream()
                 .filter(each ->
                         (state.isEmpty() || lower(each.state()).equals(state)) && mentions(each.request(), search))
                 .sorted(Comparator.comparing(each -> !awaits(caller, each, people)))
@@ -91,26 +91,26 @@ public final class RequestViews {
                                 && text.toLowerCase(Locale.ROOT).contains(search.toLowerCase(Locale.ROOT)));
     }
 
-    static Role role(Viewer caller, Dossier dossier, People people) {
+    static Role role(Viewer caller, RequestRecord record, People people) {
         List<Approver> theirs = people.all().stream()
                 .filter(each -> caller.persons().contains(each.person()))
                 .toList();
-        if (theirs.stream().anyMatch(each -> dossier.votes().containsKey(each.name()))) {
+        if (theirs.stream().anyMatch(each -> record.votes().containsKey(each.name()))) {
             return Role.VOTED;
         }
-        if (theirs.stream().anyMatch(each -> canVote(each, dossier.request()))) {
+        if (theirs.stream().anyMatch(each -> canVote(each, record.request()))) {
             return Role.APPROVER;
         }
-        String requester = dossier.request().subject().requester();
-        boolean asks = isOwn(caller, dossier)
+        String requester = record.request().subject().requester();
+        boolean asks = isOwn(caller, record)
                 || caller.persons().stream().anyMatch(person -> Requesters.names(requester, person))
                 || theirs.stream().anyMatch(each -> each.asks(requester));
         return asks ? Role.REQUESTER : Role.ONLOOKER;
     }
 
     /** Whether a request lacks a vote that the caller can give. */
-    static boolean awaits(Viewer caller, Dossier dossier, People people) {
-        return dossier.state() == RequestState.PENDING && role(caller, dossier, people) == Role.APPROVER;
+    static boolean awaits(Viewer caller, RequestRecord record, People people) {
+        return record.state() == RequestState.PENDING && role(caller, record, people) == Role.APPROVER;
     }
 
     private static boolean canVote(Approver approver, Request request) {
@@ -159,9 +159,9 @@ public final class RequestViews {
     }
 
     public RequestInfo show(Viewer caller, UUID id) {
-        Dossier dossier = require(caller, id);
+        RequestRecord record = require(caller, id);
         // A requester learns who has voted, but not who else could.
-        return view(dossier, governance.people(caller.token()), passkeys(dossier.request(), people(caller)));
+        return view(record, governance.people(caller.token()), passkeys(record.request(), people(caller)));
     }
 
     People people(Viewer caller) {
@@ -210,11 +210,11 @@ public final class RequestViews {
                         comment));
     }
 
-    private Stream<Dossier> open(UUID token) {
+    private Stream<RequestRecord> open(UUID token) {
         return governance.requests(token).stream().filter(each -> !each.isOverdue(clock.millis()));
     }
 
-    Dossier require(Viewer caller, UUID id) {
+    RequestRecord require(Viewer caller, UUID id) {
         return governance
                 .request(caller.token(), id)
                 .filter(each -> isVisible(caller, each))
@@ -222,23 +222,23 @@ public final class RequestViews {
                         () -> Fault.OBJECT_HANDLE_INVALID.because("this client cannot see a request with that id"));
     }
 
-    static boolean isVisible(Viewer caller, Dossier dossier) {
-        return caller.has(Right.REVIEW) || isOwn(caller, dossier);
+    static boolean isVisible(Viewer caller, RequestRecord record) {
+        return caller.has(Right.REVIEW) || isOwn(caller, record);
     }
 
-    private static boolean isOwn(Viewer caller, Dossier dossier) {
-        return dossier.request()
+    private static boolean isOwn(Viewer caller, RequestRecord record) {
+        return record.request()
                 .subject()
                 .requester()
                 .startsWith(Requesters.client(caller.client().name()) + " ");
     }
 
-    RequestInfo view(Dossier dossier, People people, List<VotingPasskey> passkeys) {
-        Request request = dossier.request();
+    RequestInfo view(RequestRecord record, People people, List<VotingPasskey> passkeys) {
+        Request request = record.request();
         Subject subject = request.subject();
         Long mechanism = subject.mechanism();
         List<CastVote> votes = new ArrayList<>();
-        dossier.votes()
+        record.votes()
                 .forEach((name, vote) -> votes.add(new CastVote(
                         people.with(vote.key()).map(Approver::person).orElse(name),
                         lower(vote.verdict()),
@@ -246,7 +246,7 @@ public final class RequestViews {
                         vote.encode())));
         return new RequestInfo(
                 request.id(),
-                lower(dossier.isOverdue(clock.millis()) ? RequestState.EXPIRED : dossier.state()),
+                lower(record.isOverdue(clock.millis()) ? RequestState.EXPIRED : record.state()),
                 subject.operation().toString(),
                 request.label(),
                 request.tags(),
@@ -257,8 +257,8 @@ public final class RequestViews {
                 request.quorum().toString(),
                 request.uses(),
                 request.opened(),
-                Objects.requireNonNullElse(dossier.usableUntil(), request.decideBy()),
-                RequestWording.reason(dossier, people),
+                Objects.requireNonNullElse(record.usableUntil(), request.decideBy()),
+                RequestWording.reason(record, people),
                 Optional.ofNullable(subject.data()),
                 request.digest(),
                 request.encode(),

@@ -126,7 +126,7 @@ public final class SignIns {
             Consumer<AuditEvent.Builder> details) {
         String secret = holder.generate(PersonSecret.SIGN_IN, engines.random());
         SignInRow.Entry entry =
-                new SignInRow.Entry(digestOf(secret), editor.rows().book().now() + LIFE_MILLIS);
+                new SignInRow.Entry(digestOf(secret), editor.rows().state().now() + LIFE_MILLIS);
         Actor actor = holder.actor(service, "sign-in " + entry.info().id());
         AuditEvent.Builder event = event(AuditAction.SIGN_IN, actor, holder.person(), approver, row.key());
         details.accept(event);
@@ -175,7 +175,7 @@ public final class SignIns {
                     ? rows.read(
                             token,
                             now -> SignInRow.of(now, approver.key())
-                                    .find(digest, now.book().now()))
+                                    .find(digest, now.state().now()))
                     : Optional.empty();
             if (entry.isPresent()) {
                 Actor actor =

@@ -25,10 +25,10 @@ import org.ferrohsm.core.admin.ChangeOperations.ServiceFile;
 import org.ferrohsm.core.admin.ChangeOperations.Status;
 import org.ferrohsm.core.admin.WebhookFile;
 import org.ferrohsm.core.fault.Fault;
-import org.ferrohsm.core.governance.Asker;
 import org.ferrohsm.core.governance.Changes;
 import org.ferrohsm.core.governance.Registry;
-import org.ferrohsm.core.governance.approval.Dossier;
+import org.ferrohsm.core.governance.Requester;
+import org.ferrohsm.core.governance.approval.RequestRecord;
 import org.ferrohsm.core.governance.approval.RequestState;
 import org.ferrohsm.core.governance.change.Kind;
 import org.ferrohsm.core.issuer.IssuerDirectory;
@@ -112,7 +112,7 @@ public final class ApplyService {
         private final DeclaredToken file;
         private final Options options;
         private final TokenKeys keys;
-        private final Asker asker;
+        private final Requester requester;
         private final long count;
         private final Map<String, NamedKey> named = new TreeMap<>();
 
@@ -122,7 +122,7 @@ public final class ApplyService {
             this.file = file;
             this.options = options;
             this.keys = officer.access().keys();
-            this.asker = Gate.asker(officer);
+            this.requester = Gate.requester(officer);
             // Keys are read outside any transaction. The count shows whether another change has come in since.
             this.count = changes.read(keys, Changes.State::count);
             file.all(Kind.KEY).keySet().forEach(label -> named.put(label, NamedKey.read(user.access(), label)));
@@ -153,8 +153,8 @@ public final class ApplyService {
                         ? commit(plan, Optional.empty())
                         : plan.outcome(plan.isComplete ? Status.UNCHANGED : Status.INCOMPLETE, Optional.empty());
             }
-            Optional<Dossier> last = changes.read(keys, state -> state.request(plan.change()));
-            Optional<UUID> request = last.map(dossier -> dossier.request().id());
+            Optional<RequestRecord> last = changes.read(keys, state -> state.request(plan.change()));
+            Optional<UUID> request = last.map(record -> record.request().id());
             if (isRefused(last)) {
                 return plan.outcome(Status.DENIED, request);
             }
@@ -167,7 +167,7 @@ public final class ApplyService {
             try (Steps steps = new Steps(parts, officer)) {
                 steps.prepare(plan, user, named);
                 if (!is(last, RequestState.APPROVED)) {
-                    changes.rehearse(keys, asker, writer -> {
+                    changes.rehearse(keys, requester, writer -> {
                         requireSame(plan, writer);
                         steps.accept(writer);
                     });
@@ -183,7 +183,7 @@ public final class ApplyService {
             }
         }
 
-        private boolean isRefused(Optional<Dossier> last) {
+        private boolean isRefused(Optional<RequestRecord> last) {
             return !options.again() && (is(last, RequestState.DENIED) || is(last, RequestState.REVOKED));
         }
 
@@ -197,14 +197,14 @@ public final class ApplyService {
         }
 
         private Outcome commit(Plan earlier, Optional<Steps> steps) {
-            return changes.write(keys, asker, writer -> {
+            return changes.write(keys, requester, writer -> {
                 Plan plan = requireSame(earlier, writer);
                 if (steps.isEmpty()) {
                     writer.remember(plan.seen);
                     writer.supersede(plan.held::outdates);
                     return plan.outcome(plan.isComplete ? Status.UNCHANGED : Status.INCOMPLETE, Optional.empty());
                 }
-                Optional<Dossier> last = writer.state().request(plan.change());
+                Optional<RequestRecord> last = writer.state().request(plan.change());
                 if (isRefused(last)) {
                     throw NamedKeys.conflict();
                 }
@@ -228,8 +228,8 @@ public final class ApplyService {
         }
     }
 
-    private static boolean is(Optional<Dossier> request, RequestState state) {
-        return request.filter(dossier -> dossier.state() == state).isPresent();
+    private static boolean is(Optional<RequestRecord> request, RequestState state) {
+        return request.filter(record -> record.state() == state).isPresent();
     }
 
     /** The files that the service needs now. One whose credential has been revoked is not among them. */

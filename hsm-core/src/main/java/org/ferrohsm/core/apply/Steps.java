@@ -24,7 +24,7 @@ import org.ferrohsm.core.admin.WebhookFile;
 import org.ferrohsm.core.attribute.Template;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.governance.Changes;
-import org.ferrohsm.core.governance.Deed;
+import org.ferrohsm.core.governance.GovernedAction;
 import org.ferrohsm.core.governance.Registry;
 import org.ferrohsm.core.governance.change.ChangeText;
 import org.ferrohsm.core.governance.change.Fields;
@@ -33,8 +33,8 @@ import org.ferrohsm.core.governance.change.Kind;
 import org.ferrohsm.core.governance.policy.PolicyReader;
 import org.ferrohsm.core.issuer.Issuers;
 import org.ferrohsm.core.issuer.JwtCredentialFile;
+import org.ferrohsm.core.keyring.ClientKeyCalls;
 import org.ferrohsm.core.keyring.KeyKinds;
-import org.ferrohsm.core.keyring.RingCalls;
 import org.ferrohsm.core.named.Authority;
 import org.ferrohsm.core.named.Change;
 import org.ferrohsm.core.named.KeyChange;
@@ -125,8 +125,9 @@ final class Steps implements Consumer<Changes.Writer>, AutoCloseable {
                     .<Collection<String>>map(after -> after.list("tags"))
                     .orElse(tagsOf(copy));
             if (!ofCopy.containsAll(tags)) {
-                throw Fault.ACTION_PROHIBITED.because("the key " + key.name() + " has the copy " + Deed.quoted(copy)
-                        + ", which its rules would not cover: destroy that, or give it the same tags");
+                throw Fault.ACTION_PROHIBITED.because(
+                        "the key " + key.name() + " has the copy " + GovernedAction.quoted(copy)
+                                + ", which its rules would not cover: destroy that, or give it the same tags");
             }
         }
     }
@@ -167,7 +168,7 @@ final class Steps implements Consumer<Changes.Writer>, AutoCloseable {
                             .orElseGet(() -> Clients.removal(rows, step.name())));
             if (step.before().isEmpty() || after.isEmpty()) {
                 writer.run(tx -> {
-                    RingCalls.forget(tx, rows.book().token(), step.name());
+                    ClientKeyCalls.forget(tx, rows.state().token(), step.name());
                     return List.of();
                 });
             }

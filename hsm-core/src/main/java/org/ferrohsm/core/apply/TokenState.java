@@ -22,8 +22,8 @@ import org.ferrohsm.core.admin.IssuerOperations.IssuerInfo;
 import org.ferrohsm.core.admin.IssuerOperations.KeyState;
 import org.ferrohsm.core.admin.IssuerOperations.PublishedKey;
 import org.ferrohsm.core.admin.WebhookOperations.Webhook;
+import org.ferrohsm.core.governance.ActivePolicy;
 import org.ferrohsm.core.governance.Changes;
-import org.ferrohsm.core.governance.InForce;
 import org.ferrohsm.core.governance.Registry;
 import org.ferrohsm.core.governance.change.ChangeText;
 import org.ferrohsm.core.governance.change.Fields;
@@ -65,9 +65,9 @@ final class TokenState {
     }
 
     static TokenState of(Changes.State state, Collection<NamedKey> keys) {
-        Optional<InForce> inForce = state.policy();
-        TokenState held = new TokenState(inForce.map(InForce::policy), state.people(), state.seen());
-        inForce.ifPresent(policy -> held.all(Kind.POLICY).put("", GovernanceFields.ofPolicy(policy.text())));
+        Optional<ActivePolicy> activePolicy = state.policy();
+        TokenState held = new TokenState(activePolicy.map(ActivePolicy::policy), state.people(), state.seen());
+        activePolicy.ifPresent(policy -> held.all(Kind.POLICY).put("", GovernanceFields.ofPolicy(policy.text())));
         held.people.all().forEach(each -> held.all(Kind.APPROVER).put(each.name(), GovernanceFields.of(each)));
         keys.forEach(held::add);
         Clients.list(state.rows()).forEach(client -> held.add(state.rows(), client));
@@ -121,7 +121,7 @@ final class TokenState {
                                         .orElse(SignInCredential.PURPOSE)
                                         .with("account", credential.account().orElse(""))
                                         .with("id", credential.id()));
-                if (credential.expires() - rows.book().now() < RENEW_BEFORE.toMillis()) {
+                if (credential.expires() - rows.state().now() < RENEW_BEFORE.toMillis()) {
                     due.add(name);
                 }
             }

@@ -31,19 +31,19 @@ import org.ferrohsm.core.issuer.IssuerDirectory;
 import org.ferrohsm.core.issuer.Issuers;
 import org.ferrohsm.core.issuer.JwtSigner;
 import org.ferrohsm.core.issuer.JwtVerifier;
+import org.ferrohsm.core.keyring.ClientKeyCalls;
+import org.ferrohsm.core.keyring.ClientKeyChanges;
 import org.ferrohsm.core.keyring.DeletionGuard;
 import org.ferrohsm.core.keyring.DerivedUses;
 import org.ferrohsm.core.keyring.KeyCertificates;
-import org.ferrohsm.core.keyring.KeyRings;
 import org.ferrohsm.core.keyring.KeySearch;
 import org.ferrohsm.core.keyring.KeyUses;
 import org.ferrohsm.core.keyring.KmipCiphers;
 import org.ferrohsm.core.keyring.KmipKeys;
 import org.ferrohsm.core.keyring.Releases;
-import org.ferrohsm.core.keyring.RingCalls;
-import org.ferrohsm.core.keyring.RingChanges;
 import org.ferrohsm.core.keyring.TransitKeys;
 import org.ferrohsm.core.keyring.VersionReceipts;
+import org.ferrohsm.core.keyring.VersionedKeys;
 import org.ferrohsm.core.maintenance.StoredLog;
 import org.ferrohsm.core.named.NamedKeys;
 import org.ferrohsm.core.revocation.AuthorityDirectory;
@@ -65,12 +65,12 @@ public record ClientServices(
         RemoteLogins remoteLogins,
         SignIns signIns,
         Invitations invitations,
-        KeyRings rings,
+        VersionedKeys versionedKeys,
         TransitKeys transit,
         KeySearch search,
         KeyCertificates certificates,
         DeletionGuard deletion,
-        RingCalls calls,
+        ClientKeyCalls calls,
         Releases releases,
         RequestViews requests,
         ApprovalViews approvals,
@@ -111,9 +111,9 @@ public record ClientServices(
                 runtime.messages(),
                 named,
                 runtime.governance(),
-                new RingChanges(named, deletion),
+                new ClientKeyChanges(named, deletion),
                 new DerivedUses(gate, engines));
-        KeyRings rings = new KeyRings(named, new VersionReceipts(runtime.auditLog(), clock, random));
+        VersionedKeys versionedKeys = new VersionedKeys(named, new VersionReceipts(runtime.auditLog(), clock, random));
         PersonRows persons = new PersonRows(governance);
         UUID log = runtime.auditLog().id();
         SignIns signIns = new SignIns(
@@ -133,12 +133,12 @@ public record ClientServices(
                 new RemoteLogins(registry, slots, new Transactions(runtime.store()), runtime.auditLog(), clock),
                 signIns,
                 new Invitations(persons, slots, runtime.governance(), signIns, log, random),
-                rings,
-                new TransitKeys(named, rings, deletion),
+                versionedKeys,
+                new TransitKeys(named, versionedKeys, deletion),
                 new KeySearch(new ObjectSealer(random), runtime.objects()),
                 certificates,
                 deletion,
-                new RingCalls(uses, rings, runtime.governance(), runtime.auditLog(), clock, random),
+                new ClientKeyCalls(uses, versionedKeys, runtime.governance(), runtime.auditLog(), clock, random),
                 new Releases(
                         uses,
                         new Enrolments(registry, clock),

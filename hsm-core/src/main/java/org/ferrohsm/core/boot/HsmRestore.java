@@ -28,9 +28,9 @@ import org.ferrohsm.core.backup.Manifest;
 import org.ferrohsm.core.backup.Progress;
 import org.ferrohsm.core.backup.RowSink;
 import org.ferrohsm.core.fault.Fault;
-import org.ferrohsm.core.governance.Asker;
+import org.ferrohsm.core.governance.Requester;
 import org.ferrohsm.core.governance.Restoration;
-import org.ferrohsm.core.governance.approval.Ballot;
+import org.ferrohsm.core.governance.approval.VoteCounter;
 import org.ferrohsm.core.governance.ledger.GovernanceTime;
 import org.ferrohsm.core.governance.ledger.Ledger;
 import org.ferrohsm.core.seal.RootKey;
@@ -163,20 +163,20 @@ public final class HsmRestore {
     private void record(StoreWriter tx, RootKey root, AuditLog audit, Manifest manifest, LastStates states) {
         BackupHistory.add(tx, manifest.id(), manifest.madeAt().toEpochMilli());
         Ledger ledger = new Ledger(root, audit, new GovernanceTime(clock, nanos, Host.boot()), random);
-        Restoration restoration = new Restoration(ledger, audit, new Ballot(engines), random);
+        Restoration restoration = new Restoration(ledger, audit, new VoteCounter(engines), random);
         StateRoot stateRoot = new StateRoot(root, random);
         byte[] digest = manifest.record().event().requestHash();
         if (digest == null) {
             throw new IllegalStateException("the manifest has no digest");
         }
-        Asker asker = new Asker(actor, config.purpose(), null);
+        Requester requester = new Requester(actor, config.purpose(), null);
         for (TokenRow token : tx.tokens()) {
             AuditEvent.Builder event = event(manifest, digest).stateRoot(stateRoot.current(tx, token.id()));
             states.of(token.id())
                     .ifPresent(state ->
                             event.detail("state-in-old-log", HexFormat.of().formatHex(state)));
             restoration.adopt(
-                    tx, token.id(), asker, event, digest, "backup " + manifest.id() + " of " + manifest.madeAt());
+                    tx, token.id(), requester, event, digest, "backup " + manifest.id() + " of " + manifest.madeAt());
         }
         audit.append(
                 tx,

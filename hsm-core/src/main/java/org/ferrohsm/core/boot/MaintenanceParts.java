@@ -11,7 +11,7 @@ import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.governance.ErasedTokens;
 import org.ferrohsm.core.governance.Governance;
 import org.ferrohsm.core.governance.Registry;
-import org.ferrohsm.core.governance.StoreConsent;
+import org.ferrohsm.core.governance.StorePolicyEnforcer;
 import org.ferrohsm.core.maintenance.BackupService;
 import org.ferrohsm.core.maintenance.SealReview;
 import org.ferrohsm.core.maintenance.SealService;
@@ -44,13 +44,13 @@ record MaintenanceParts(SealService seals, BackupService backups, StagedBackups 
                 tokens.stateRoot,
                 random,
                 auditing.checkpoints(),
-                StoreConsent.toBackup(governance, erased, audit),
+                StorePolicyEnforcer.toBackup(governance, erased, audit),
                 clock);
         return new MaintenanceParts(
                 new SealService(
                         store,
                         review,
-                        change -> StoreConsent.toSealChange(governance, erased, audit, change),
+                        change -> StorePolicyEnforcer.toSealChange(governance, erased, audit, change),
                         audit,
                         nanos,
                         random),

@@ -11,7 +11,7 @@ import org.ferrohsm.audit.log.UsageLeases;
 import org.ferrohsm.core.config.ConfigKey;
 import org.ferrohsm.core.governance.Governance;
 import org.ferrohsm.core.governance.Modules;
-import org.ferrohsm.core.governance.approval.Ballot;
+import org.ferrohsm.core.governance.approval.VoteCounter;
 import org.ferrohsm.core.governance.ledger.GovernanceTime;
 import org.ferrohsm.core.governance.ledger.Ledger;
 import org.ferrohsm.core.lifecycle.Lifecycle;
@@ -112,10 +112,10 @@ final class ServiceParts {
         stateRoot = tokens.stateRoot;
         MechanismTable mechanisms = computing.mechanisms();
         ObjectResolver resolver = new ObjectResolver();
-        Ballot ballot = new Ballot(engines);
+        VoteCounter voteCounter = new VoteCounter(engines);
         time = new GovernanceTime(clock, nanos, Host.boot());
         Ledger ledger = new Ledger(root, audit, time, random);
-        governed = new Governance(transactions, directory, ledger, audit, ballot, random, clock);
+        governed = new Governance(transactions, directory, ledger, audit, voteCounter, random, clock);
 
         modules = governed.modules();
         awaited = new AwaitedCalls(governed, System::nanoTime, config.approvalWait());

@@ -17,7 +17,7 @@ import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Ckk;
 import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.fault.Reason;
-import org.ferrohsm.core.governance.InForce;
+import org.ferrohsm.core.governance.ActivePolicy;
 import org.ferrohsm.core.named.KnownTags;
 import org.ferrohsm.core.named.NamedKey;
 import org.ferrohsm.core.named.NamedKeys;
@@ -188,10 +188,11 @@ public final class SharedObjects {
         if (group.tags().isEmpty()) {
             return;
         }
-        InForce inForce = named.governance().inForce(session.access().token());
-        if (inForce == null) {
+        ActivePolicy activePolicy =
+                named.governance().activePolicy(session.access().token());
+        if (activePolicy == null) {
             throw Reason.NO_POLICY.because("the key has policy tags, and this token has no policy: apply one first");
         }
-        KnownTags.require(inForce.policy(), List.of(group.tags().split(",", -1)));
+        KnownTags.require(activePolicy.policy(), List.of(group.tags().split(",", -1)));
     }
 }

@@ -16,12 +16,12 @@ import org.ferrohsm.audit.record.AuditEvent;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.governance.approval.Digests;
-import org.ferrohsm.core.governance.approval.Dossier;
+import org.ferrohsm.core.governance.approval.RequestRecord;
 import org.ferrohsm.core.governance.approval.RequestState;
 import org.ferrohsm.core.governance.approval.Vote;
 import org.ferrohsm.core.governance.change.ChangeText;
 import org.ferrohsm.core.governance.change.PastChange;
-import org.ferrohsm.core.governance.ledger.Book;
+import org.ferrohsm.core.governance.ledger.GovernanceState;
 import org.ferrohsm.core.governance.module.ModuleCode;
 import org.ferrohsm.core.governance.people.Approver;
 import org.ferrohsm.core.governance.people.Passkey;
@@ -51,54 +51,57 @@ public final class Administration {
      *
      * @throws HsmException ARGUMENTS_BAD if it is not one that this token can have; FUNCTION_REJECTED until it is approved
      */
-    public void apply(UUID token, Asker asker, byte[] text, List<ModuleCode> modules) {
+    public void apply(UUID token, Requester requester, byte[] text, List<ModuleCode> modules) {
         PolicyDocument policy = PolicyReader.read(text);
         governance.modules().check(token, policy, modules);
-        change(token, (tx, book) -> {
-            People people = Governance.people(tx, book);
-            Optional<InForce> present = Governance.policy(tx, book);
+        change(token, (tx, state) -> {
+            People people = Governance.people(tx, state);
+            Optional<ActivePolicy> present = Governance.policy(tx, state);
             present.ifPresent(before -> requireNewer(policy, before.policy()));
             requireReachable(policy, people);
-            InForce deciding = present.orElseGet(() -> new InForce(policy, text, Digests.ofPolicy(text), people));
-            Deed deed = deed(
+            ActivePolicy deciding =
+                    present.orElseGet(() -> new ActivePolicy(policy, text, Digests.ofPolicy(text), people));
+            GovernedAction governedAction = action(
                     token,
-                    asker,
+                    requester,
                     AuditAction.POLICY_CHANGE,
                     GovernedOperation.POLICY,
                     "put version " + policy.version() + " of the policy in force");
-            ChangeText change = ChangeText.ofPolicy(present.map(InForce::text), text);
+            ChangeText change = ChangeText.ofPolicy(present.map(ActivePolicy::text), text);
             byte[] digest = Digests.ofPolicy(text);
-            Optional<Dossier> request = governance.desk().open(tx, book, deed.subject(digest));
-            Optional<HsmException> refusal = governance.perform(tx, book, deciding, deed, digest, now -> {
-                ChangeRows.made(now, book, asker, request, change);
-                Modules.put(now, book, policy, modules);
-                return putPolicy(now, book, deed, text);
+            Optional<RequestRecord> request = governance.requestStore().open(tx, state, governedAction.subject(digest));
+            Optional<HsmException> refusal = governance.perform(tx, state, deciding, governedAction, digest, now -> {
+                ChangeRows.made(now, state, requester, request, change);
+                Modules.put(now, state, policy, modules);
+                return putPolicy(now, state, governedAction, text);
             });
-            refusal.ifPresent(waiting -> ChangeRows.keep(tx, book, waiting, change));
+            refusal.ifPresent(waiting -> ChangeRows.keep(tx, state, waiting, change));
             return refusal;
         });
     }
 
     /** Refuses a policy that is not newer than the one in force. */
-    public static void requireNewer(PolicyDocument policy, PolicyDocument inForce) {
-        if (policy.version() <= inForce.version()) {
+    public static void requireNewer(PolicyDocument policy, PolicyDocument activePolicy) {
+        if (policy.version() <= activePolicy.version()) {
             throw Fault.ARGUMENTS_BAD.because("the policy's version is " + policy.version() + ", and "
-                    + inForce.version() + " is in force: use a higher version");
+                    + activePolicy.version() + " is in force: use a higher version");
         }
     }
 
     /** Stores a policy, and ends the requests that were opened under the one before. */
-    List<AuditEvent.Builder> putPolicy(StoreWriter tx, Book book, Deed deed, byte[] text) {
+    List<AuditEvent.Builder> putPolicy(
+            StoreWriter tx, GovernanceState state, GovernedAction governedAction, byte[] text) {
         List<AuditEvent.Builder> events = new ArrayList<>();
-        book.put(tx, Governance.POLICY, text, new byte[0]);
-        for (Dossier open : governance.desk().all(tx, book)) {
+        state.put(tx, Governance.POLICY, text, new byte[0]);
+        for (RequestRecord open : governance.requestStore().all(tx, state)) {
             if (open.request().subject().operation() != GovernedOperation.REVIEW) {
                 governance
-                        .desk()
-                        .end(tx, book, open, RequestState.Event.SUPERSESSION, "the policy has changed", events);
+                        .requestStore()
+                        .end(tx, state, open, RequestState.Event.SUPERSESSION, "the policy has changed", events);
             }
         }
-        events.add(deed.event(AuditAction.POLICY_CHANGE)
+        events.add(governedAction
+                .event(AuditAction.POLICY_CHANGE)
                 .requestHash(Digests.ofPolicy(text))
                 .detail("version", PolicyReader.read(text).version()));
         return events;
@@ -109,10 +112,10 @@ public final class Administration {
      *
      * @throws HsmException ARGUMENTS_BAD, FUNCTION_REJECTED until it is approved
      */
-    public void enroll(UUID token, Asker asker, List<Approver> keys) {
+    public void enroll(UUID token, Requester requester, List<Approver> keys) {
         people(
                 token,
-                asker,
+                requester,
                 before -> {
                     People after = before;
                     for (Approver key : keys) {
@@ -126,9 +129,9 @@ public final class Administration {
 
     static String enrolment(Approver approver, People before) {
         return "enrol " + approver.name() + ", a key of " + approver.person() + ", in "
-                + (approver.groups().isEmpty() ? "no group" : Deed.some(approver.groups()))
-                + (approver.allow().isEmpty() ? "" : ", who is allowed " + Deed.some(approver.allow()))
-                + (approver.accounts().isEmpty() ? "" : ", who asks as " + Deed.some(approver.accounts()))
+                + (approver.groups().isEmpty() ? "no group" : GovernedAction.some(approver.groups()))
+                + (approver.allow().isEmpty() ? "" : ", who is allowed " + GovernedAction.some(approver.allow()))
+                + (approver.accounts().isEmpty() ? "" : ", who asks as " + GovernedAction.some(approver.accounts()))
                 + ": " + Passkey.inWords(approver.key())
                 + before.named(approver.name())
                         .map(old -> old.hasKey(approver.key())
@@ -144,42 +147,48 @@ public final class Administration {
      * @throws HsmException ARGUMENTS_BAD if there is no such approver or a quorum could no longer be met;
      *     FUNCTION_REJECTED until it is approved
      */
-    public void remove(UUID token, Asker asker, String name) {
-        people(token, asker, before -> before.without(name), before -> "remove the approver " + name, name);
+    public void remove(UUID token, Requester requester, String name) {
+        people(token, requester, before -> before.without(name), before -> "remove the approver " + name, name);
     }
 
     /** Like {@link #remove}, for all keys of a person. */
-    public void removePerson(UUID token, Asker asker, String person) {
+    public void removePerson(UUID token, Requester requester, String person) {
         people(
                 token,
-                asker,
+                requester,
                 before -> before.withoutPerson(person),
                 before -> "remove " + person + " with all their keys",
                 person);
     }
 
     private void people(
-            UUID token, Asker asker, UnaryOperator<People> change, Function<People, String> words, String name) {
-        change(token, (tx, book) -> {
-            People before = Governance.people(tx, book);
+            UUID token,
+            Requester requester,
+            UnaryOperator<People> change,
+            Function<People, String> words,
+            String name) {
+        change(token, (tx, state) -> {
+            People before = Governance.people(tx, state);
             People after = change.apply(before);
             String what = words.apply(before);
             byte[] hash = digestOf(after);
-            Deed deed = deed(token, asker, AuditAction.PEOPLE_CHANGE, GovernedOperation.PEOPLE, what);
+            GovernedAction governedAction =
+                    action(token, requester, AuditAction.PEOPLE_CHANGE, GovernedOperation.PEOPLE, what);
             Governance.Work work = now -> {
-                Governance.putPeople(now, book, after);
-                return new ArrayList<>(List.of(deed.event(AuditAction.PEOPLE_CHANGE)
+                Governance.putPeople(now, state, after);
+                return new ArrayList<>(List.of(governedAction
+                        .event(AuditAction.PEOPLE_CHANGE)
                         .requestHash(hash)
                         .detail("approver", name)
                         .detail("change", what)));
             };
-            Optional<InForce> present = Governance.policy(tx, book);
+            Optional<ActivePolicy> present = Governance.policy(tx, state);
             if (present.isEmpty()) {
-                governance.ledger().save(tx, book, work.run(tx));
+                governance.ledger().save(tx, state, work.run(tx));
                 return Optional.empty();
             }
             requireReachable(present.get().policy(), after);
-            return governance.perform(tx, book, present.get(), deed, hash, work);
+            return governance.perform(tx, state, present.get(), governedAction, hash, work);
         });
     }
 
@@ -189,7 +198,7 @@ public final class Administration {
 
     /** A change in a transaction; what it gives is thrown after the commit. */
     private interface Change {
-        Optional<HsmException> make(StoreWriter tx, Book book);
+        Optional<HsmException> make(StoreWriter tx, GovernanceState state);
     }
 
     private void change(UUID token, Change change) {
@@ -212,9 +221,9 @@ public final class Administration {
         }
     }
 
-    private static Deed deed(
-            UUID token, Asker asker, AuditAction action, GovernedOperation operation, String description) {
-        return new Deed(token, asker, action, operation, null, null, null, null, description);
+    private static GovernedAction action(
+            UUID token, Requester requester, AuditAction action, GovernedOperation operation, String description) {
+        return new GovernedAction(token, requester, action, operation, null, null, null, null, description);
     }
 
     /**
@@ -224,23 +233,24 @@ public final class Administration {
      * @throws HsmException ARGUMENTS_BAD if there is no such request; FUNCTION_REJECTED, with the reason, if the vote does
      *     not count or the request is over
      */
-    public Dossier vote(UUID token, UUID request, Vote vote) {
+    public RequestRecord vote(UUID token, UUID request, Vote vote) {
         List<HsmException> refusal = new ArrayList<>();
-        Dossier after = governance.store().write(tx -> {
-            Book book = governance.ledger().readOrBegin(tx, token);
-            Dossier dossier = governance
-                    .desk()
-                    .find(tx, book, request)
+        RequestRecord after = governance.store().write(tx -> {
+            GovernanceState state = governance.ledger().readOrBegin(tx, token);
+            RequestRecord record = governance
+                    .requestStore()
+                    .find(tx, state, request)
                     .orElseThrow(() -> Fault.ARGUMENTS_BAD.because("there is no request " + request));
             List<AuditEvent.Builder> events = new ArrayList<>();
-            if (dossier.isOverdue(book.now())) {
-                governance.desk().expire(tx, book, dossier, events);
-                governance.ledger().save(tx, book, events);
+            if (record.isOverdue(state.now())) {
+                governance.requestStore().expire(tx, state, record, events);
+                governance.ledger().save(tx, state, events);
                 refusal.add(Fault.FUNCTION_REJECTED.because("request " + request + " has expired"));
-                return dossier;
+                return record;
             }
-            Dossier next = governance.desk().vote(tx, book, voters(tx, book, dossier), dossier, vote, events);
-            governance.ledger().save(tx, book, events);
+            RequestRecord next =
+                    governance.requestStore().vote(tx, state, voters(tx, state, record), record, vote, events);
+            governance.ledger().save(tx, state, events);
             return next;
         });
         if (!refusal.isEmpty()) {
@@ -250,33 +260,34 @@ public final class Administration {
     }
 
     /** Closes a request for its requester. A review cannot be withdrawn, because it checks on the requester. */
-    public void withdraw(UUID token, Asker asker, UUID request) {
-        change(token, (tx, book) -> {
-            Dossier dossier = governance
-                    .desk()
-                    .find(tx, book, request)
+    public void withdraw(UUID token, Requester requester, UUID request) {
+        change(token, (tx, state) -> {
+            RequestRecord record = governance
+                    .requestStore()
+                    .find(tx, state, request)
                     .filter(each -> !each.state().isOver())
                     .orElseThrow(() -> Fault.OPERATION_ACTIVE.because("the request is already closed"));
-            if (dossier.request().subject().operation() == GovernedOperation.REVIEW) {
+            if (record.request().subject().operation() == GovernedOperation.REVIEW) {
                 throw Fault.ACTION_PROHIBITED.because("a review cannot be withdrawn: its approvers must decide it");
             }
             List<AuditEvent.Builder> events = new ArrayList<>();
             governance
-                    .desk()
-                    .end(tx, book, dossier, RequestState.Event.SUPERSESSION, "withdrawn by the requester", events);
-            governance.ledger().save(tx, book, List.of(events.get(0).actor(asker.actor())));
+                    .requestStore()
+                    .end(tx, state, record, RequestState.Event.SUPERSESSION, "withdrawn by the requester", events);
+            governance.ledger().save(tx, state, List.of(events.get(0).actor(requester.actor())));
             return Optional.empty();
         });
     }
 
     /** The open requests, oldest first; what is overdue is shown as what it is once somebody touches it. */
-    public List<Dossier> requests(UUID token) {
-        return read(token, governance.desk()::all).orElse(List.of());
+    public List<RequestRecord> requests(UUID token) {
+        return read(token, governance.requestStore()::all).orElse(List.of());
     }
 
     /** A request, open or over. */
-    public Optional<Dossier> request(UUID token, UUID id) {
-        return read(token, (tx, book) -> governance.desk().find(tx, book, id)).flatMap(found -> found);
+    public Optional<RequestRecord> request(UUID token, UUID id) {
+        return read(token, (tx, state) -> governance.requestStore().find(tx, state, id))
+                .flatMap(found -> found);
     }
 
     /** The approvers. */
@@ -288,41 +299,41 @@ public final class Administration {
     public People voters(UUID token) {
         return read(
                         token,
-                        (tx, book) -> book.hint(Governance.POLICY).isPresent()
-                                ? Governance.people(tx, book)
-                                : governance.desk().all(tx, book).stream()
-                                        .filter(dossier ->
-                                                dossier.request().subject().operation() == GovernedOperation.CHANGE
-                                                        && !dossier.isOverdue(book.now()))
+                        (tx, state) -> state.hint(Governance.POLICY).isPresent()
+                                ? Governance.people(tx, state)
+                                : governance.requestStore().all(tx, state).stream()
+                                        .filter(record ->
+                                                record.request().subject().operation() == GovernedOperation.CHANGE
+                                                        && !record.isOverdue(state.now()))
                                         .reduce((older, newer) -> newer)
-                                        .map(dossier -> voters(tx, book, dossier))
-                                        .orElseGet(() -> Governance.people(tx, book)))
+                                        .map(record -> voters(tx, state, record))
+                                        .orElseGet(() -> Governance.people(tx, state)))
                 .orElse(People.NOBODY);
     }
 
     /** Only in the first change do people vote on their own admission: there is nobody else to ask. */
-    private static People voters(StoreReader tx, Book book, Dossier dossier) {
-        People enrolled = Governance.people(tx, book);
-        if (dossier.request().subject().operation() != GovernedOperation.CHANGE
-                || book.hint(Governance.POLICY).isPresent()) {
+    private static People voters(StoreReader tx, GovernanceState state, RequestRecord record) {
+        People enrolled = Governance.people(tx, state);
+        if (record.request().subject().operation() != GovernedOperation.CHANGE
+                || state.hint(Governance.POLICY).isPresent()) {
             return enrolled;
         }
-        return ChangeRows.text(tx, book, dossier.request().id())
+        return ChangeRows.text(tx, state, record.request().id())
                 .map(text -> ChangeText.decode(text).peopleAfter(People.NOBODY))
                 .orElse(enrolled);
     }
 
     /** The text that a request for a change or a policy is about. Readers check it with {@link Difference}. */
     public Optional<byte[]> changeText(UUID token, UUID request) {
-        return read(token, (tx, book) -> ChangeRows.text(tx, book, request)).flatMap(text -> text);
+        return read(token, (tx, state) -> ChangeRows.text(tx, state, request)).flatMap(text -> text);
     }
 
     /** The changes that were made, newest first. */
     public List<PastChange> changes(UUID token, int limit) {
-        return read(token, (tx, book) -> ChangeRows.past(tx, book, limit)).orElse(List.of());
+        return read(token, (tx, state) -> ChangeRows.past(tx, state, limit)).orElse(List.of());
     }
 
-    private <T> Optional<T> read(UUID token, BiFunction<StoreReader, Book, T> reader) {
-        return governance.store().read(tx -> governance.ledger().read(tx, token).map(book -> reader.apply(tx, book)));
+    private <T> Optional<T> read(UUID token, BiFunction<StoreReader, GovernanceState, T> reader) {
+        return governance.store().read(tx -> governance.ledger().read(tx, token).map(state -> reader.apply(tx, state)));
     }
 }

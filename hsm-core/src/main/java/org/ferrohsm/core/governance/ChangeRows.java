@@ -10,12 +10,12 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.LongStream;
 import org.ferrohsm.core.fault.HsmException;
-import org.ferrohsm.core.governance.approval.Dossier;
 import org.ferrohsm.core.governance.approval.FileList;
 import org.ferrohsm.core.governance.approval.Request;
+import org.ferrohsm.core.governance.approval.RequestRecord;
 import org.ferrohsm.core.governance.change.ChangeText;
 import org.ferrohsm.core.governance.change.PastChange;
-import org.ferrohsm.core.governance.ledger.Book;
+import org.ferrohsm.core.governance.ledger.GovernanceState;
 import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.StoreWriter;
 import org.jspecify.annotations.Nullable;
@@ -32,36 +32,36 @@ final class ChangeRows {
 
     private ChangeRows() {}
 
-    static Optional<byte[]> text(StoreReader tx, Book book, UUID request) {
-        return book.beside(tx, TEXT + request);
+    static Optional<byte[]> text(StoreReader tx, GovernanceState state, UUID request) {
+        return state.beside(tx, TEXT + request);
     }
 
     /** Keeps a text beside the request that a refusal waits for, if it names one. */
-    static void keep(StoreWriter tx, Book book, HsmException refusal, ChangeText change) {
+    static void keep(StoreWriter tx, GovernanceState state, HsmException refusal, ChangeText change) {
         UUID request = refusal.request();
-        if (request != null && text(tx, book, request).isEmpty()) {
-            book.putBeside(tx, TEXT + request, change.encode());
-            book.putBeside(tx, lastRequest(change), request.toString().getBytes(StandardCharsets.US_ASCII));
+        if (request != null && text(tx, state, request).isEmpty()) {
+            state.putBeside(tx, TEXT + request, change.encode());
+            state.putBeside(tx, lastRequest(change), request.toString().getBytes(StandardCharsets.US_ASCII));
         }
     }
 
     /** Keeps the list of files beside a new request, if it is about one. */
-    static void keepFiles(StoreWriter tx, Book book, Request request, @Nullable Batch batch) {
+    static void keepFiles(StoreWriter tx, GovernanceState state, Request request, @Nullable Batch batch) {
         if (batch != null && FileList.isSubjectOf(request)) {
-            book.putBeside(tx, TEXT + request.id(), batch.text());
+            state.putBeside(tx, TEXT + request.id(), batch.text());
         }
     }
 
     /** Anybody who may ask could otherwise fill the store with long lists. */
-    static void dropUndecidedFiles(StoreWriter tx, Book book, Dossier closed) {
+    static void dropUndecidedFiles(StoreWriter tx, GovernanceState state, RequestRecord closed) {
         if (closed.votes().isEmpty() && FileList.isSubjectOf(closed.request())) {
-            book.removeBeside(tx, TEXT + closed.request().id());
+            state.removeBeside(tx, TEXT + closed.request().id());
         }
     }
 
     /** The newest request for this text, whoever asked. */
-    static Optional<UUID> lastRequest(StoreReader tx, Book book, ChangeText change) {
-        return book.beside(tx, lastRequest(change))
+    static Optional<UUID> lastRequest(StoreReader tx, GovernanceState state, ChangeText change) {
+        return state.beside(tx, lastRequest(change))
                 .map(id -> UUID.fromString(new String(id, StandardCharsets.US_ASCII)));
     }
 
@@ -70,29 +70,36 @@ final class ChangeRows {
     }
 
     /** How many changes have been made. */
-    static long count(StoreReader tx, Book book) {
-        return book.beside(tx, COUNT).map(row -> ByteBuffer.wrap(row).getLong()).orElse(0L);
+    static long count(StoreReader tx, GovernanceState state) {
+        return state.beside(tx, COUNT)
+                .map(row -> ByteBuffer.wrap(row).getLong())
+                .orElse(0L);
     }
 
     /** Adds a change to the history. */
-    static void made(StoreWriter tx, Book book, Asker asker, Optional<Dossier> approval, ChangeText change) {
-        long number = count(tx, book) + 1;
+    static void made(
+            StoreWriter tx,
+            GovernanceState state,
+            Requester requester,
+            Optional<RequestRecord> approval,
+            ChangeText change) {
+        long number = count(tx, state) + 1;
         PastChange past = new PastChange(
-                book.now(),
-                approval.map(dossier -> dossier.request().id()),
-                asker.account(),
-                approval.map(Dossier::approvedBy).orElse(List.of()),
+                state.now(),
+                approval.map(record -> record.request().id()),
+                requester.account(),
+                approval.map(RequestRecord::approvedBy).orElse(List.of()),
                 change.encode());
-        book.putBeside(tx, PAST + number, past.encode());
-        book.putBeside(
+        state.putBeside(tx, PAST + number, past.encode());
+        state.putBeside(
                 tx, COUNT, ByteBuffer.allocate(Long.BYTES).putLong(number).array());
     }
 
     /** Newest first. */
-    static List<PastChange> past(StoreReader tx, Book book, int limit) {
-        return LongStream.iterate(count(tx, book), number -> number > 0, number -> number - 1)
+    static List<PastChange> past(StoreReader tx, GovernanceState state, int limit) {
+        return LongStream.iterate(count(tx, state), number -> number > 0, number -> number - 1)
                 .limit(limit)
-                .mapToObj(number -> book.beside(tx, PAST + number))
+                .mapToObj(number -> state.beside(tx, PAST + number))
                 .flatMap(Optional::stream)
                 .map(PastChange::decode)
                 .toList();

@@ -20,13 +20,13 @@ import org.ferrohsm.audit.record.AuditEvent;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.governance.approval.Digests;
-import org.ferrohsm.core.governance.approval.Dossier;
 import org.ferrohsm.core.governance.approval.Request;
+import org.ferrohsm.core.governance.approval.RequestRecord;
 import org.ferrohsm.core.governance.approval.RequestState;
 import org.ferrohsm.core.governance.change.ChangeText;
 import org.ferrohsm.core.governance.change.Item;
 import org.ferrohsm.core.governance.change.Kind;
-import org.ferrohsm.core.governance.ledger.Book;
+import org.ferrohsm.core.governance.ledger.GovernanceState;
 import org.ferrohsm.core.governance.module.ModuleCode;
 import org.ferrohsm.core.governance.people.Approver;
 import org.ferrohsm.core.governance.people.People;
@@ -70,17 +70,17 @@ public final class Changes {
             return rows;
         }
 
-        public Optional<InForce> policy() {
-            return Governance.policy(rows.tx(), rows.book());
+        public Optional<ActivePolicy> policy() {
+            return Governance.policy(rows.tx(), rows.state());
         }
 
         public People people() {
-            return Governance.people(rows.tx(), rows.book());
+            return Governance.people(rows.tx(), rows.state());
         }
 
         /** Whether the token was restored from a backup, and that still waits for its review. */
         public boolean isRestored() {
-            return governance.desk().all(rows.tx(), rows.book()).stream()
+            return governance.requestStore().all(rows.tx(), rows.state()).stream()
                     .anyMatch(open -> open.state() == RequestState.PENDING
                             && open.request().subject().operation() == GovernedOperation.REVIEW
                             && open.request().subject().object() == null);
@@ -88,39 +88,39 @@ public final class Changes {
 
         /** How many changes have been made. */
         public long count() {
-            return ChangeRows.count(rows.tx(), rows.book());
+            return ChangeRows.count(rows.tx(), rows.state());
         }
 
         /** What earlier runs made or found. If one of these is gone, somebody has removed it on purpose. */
         public Set<String> seen() {
-            return rows.book()
+            return rows.state()
                     .beside(rows.tx(), SEEN + rows.initialisation())
                     .map(row -> new String(row, StandardCharsets.UTF_8).lines().collect(Collectors.toSet()))
                     .orElse(Set.of());
         }
 
         /** The newest request for exactly this change, unless it has run out of time. */
-        public Optional<Dossier> request(ChangeText change) {
-            return ChangeRows.lastRequest(rows.tx(), rows.book(), change)
-                    .filter(id -> ChangeRows.text(rows.tx(), rows.book(), id).isPresent())
-                    .flatMap(id -> governance.desk().find(rows.tx(), rows.book(), id))
-                    .filter(dossier -> !dossier.isOverdue(rows.book().now()));
+        public Optional<RequestRecord> request(ChangeText change) {
+            return ChangeRows.lastRequest(rows.tx(), rows.state(), change)
+                    .filter(id -> ChangeRows.text(rows.tx(), rows.state(), id).isPresent())
+                    .flatMap(id -> governance.requestStore().find(rows.tx(), rows.state(), id))
+                    .filter(record -> !record.isOverdue(rows.state().now()));
         }
     }
 
     /** A token in the transaction that changes it. */
     public final class Writer {
         private final StoreWriter tx;
-        private final Asker asker;
+        private final Requester requestedBy;
         private final State state;
-        private final Book book;
+        private final GovernanceState governanceState;
         private final List<AuditEvent.Builder> events = new ArrayList<>();
 
-        private Writer(StoreWriter tx, TokenKeys keys, Asker asker) {
+        private Writer(StoreWriter tx, TokenKeys keys, Requester requestedBy) {
             this.tx = tx;
-            this.asker = asker;
+            this.requestedBy = requestedBy;
             this.state = new State(tx, keys);
-            this.book = state.rows.book();
+            this.governanceState = state.rows.state();
         }
 
         public State state() {
@@ -129,7 +129,7 @@ public final class Changes {
 
         /** Stores a row, and records that as {@code action}. */
         public void put(AuditAction action, Registry.Change change) {
-            events.addAll(new Registry(governance, slots).store(tx, state.rows, asker, action, change));
+            events.addAll(new Registry(governance, slots).store(tx, state.rows, requestedBy, action, change));
         }
 
         /** Stores a row that belongs to another, which has the record. */
@@ -139,7 +139,7 @@ public final class Changes {
 
         /** Stores the modules of the change's policy, which have been checked. */
         public void putModules(PolicyDocument policy, List<ModuleCode> modules) {
-            Modules.put(tx, book, policy, modules);
+            Modules.put(tx, governanceState, policy, modules);
         }
 
         /** Makes any other step, which returns its records. */
@@ -150,28 +150,30 @@ public final class Changes {
         public void remember(Set<String> seen) {
             if (!seen.equals(state.seen())) {
                 byte[] row = String.join("\n", new TreeSet<>(seen)).getBytes(StandardCharsets.UTF_8);
-                book.putBeside(tx, SEEN + state.rows.initialisation(), row);
+                governanceState.putBeside(tx, SEEN + state.rows.initialisation(), row);
             }
         }
 
         /** Ends the open requests for changes that no longer start from what the token has. */
         public void supersede(Predicate<ChangeText> isOutdated) {
             List<AuditEvent.Builder> ended = supersede(
-                    request -> ChangeRows.text(tx, book, request.id())
+                    request -> ChangeRows.text(tx, governanceState, request.id())
                             .map(ChangeText::decode)
                             .filter(isOutdated)
                             .isPresent(),
                     "the token has changed since it was requested");
             if (!ended.isEmpty()) {
-                governance.ledger().save(tx, book, ended);
+                governance.ledger().save(tx, governanceState, ended);
             }
         }
 
         private List<AuditEvent.Builder> supersede(Predicate<Request> which, String why) {
             List<AuditEvent.Builder> ended = new ArrayList<>();
-            for (Dossier open : governance.desk().all(tx, book)) {
+            for (RequestRecord open : governance.requestStore().all(tx, governanceState)) {
                 if (open.request().subject().operation() == GovernedOperation.CHANGE && which.test(open.request())) {
-                    governance.desk().end(tx, book, open, RequestState.Event.SUPERSESSION, why, ended);
+                    governance
+                            .requestStore()
+                            .end(tx, governanceState, open, RequestState.Event.SUPERSESSION, why, ended);
                 }
             }
             return ended;
@@ -187,16 +189,17 @@ public final class Changes {
             byte[] digest = change.digest();
             List<AuditEvent.Builder> ended = supersede(
                     request -> !Arrays.equals(request.subject().data(), digest), "another change has taken its place");
-            Optional<Dossier> open =
+            Optional<RequestRecord> open =
                     state.request(change).filter(each -> !each.state().isOver());
-            Deed deed = deed(change, open);
+            GovernedAction governedAction = action(change, open);
             People after = change.peopleAfter(state.people());
-            Optional<InForce> deciding = state.policy()
+            Optional<ActivePolicy> deciding = state.policy()
                     .or(() -> change.newPolicy()
-                            .map(text -> new InForce(PolicyReader.read(text), text, Digests.ofPolicy(text), after)));
+                            .map(text ->
+                                    new ActivePolicy(PolicyReader.read(text), text, Digests.ofPolicy(text), after)));
             if (deciding.isEmpty()) {
-                ended.addAll(make(change, deed, open, steps));
-                governance.ledger().save(tx, book, ended);
+                ended.addAll(make(change, governedAction, open, steps));
+                governance.ledger().save(tx, governanceState, ended);
                 return Optional.empty();
             }
             Administration.requireReachable(
@@ -208,31 +211,38 @@ public final class Changes {
                 requireOthers(deciding.get());
             }
             Optional<HsmException> refusal = governance.perform(
-                    tx, book, deciding.get(), deed, digest, same -> make(change, deed, open, steps), ended);
-            refusal.ifPresent(waiting -> ChangeRows.keep(tx, book, waiting, change));
+                    tx,
+                    governanceState,
+                    deciding.get(),
+                    governedAction,
+                    digest,
+                    same -> make(change, governedAction, open, steps),
+                    ended);
+            refusal.ifPresent(waiting -> ChangeRows.keep(tx, governanceState, waiting, change));
             return refusal.map(waiting -> Objects.requireNonNull(waiting.request()));
         }
 
         /** Every node would wait for a request that its own requester has to approve. */
-        private void requireOthers(InForce deciding) {
+        private void requireOthers(ActivePolicy deciding) {
             Quorum quorum = deciding.policy().administration().quorum();
             List<Approver> others = deciding.people().withoutPasskeys().all().stream()
-                    .filter(approver -> !approver.asks(asker.account()))
+                    .filter(approver -> !approver.asks(requestedBy.account()))
                     .toList();
             if (!quorum.isMetBy(People.groupsByPerson(others).values())) {
                 throw Fault.ARGUMENTS_BAD.because("the change needs " + quorum + ", which is not possible without "
-                        + asker.account()
+                        + requestedBy.account()
                         + ", and nobody approves their own request: run the command under another account");
             }
         }
 
         /** The result is the same whoever carries a change out, so a node under another account uses the open request too. */
-        private Deed deed(ChangeText change, Optional<Dossier> open) {
-            Asker requester = open.map(dossier -> dossier.request().subject().requester())
-                    .map(account -> new Asker(asker.actor(), asker.purpose(), asker.session(), account))
-                    .orElse(asker);
-            return new Deed(
-                    book.token(),
+        private GovernedAction action(ChangeText change, Optional<RequestRecord> open) {
+            Requester requester = open.map(record -> record.request().subject().requester())
+                    .map(account ->
+                            new Requester(requestedBy.actor(), requestedBy.purpose(), requestedBy.session(), account))
+                    .orElse(requestedBy);
+            return new GovernedAction(
+                    governanceState.token(),
                     requester,
                     AuditAction.CHANGE_APPLY,
                     GovernedOperation.CHANGE,
@@ -244,15 +254,21 @@ public final class Changes {
         }
 
         private List<AuditEvent.Builder> make(
-                ChangeText change, Deed deed, Optional<Dossier> approval, Consumer<Writer> steps) {
-            change.newPolicy().ifPresent(text -> events.addAll(administration.putPolicy(tx, book, deed, text)));
+                ChangeText change,
+                GovernedAction governedAction,
+                Optional<RequestRecord> approval,
+                Consumer<Writer> steps) {
+            change.newPolicy()
+                    .ifPresent(
+                            text -> events.addAll(administration.putPolicy(tx, governanceState, governedAction, text)));
             List<Item> approvers = change.steps(Kind.APPROVER);
             if (!approvers.isEmpty()) {
                 People before = state.people();
                 People after = change.peopleAfter(before);
-                Governance.putPeople(tx, book, after);
+                Governance.putPeople(tx, governanceState, after);
                 for (Item step : approvers) {
-                    events.add(deed.event(AuditAction.PEOPLE_CHANGE)
+                    events.add(governedAction
+                            .event(AuditAction.PEOPLE_CHANGE)
                             .requestHash(Administration.digestOf(after))
                             .detail("approver", step.name())
                             .detail(
@@ -263,13 +279,14 @@ public final class Changes {
                 }
             }
             steps.accept(this);
-            ChangeRows.made(tx, book, deed.asker(), approval, change);
+            ChangeRows.made(tx, governanceState, governedAction.requester(), approval, change);
             long number = state.count();
             for (AuditEvent.Builder event : events) {
                 // Keys are generated in another session, which is nobody's but this change's.
-                event.detail("part-of-change", number).session(Objects.requireNonNull(asker.session()));
+                event.detail("part-of-change", number).session(Objects.requireNonNull(requestedBy.session()));
             }
-            events.add(deed.event(AuditAction.CHANGE_APPLY)
+            events.add(governedAction
+                    .event(AuditAction.CHANGE_APPLY)
                     .requestHash(change.digest())
                     .detail("change", change.summary())
                     .detail("number", number));
@@ -282,14 +299,14 @@ public final class Changes {
     }
 
     /** Runs one transaction, which may call {@link Writer#submit} or {@link Writer#supersede} once. */
-    public <T> T write(TokenKeys keys, Asker asker, Function<Writer, T> work) {
-        return governance.store().write(tx -> work.apply(new Writer(tx, keys, asker)));
+    public <T> T write(TokenKeys keys, Requester requestedBy, Function<Writer, T> work) {
+        return governance.store().write(tx -> work.apply(new Writer(tx, keys, requestedBy)));
     }
 
     /** Makes steps and rolls them back, so that nobody is asked to approve what the token would then refuse. */
-    public void rehearse(TokenKeys keys, Asker asker, Consumer<Writer> steps) {
+    public void rehearse(TokenKeys keys, Requester requestedBy, Consumer<Writer> steps) {
         try {
-            write(keys, asker, writer -> {
+            write(keys, requestedBy, writer -> {
                 steps.accept(writer);
                 throw new Rollback();
             });

@@ -58,19 +58,20 @@ final class Consultation {
      */
     static Consultation of(
             Modules modules,
-            Deed deed,
+            GovernedAction action,
             List<Question> questions,
             @Nullable Message message,
             @Nullable HsmObject newest) {
-        if (message == null && deed.operation().hasMessage()) {
+        if (message == null && action.operation().hasMessage()) {
             throw changed("the policy");
         }
-        if (newest != null && !Deed.facts(newest).equals(Deed.facts(Objects.requireNonNull(deed.key())))) {
+        if (newest != null
+                && !GovernedAction.facts(newest).equals(GovernedAction.facts(Objects.requireNonNull(action.key())))) {
             throw changed("the key");
         }
         List<Answer> answers = new ArrayList<>();
         for (Question question : questions) {
-            Answer answer = ask(modules, deed, question, deed.operation().hasMessage() ? message : null);
+            Answer answer = ask(modules, action, question, action.operation().hasMessage() ? message : null);
             answers.add(answer);
             if (denial(answer).isPresent()) {
                 break;
@@ -83,23 +84,23 @@ final class Consultation {
         return Fault.FUNCTION_REJECTED.because(what + " has changed since the operation began: start again");
     }
 
-    private static Answer ask(Modules modules, Deed deed, Question question, @Nullable Message message) {
+    private static Answer ask(Modules modules, GovernedAction action, Question question, @Nullable Message message) {
         RuleModule module = question.module();
         Optional<String> unseen =
-                Optional.ofNullable(message).flatMap(each -> whyUnseen(module, deed.operation(), each));
+                Optional.ofNullable(message).flatMap(each -> whyUnseen(module, action.operation(), each));
         if (unseen.isPresent()) {
             return new Answer(question, new Outcome(Outcome.Kind.DENY, 0, unseen.get()), null);
         }
-        Long mechanism = deed.mechanism();
+        Long mechanism = action.mechanism();
         KeyFacts key = question.ask().key();
         CallFacts facts = new CallFacts(
                 question.ask().operation().toString(),
                 mechanism == null ? "" : Ckm.name(mechanism),
                 key.label(),
                 key.tags(),
-                deed.asker().account());
+                action.requester().account());
         ModuleInput input = facts.input(message, module.seesData() > 0);
-        Outcome outcome = modules.decide(deed.token(), module.sha256(), input);
+        Outcome outcome = modules.decide(action.token(), module.sha256(), input);
         return new Answer(
                 question,
                 outcome,
@@ -189,19 +190,19 @@ final class Consultation {
      *
      * @return the records that come before {@code use}
      */
-    List<AuditEvent.Builder> record(Deed deed, AuditEvent.Builder use) {
+    List<AuditEvent.Builder> record(GovernedAction action, AuditEvent.Builder use) {
         List<ModuleRun> runs = answers.stream()
                 .flatMap(answer -> Stream.ofNullable(answer.run))
                 .toList();
         List<AuditEvent.Builder> own = new ArrayList<>();
         for (int i = 0; i < runs.size(); i++) {
             ModuleRun run = runs.get(i);
-            boolean isOfUse = deed.operation() != GovernedOperation.DESTROY
-                    && run.facts().operation().equals(deed.operation().toString());
+            boolean isOfUse = action.operation() != GovernedOperation.DESTROY
+                    && run.facts().operation().equals(action.operation().toString());
             if (isOfUse && i == runs.size() - 1) {
                 run.addTo(use);
             } else {
-                own.add(run.addTo(deed.event(AuditAction.MODULE_DECISION)));
+                own.add(run.addTo(action.event(AuditAction.MODULE_DECISION)));
             }
         }
         return own;

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import org.ferrohsm.audit.cbor.CborWriter;
 import org.ferrohsm.audit.cbor.RecordFields;
 import org.ferrohsm.core.governance.approval.Digests;
-import org.ferrohsm.core.governance.ledger.Book;
+import org.ferrohsm.core.governance.ledger.GovernanceState;
 import org.ferrohsm.core.governance.ledger.GovernanceTime;
 import org.ferrohsm.core.governance.policy.UseLimit;
 import org.ferrohsm.core.token.HashTree;
@@ -66,18 +66,18 @@ final class Counters {
     }
 
     /** How often the keys of a deed have been used under these limits. */
-    static Counters of(StoreReader tx, Book book, List<UseLimit> limits, Deed deed) {
+    static Counters of(StoreReader tx, GovernanceState state, List<UseLimit> limits, GovernedAction action) {
         return new Counters(
                 limits.stream()
                         .flatMap(limit -> Stream.concat(
-                                        Stream.of(of(deed, limit)),
-                                        deed.more().stream().filter(HsmObject::holdsSecret))
+                                        Stream.of(of(action, limit)),
+                                        action.more().stream().filter(HsmObject::holdsSecret))
                                 .map(key -> {
-                                    byte[] name = name(limit, book.valueOf(key));
-                                    return new Limited(limit, key, name, now(tx, book, limit, key, name));
+                                    byte[] name = name(limit, state.valueOf(key));
+                                    return new Limited(limit, key, name, now(tx, state, limit, key, name));
                                 }))
                         .toList(),
-                deed.times());
+                action.times());
     }
 
     /** Which limit has been reached, empty if none has. */
@@ -92,27 +92,27 @@ final class Counters {
     }
 
     /** Counts the deed's uses. */
-    void count(StoreWriter tx, Book book) {
+    void count(StoreWriter tx, GovernanceState state) {
         SortedMap<byte[], byte[]> counts = HashTree.values();
         for (Limited each : all) {
             counts.put(each.name, each.count.plus(times).encode());
-            book.remove(tx, firstName(each.limit, each.key));
+            state.remove(tx, firstName(each.limit, each.key));
         }
-        book.count(tx, counts);
+        state.count(tx, counts);
     }
 
-    private static HsmObject of(Deed deed, UseLimit limit) {
-        return Objects.requireNonNull(limit.ofWrapped() && deed.other() != null ? deed.other() : deed.key());
+    private static HsmObject of(GovernedAction action, UseLimit limit) {
+        return Objects.requireNonNull(limit.ofWrapped() && action.other() != null ? action.other() : action.key());
     }
 
-    private static Count now(StoreReader tx, Book book, UseLimit limit, HsmObject key, byte[] name) {
-        return Stream.of(book.count(tx, name), book.row(tx, firstName(limit, key)))
+    private static Count now(StoreReader tx, GovernanceState state, UseLimit limit, HsmObject key, byte[] name) {
+        return Stream.of(state.count(tx, name), state.row(tx, firstName(limit, key)))
                 .flatMap(Optional::stream)
                 .map(Count::decode)
                 .filter(count -> limit.per() == null
-                        || book.moment().since(count.since) < limit.per().toMillis())
+                        || state.moment().since(count.since) < limit.per().toMillis())
                 .reduce((shared, first) -> shared.plus(first.uses))
-                .orElseGet(() -> new Count(book.moment(), 0));
+                .orElseGet(() -> new Count(state.moment(), 0));
     }
 
     private static String firstName(UseLimit limit, HsmObject key) {

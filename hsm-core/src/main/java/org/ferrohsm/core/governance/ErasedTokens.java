@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.governance;
 
-import org.ferrohsm.core.governance.ledger.Book;
+import org.ferrohsm.core.governance.ledger.GovernanceState;
 import org.ferrohsm.core.governance.policy.GovernedOperation;
 import org.ferrohsm.core.token.Slots;
 import org.ferrohsm.core.token.StateRoot;
@@ -16,13 +16,13 @@ import org.ferrohsm.store.api.StoreReader;
  * being empty must not lift a policy that guards against erasing.
  */
 public record ErasedTokens(Slots slots, StateRoot stateRoot) {
-    boolean includes(StoreReader tx, Book book, InForce inForce) {
-        long initialisation = slots.initialisation(tx, book.token()).number();
+    boolean includes(StoreReader tx, GovernanceState state, ActivePolicy activePolicy) {
+        long initialisation = slots.initialisation(tx, state.token()).number();
         return initialisation > 0
-                && !inForce.policy().administered().contains(GovernedOperation.INITIALISE)
-                && tx.countObjects(book.token()) == 0
-                && new Registry.Rows(tx, book, initialisation).all("").isEmpty()
+                && !activePolicy.policy().administered().contains(GovernedOperation.INITIALISE)
+                && tx.countObjects(state.token()) == 0
+                && new Registry.Rows(tx, state, initialisation).all("").isEmpty()
                 // Fails if somebody has only hidden the objects, by deleting their rows.
-                && stateRoot.verify(tx, book.token()) == 0;
+                && stateRoot.verify(tx, state.token()) == 0;
     }
 }

@@ -13,10 +13,10 @@ import org.ferrohsm.core.admin.JobOrigin;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.fault.Reason;
-import org.ferrohsm.core.governance.approval.Dossier;
+import org.ferrohsm.core.governance.approval.RequestRecord;
 import org.ferrohsm.core.governance.approval.RequestState;
 import org.ferrohsm.core.governance.approval.Subject;
-import org.ferrohsm.core.governance.ledger.Book;
+import org.ferrohsm.core.governance.ledger.GovernanceState;
 import org.ferrohsm.core.governance.ledger.Ledger;
 import org.ferrohsm.core.governance.policy.ApprovalTerms;
 import org.ferrohsm.core.governance.policy.Decision;
@@ -25,14 +25,14 @@ import org.jspecify.annotations.Nullable;
 
 /** Carries out a decision in a transaction: does the deed and spends its approval, or opens a request, or records the refusal. */
 final class Execution {
-    private final Desk desk;
+    private final RequestStore requestStore;
     private final StaleRequests stale;
     private final Ledger ledger;
     private final AuditLog audit;
     private final StoreWriter tx;
-    private final Book book;
-    private final InForce inForce;
-    private final Deed deed;
+    private final GovernanceState state;
+    private final ActivePolicy activePolicy;
+    private final GovernedAction action;
     private final List<AuditEvent.Builder> events;
 
     /** What is done about an approval that the decision asks for. */
@@ -42,7 +42,7 @@ final class Execution {
     record Spend() implements Mode {}
 
     /** It is only handed to {@code approved}. Nothing is done or counted, but a request is opened if there is none. */
-    record Preview(Consumer<Dossier> approved) implements Mode {}
+    record Preview(Consumer<RequestRecord> approved) implements Mode {}
 
     /** Another token's approval stands for it. */
     record Cosign(ForeignApproval approval) implements Mode {}
@@ -51,18 +51,18 @@ final class Execution {
     Execution(
             Governance governance,
             StoreWriter tx,
-            Book book,
-            InForce inForce,
-            Deed deed,
+            GovernanceState state,
+            ActivePolicy activePolicy,
+            GovernedAction action,
             List<AuditEvent.Builder> events) {
-        this.desk = governance.desk();
+        this.requestStore = governance.requestStore();
         this.stale = new StaleRequests(governance);
         this.ledger = governance.ledger();
         this.audit = governance.audit();
         this.tx = tx;
-        this.book = book;
-        this.inForce = inForce;
-        this.deed = deed;
+        this.state = state;
+        this.activePolicy = activePolicy;
+        this.action = action;
         this.events = events;
     }
 
@@ -76,7 +76,7 @@ final class Execution {
         var limits = decision instanceof Decision.NeedsApproval needs
                 ? needs.limits()
                 : ((Decision.Allow) decision).limits();
-        Counters counters = Counters.of(tx, book, limits, deed);
+        Counters counters = Counters.of(tx, state, limits, action);
         Optional<String> reached = counters.reached();
         if (reached.isPresent()) {
             return refuse(answers, Reason.QUOTA_EXCEEDED, reached.get(), reached.get());
@@ -87,7 +87,7 @@ final class Execution {
         if (decision instanceof Decision.NeedsApproval needs && mode instanceof Cosign cosign) {
             try {
                 foreignApprovers = cosign.approval.approvers(
-                        desk.ballot(), needs.terms(), inForce.people(), deed, data, book.now());
+                        requestStore.voteCounter(), needs.terms(), activePolicy.people(), action, data, state.now());
             } catch (HsmException e) {
                 return refuse(
                         answers,
@@ -96,17 +96,17 @@ final class Execution {
                         String.valueOf(e.getMessage()));
             }
         } else if (decision instanceof Decision.NeedsApproval needs) {
-            Subject subject = deed.subject(needs.terms().activationUses() == null ? data : null);
+            Subject subject = action.subject(needs.terms().activationUses() == null ? data : null);
             if (needs.terms().barsStarter()) {
-                subject = subject.alsoAskedBy(new JobOrigin(deed.asker().origin()).starterAccounts());
+                subject = subject.alsoAskedBy(new JobOrigin(action.requester().origin()).starterAccounts());
             }
-            Dossier open = open(subject);
+            RequestRecord open = open(subject);
             Long activation = needs.terms().activationUses();
-            long left = activation == null ? deed.times() : open == null ? activation : open.usesLeft();
-            if (left < deed.times()) {
-                String why = "this needs " + deed.times() + " uses, and the key's activation has " + left;
+            long left = activation == null ? action.times() : open == null ? activation : open.usesLeft();
+            if (left < action.times()) {
+                String why = "this needs " + action.times() + " uses, and the key's activation has " + left;
                 if (!events.isEmpty()) {
-                    ledger.save(tx, book, events);
+                    ledger.save(tx, state, events);
                 }
                 return refuse(answers, Reason.QUOTA_EXCEEDED, why, why);
             }
@@ -119,82 +119,82 @@ final class Execution {
             }
             digest = open.request().digest();
             // An activation counts signatures, and the log has a use after each.
-            for (int spent = 1; activation != null && spent < deed.times(); spent++) {
+            for (int spent = 1; activation != null && spent < action.times(); spent++) {
                 earlierUses.add(new ArrayList<>());
-                desk.use(tx, book, inForce, deed, open, earlierUses.get(spent - 1));
+                requestStore.use(tx, state, activePolicy, action, open, earlierUses.get(spent - 1));
                 open = open.used();
             }
-            desk.use(tx, book, inForce, deed, open, events);
+            requestStore.use(tx, state, activePolicy, action, open, events);
         }
         if (mode instanceof Preview) {
             return Optional.empty();
         }
-        counters.count(tx, book);
+        counters.count(tx, state);
         List<AuditEvent.Builder> made = work.run(tx);
         if (!foreignApprovers.isEmpty()) {
             made.get(0).detail("approved-by", String.join(",", foreignApprovers));
         }
         List<AuditEvent.Builder> done =
-                new ArrayList<>(answers.record(deed, made.isEmpty() ? deed.event(deed.action()) : made.get(0)));
+                new ArrayList<>(answers.record(action, made.isEmpty() ? action.event(action.action()) : made.get(0)));
         for (int i = 0; i < made.size(); i++) {
             done.add(digest == null ? made.get(i) : made.get(i).doneWithApproval(digest));
             done.addAll(i < earlierUses.size() ? earlierUses.get(i) : List.of());
         }
         done.addAll(events);
         if (digest != null || !limits.isEmpty()) {
-            ledger.save(tx, book, done);
+            ledger.save(tx, state, done);
         } else {
             done.forEach(event -> audit.append(tx, event.build()));
         }
         return Optional.empty();
     }
 
-    private Dossier join(Dossier open) {
-        StaleRequests.joined(tx, book, open.request(), deed.asker().origin());
+    private RequestRecord join(RequestRecord open) {
+        StaleRequests.joined(tx, state, open.request(), action.requester().origin());
         return open;
     }
 
-    private Dossier request(Subject subject, ApprovalTerms terms) {
-        Dossier opened = desk.request(tx, book, inForce, deed, subject, terms, events);
-        stale.closeEarlierAttempts(tx, book, opened.request(), events);
+    private RequestRecord request(Subject subject, ApprovalTerms terms) {
+        RequestRecord opened = requestStore.request(tx, state, activePolicy, action, subject, terms, events);
+        stale.closeEarlierAttempts(tx, state, opened.request(), events);
         return opened;
     }
 
     /** The open request for this, if it is still good; one that is not has ended. */
-    private @Nullable Dossier open(Subject subject) {
-        Dossier dossier = desk.open(tx, book, subject).orElse(null);
-        if (dossier == null) {
+    private @Nullable RequestRecord open(Subject subject) {
+        RequestRecord record = requestStore.open(tx, state, subject).orElse(null);
+        if (record == null) {
             return null;
         }
-        if (dossier.isOverdue(book.now())) {
-            desk.expire(tx, book, dossier, events);
+        if (record.isOverdue(state.now())) {
+            requestStore.expire(tx, state, record, events);
             return null;
         }
-        if (dossier.state() == RequestState.APPROVED && !desk.isGood(dossier, inForce)) {
-            desk.end(
+        if (record.state() == RequestState.APPROVED && !requestStore.isGood(record, activePolicy)) {
+            requestStore.end(
                     tx,
-                    book,
-                    dossier,
+                    state,
+                    record,
                     RequestState.Event.SUPERSESSION,
                     "its approvals are no longer valid: the policy or the approvers have changed",
                     events);
             return null;
         }
-        return dossier;
+        return record;
     }
 
-    private Optional<HsmException> pending(Dossier dossier, Decision.NeedsApproval needs, Consultation answers) {
-        UUID id = dossier.request().id();
+    private Optional<HsmException> pending(RequestRecord record, Decision.NeedsApproval needs, Consultation answers) {
+        UUID id = record.request().id();
         List<AuditEvent.Builder> refusal = refusal(answers, "request", id.toString());
         if (events.isEmpty()) {
             refusal.forEach(event -> audit.refusals().record(tx, event.build()));
         } else {
             events.addAll(refusal);
-            ledger.save(tx, book, events);
+            ledger.save(tx, state, events);
         }
         return Optional.of(Fault.FUNCTION_REJECTED.awaiting(
                 id,
-                "approval is needed from " + dossier.request().quorum() + " (" + needs.reason() + "): request " + id
+                "approval is needed from " + record.request().quorum() + " (" + needs.reason() + "): request " + id
                         + " waits for its approvers, see `ferrohsm approval show " + id
                         + "`; repeat the call once it is approved"));
     }
@@ -206,8 +206,8 @@ final class Execution {
 
     private List<AuditEvent.Builder> refusal(Consultation answers, String detail, String value) {
         AuditEvent.Builder refusal =
-                deed.event(deed.action()).failed(Fault.FUNCTION_REJECTED).detail(detail, value);
-        List<AuditEvent.Builder> records = new ArrayList<>(answers.record(deed, refusal));
+                action.event(action.action()).failed(Fault.FUNCTION_REJECTED).detail(detail, value);
+        List<AuditEvent.Builder> records = new ArrayList<>(answers.record(action, refusal));
         records.add(refusal);
         return records;
     }

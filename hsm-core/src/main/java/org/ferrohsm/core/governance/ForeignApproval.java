@@ -13,11 +13,11 @@ import org.ferrohsm.audit.cbor.CborException;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.fault.Reason;
-import org.ferrohsm.core.governance.approval.Ballot;
 import org.ferrohsm.core.governance.approval.Request;
 import org.ferrohsm.core.governance.approval.RequestWording;
 import org.ferrohsm.core.governance.approval.Subject;
 import org.ferrohsm.core.governance.approval.Vote;
+import org.ferrohsm.core.governance.approval.VoteCounter;
 import org.ferrohsm.core.governance.module.Message;
 import org.ferrohsm.core.governance.people.Approver;
 import org.ferrohsm.core.governance.people.People;
@@ -39,21 +39,27 @@ public record ForeignApproval(UUID token, UUID object, byte[] request, List<byte
     private static final long CLOCK_TOLERANCE_MILLIS = 60_000;
 
     /** Refuses and records what {@link #use} would, apart from limits and modules. */
-    public void check(Governance governance, InForce inForce, Deed deed, byte[] data, long now) {
-        Decision decided = governance.decide(inForce, deed);
+    public void check(Governance governance, ActivePolicy activePolicy, GovernedAction action, byte[] data, long now) {
+        Decision decided = governance.decide(activePolicy, action);
         Decision decision = decided instanceof Decision.AsksModules asks ? asks.otherwise() : decided;
         try {
             if (decision instanceof Decision.Deny deny) {
                 throw Reason.POLICY_DENIED.because(deny.reason());
             }
             if (decision instanceof Decision.NeedsApproval needs) {
-                approvers(governance.desk().ballot(), needs.terms(), inForce.people(), deed, data, now);
+                approvers(
+                        governance.requestStore().voteCounter(),
+                        needs.terms(),
+                        activePolicy.people(),
+                        action,
+                        data,
+                        now);
             }
         } catch (HsmException e) {
             governance
                     .audit()
                     .refusals()
-                    .record(deed.event(deed.action())
+                    .record(action.event(action.action())
                             .failed(e.fault())
                             .detail("policy", String.valueOf(e.getMessage()))
                             .build());
@@ -62,31 +68,32 @@ public record ForeignApproval(UUID token, UUID object, byte[] request, List<byte
     }
 
     /** Counts and records one use of a share, if the policy allows it. */
-    public void use(Governance governance, Deed deed, byte[] input, UnaryOperator<HsmObject> newest) {
+    public void use(Governance governance, GovernedAction action, byte[] input, UnaryOperator<HsmObject> newest) {
         governance.perform(
-                deed,
+                action,
                 CallBytes.digest(input),
-                governance.hasModules(deed.token()) ? Message.of(input) : null,
+                governance.hasModules(action.token()) ? Message.of(input) : null,
                 newest,
                 new Execution.Cosign(this),
-                tx -> List.of(deed.event(deed.action())));
+                tx -> List.of(action.event(action.action())));
     }
 
     /** The names of the approvers whose votes meet these terms; FUNCTION_REJECTED with the reason if they do not. */
-    List<String> approvers(Ballot ballot, ApprovalTerms terms, People people, Deed deed, byte[] data, long now) {
+    List<String> approvers(
+            VoteCounter voteCounter, ApprovalTerms terms, People people, GovernedAction action, byte[] data, long now) {
         if (request.length == 0) {
             throw refusal("approval is needed from " + terms.quorum() + ", and the front has sent none");
         }
         try {
             Request decoded = Request.decode(request);
-            requireFor(decoded, deed, data);
-            return count(ballot, decoded, terms, people, deed, now);
+            requireFor(decoded, action, data);
+            return count(voteCounter, decoded, terms, people, action, now);
         } catch (CborException e) {
             throw refusal("the request or a vote is malformed");
         }
     }
 
-    private void requireFor(Request decoded, Deed deed, byte[] data) {
+    private void requireFor(Request decoded, GovernedAction action, byte[] data) {
         Subject subject = decoded.subject();
         if (!subject.token().equals(token)
                 || !object.equals(subject.object())
@@ -96,21 +103,27 @@ public record ForeignApproval(UUID token, UUID object, byte[] request, List<byte
         if (decoded.isActivation()) {
             throw refusal("an activation does not count on a co-signer: each signature needs its own approval");
         }
-        boolean sameLabel = decoded.label().equals(deed.label())
+        boolean sameLabel = decoded.label().equals(action.label())
                 || decoded.label()
-                        .equals(Deed.facts(Objects.requireNonNull(deed.key())).label());
-        if (!sameLabel || !decoded.tags().equals(deed.tags())) {
+                        .equals(GovernedAction.facts(Objects.requireNonNull(action.key()))
+                                .label());
+        if (!sameLabel || !decoded.tags().equals(action.tags())) {
             throw refusal("the request names another label or other tags than this share has");
         }
-        if (!Objects.equals(subject.mechanism(), deed.mechanism())
-                || !Arrays.equals(subject.parameters(), deed.parameters())
+        if (!Objects.equals(subject.mechanism(), action.mechanism())
+                || !Arrays.equals(subject.parameters(), action.parameters())
                 || !Arrays.equals(subject.data(), data)) {
             throw refusal("the request is for other data, or for another mechanism");
         }
     }
 
     private List<String> count(
-            Ballot ballot, Request decoded, ApprovalTerms terms, People people, Deed deed, long now) {
+            VoteCounter voteCounter,
+            Request decoded,
+            ApprovalTerms terms,
+            People people,
+            GovernedAction action,
+            long now) {
         long oldest = now - terms.decideWithin().plus(terms.useWithin()).toMillis();
         // The front's policy may bar nobody, and then its requester lacks these accounts.
         String starter = RequestWording.origin(decoded)
@@ -120,8 +133,9 @@ public record ForeignApproval(UUID token, UUID object, byte[] request, List<byte
         List<Approver> counting = new ArrayList<>();
         long newest = 0;
         for (Vote vote : votes.stream().map(Vote::decode).toList()) {
-            Optional<Approver> approver = ballot.keyFileApproval(decoded, vote, terms.quorum(), people)
-                    .filter(each -> !each.asks(deed.asker().account()) && !each.asks(starter));
+            Optional<Approver> approver = voteCounter
+                    .keyFileApproval(decoded, vote, terms.quorum(), people)
+                    .filter(each -> !each.asks(action.requester().account()) && !each.asks(starter));
             if (approver.isEmpty()) {
                 continue;
             }

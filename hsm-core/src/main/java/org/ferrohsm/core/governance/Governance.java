@@ -18,10 +18,10 @@ import org.ferrohsm.audit.record.AuditEvent;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.fault.Reason;
-import org.ferrohsm.core.governance.approval.Ballot;
 import org.ferrohsm.core.governance.approval.Digests;
 import org.ferrohsm.core.governance.approval.RequestState;
-import org.ferrohsm.core.governance.ledger.Book;
+import org.ferrohsm.core.governance.approval.VoteCounter;
+import org.ferrohsm.core.governance.ledger.GovernanceState;
 import org.ferrohsm.core.governance.ledger.Ledger;
 import org.ferrohsm.core.governance.module.Message;
 import org.ferrohsm.core.governance.people.People;
@@ -50,27 +50,27 @@ public final class Governance {
     private final Slots slots;
     private final Ledger ledger;
     private final AuditLog audit;
-    private final Desk desk;
+    private final RequestStore requestStore;
     private final Modules modules;
     private final Clock clock;
     private final Map<UUID, Seen> seen = new ConcurrentHashMap<>();
 
     /** What a book gave when it was last read. */
-    private record Seen(byte[] book, @Nullable InForce inForce) {}
+    private record Seen(byte[] state, @Nullable ActivePolicy activePolicy) {}
 
     public Governance(
             Transactions store,
             Slots slots,
             Ledger ledger,
             AuditLog audit,
-            Ballot ballot,
+            VoteCounter voteCounter,
             SecureRandom random,
             Clock clock) {
         this.store = store;
         this.slots = slots;
         this.ledger = ledger;
         this.audit = audit;
-        this.desk = new Desk(ballot, random);
+        this.requestStore = new RequestStore(voteCounter, random);
         this.modules = new Modules(store, ledger);
         this.clock = clock;
     }
@@ -80,46 +80,48 @@ public final class Governance {
      *
      * @throws HsmException DEVICE_ERROR if it is not as it was written
      */
-    public @Nullable InForce inForce(UUID token) {
-        byte[] book = slots.governance(token);
-        if (book == null) {
+    public @Nullable ActivePolicy activePolicy(UUID token) {
+        byte[] state = slots.governance(token);
+        if (state == null) {
             return null;
         }
         Seen known = seen.get(token);
-        if (known == null || !Arrays.equals(known.book, book)) {
-            InForce present = store.read(tx -> inForce(tx, token)).orElse(null);
-            known = new Seen(book, present);
+        if (known == null || !Arrays.equals(known.state, state)) {
+            ActivePolicy present = store.read(tx -> activePolicy(tx, token)).orElse(null);
+            known = new Seen(state, present);
             seen.put(token, known);
             if (present == null || present.policy().modules().isEmpty()) {
                 modules.release(token);
             }
         }
-        return known.inForce;
+        return known.activePolicy;
     }
 
     /** What governs a token in the caller's transaction. */
-    public Optional<InForce> inForce(StoreReader tx, UUID token) {
-        return ledger.read(tx, token).flatMap(book -> policy(tx, book));
+    public Optional<ActivePolicy> activePolicy(StoreReader tx, UUID token) {
+        return ledger.read(tx, token).flatMap(state -> policy(tx, state));
     }
 
     /** What is said of an operation now, without doing or recording anything. */
-    public Decision decide(InForce inForce, Deed deed) {
-        Decision decision = inForce.policy()
-                .decide(deed.asks(), deed.mechanism(), deed.asker().account(), clock.instant());
-        if (deed.isSplit()) {
+    public Decision decide(ActivePolicy activePolicy, GovernedAction action) {
+        Decision decision = activePolicy
+                .policy()
+                .decide(action.asks(), action.mechanism(), action.requester().account(), clock.instant());
+        if (action.isSplit()) {
             return decision.and(
-                    inForce.policy().administration(), "the policy's own quorum decides on splitting a key");
+                    activePolicy.policy().administration(), "the policy's own quorum decides on splitting a key");
         }
-        if (deed.isReplacement()) {
+        if (action.isReplacement()) {
             return decision.and(
-                    inForce.policy().administration(), "the policy's own quorum decides which key takes its place");
+                    activePolicy.policy().administration(),
+                    "the policy's own quorum decides which key takes its place");
         }
-        return deed.recovery() ? inForce.policy().forRecovery(decision) : decision;
+        return action.recovery() ? activePolicy.policy().forRecovery(decision) : decision;
     }
 
     /** See {@link #perform(Deed, byte[], Work)}, where there is nothing to do in the transaction. */
-    public void perform(Deed deed, byte[] data) {
-        perform(deed, data, tx -> List.of(deed.event(deed.action())));
+    public void perform(GovernedAction action, byte[] data) {
+        perform(action, data, tx -> List.of(action.event(action.action())));
     }
 
     /** Does something and gives the records of it. */
@@ -141,8 +143,8 @@ public final class Governance {
      * @param data digest of what it is done to
      * @throws HsmException FUNCTION_REJECTED if it is not allowed, or not approved: then a request waits for that
      */
-    public void perform(Deed deed, byte[] data, Work work) {
-        perform(deed, data, null, null, new Execution.Spend(), work);
+    public void perform(GovernedAction action, byte[] data, Work work) {
+        perform(action, data, null, null, new Execution.Spend(), work);
     }
 
     /**
@@ -152,24 +154,24 @@ public final class Governance {
      * @param newest gives a key as it is now
      */
     void perform(
-            Deed deed,
+            GovernedAction action,
             byte[] data,
             @Nullable Message message,
             @Nullable UnaryOperator<HsmObject> newest,
             Execution.Mode mode,
             Work work) {
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
-            Consultation answers = consult(deed, message, newest);
+            Consultation answers = consult(action, message, newest);
             List<HsmException> refusal = new ArrayList<>();
             boolean decided = store.write(tx -> {
-                Book book = book(tx, deed.token());
-                InForce inForce = policy(tx, book).orElseThrow(Governance::noPolicy);
-                Decision decision = decide(inForce, deed);
-                if (!answers.holds(tx, deed.token(), decision)) {
+                GovernanceState state = state(tx, action.token());
+                ActivePolicy activePolicy = policy(tx, state).orElseThrow(Governance::noPolicy);
+                Decision decision = decide(activePolicy, action);
+                if (!answers.holds(tx, action.token(), decision)) {
                     return false;
                 }
                 refusal.clear();
-                new Execution(this, tx, book, inForce, deed, new ArrayList<>())
+                new Execution(this, tx, state, activePolicy, action, new ArrayList<>())
                         .run(decision, answers, data, mode, work)
                         .ifPresent(refusal::add);
                 return true;
@@ -184,36 +186,41 @@ public final class Governance {
         throw Consultation.changed("the policy or the key");
     }
 
-    private Consultation consult(Deed deed, @Nullable Message message, @Nullable UnaryOperator<HsmObject> newest) {
-        InForce inForce = inForce(deed.token());
-        if (inForce == null
-                || inForce.policy().modules().isEmpty()
-                || !(decide(inForce, deed) instanceof Decision.AsksModules asks)) {
+    private Consultation consult(
+            GovernedAction action, @Nullable Message message, @Nullable UnaryOperator<HsmObject> newest) {
+        ActivePolicy activePolicy = activePolicy(action.token());
+        if (activePolicy == null
+                || activePolicy.policy().modules().isEmpty()
+                || !(decide(activePolicy, action) instanceof Decision.AsksModules asks)) {
             return Consultation.NONE;
         }
-        HsmObject key = deed.key();
+        HsmObject key = action.key();
         try {
             return Consultation.of(
-                    modules, deed, asks.questions(), message, key == null || newest == null ? null : newest.apply(key));
+                    modules,
+                    action,
+                    asks.questions(),
+                    message,
+                    key == null || newest == null ? null : newest.apply(key));
         } catch (HsmException e) {
-            failed(deed, e.fault());
+            failed(action, e.fault());
             throw e;
         }
     }
 
     /** Like {@link #decide}, with the answers of the modules unless they need a message that is not given. */
-    public Decision explain(InForce inForce, Deed deed, @Nullable Message message) {
-        Decision decision = decide(inForce, deed);
+    public Decision explain(ActivePolicy activePolicy, GovernedAction action, @Nullable Message message) {
+        Decision decision = decide(activePolicy, action);
         return decision instanceof Decision.AsksModules asks
-                        && (message != null || !deed.operation().hasMessage())
-                ? Consultation.of(modules, deed, asks.questions(), message, null)
+                        && (message != null || !action.operation().hasMessage())
+                ? Consultation.of(modules, action, asks.questions(), message, null)
                         .narrow(decision)
                 : decision;
     }
 
     boolean hasModules(UUID token) {
-        InForce inForce = inForce(token);
-        return inForce != null && !inForce.policy().modules().isEmpty();
+        ActivePolicy activePolicy = activePolicy(token);
+        return activePolicy != null && !activePolicy.policy().modules().isEmpty();
     }
 
     public Modules modules() {
@@ -223,8 +230,9 @@ public final class Governance {
     /** Where a request stands: one whose time is over has expired, whether or not that is on record yet. */
     public RequestState standing(UUID token, UUID request) {
         return store.read(tx -> ledger.read(tx, token)
-                .flatMap(book -> desk.find(tx, book, request)
-                        .map(dossier -> dossier.isOverdue(book.now()) ? RequestState.EXPIRED : dossier.state()))
+                .flatMap(state -> requestStore
+                        .find(tx, state, request)
+                        .map(record -> record.isOverdue(state.now()) ? RequestState.EXPIRED : record.state()))
                 .orElse(RequestState.SUPERSEDED));
     }
 
@@ -235,13 +243,14 @@ public final class Governance {
      */
     public void keep(UUID token, UUID request, SavedUse use) {
         store.write(tx -> {
-            Book book = book(tx, token);
-            if (desk.find(tx, book, request)
+            GovernanceState state = state(tx, token);
+            if (requestStore
+                    .find(tx, state, request)
                     .filter(each -> !each.state().isOver())
                     .isEmpty()) {
                 throw Fault.FUNCTION_REJECTED.because("request " + request + " is closed");
             }
-            book.putBeside(tx, Desk.beside(request), use.encode());
+            state.putBeside(tx, RequestStore.beside(request), use.encode());
             return true;
         });
     }
@@ -260,16 +269,16 @@ public final class Governance {
      */
     public Optional<Kept> kept(UUID token, long id) {
         return store.read(tx -> ledger.read(tx, token)
-                .flatMap(book -> desk.all(tx, book).stream()
-                        .map(dossier -> dossier.request().id())
+                .flatMap(state -> requestStore.all(tx, state).stream()
+                        .map(record -> record.request().id())
                         .filter(request -> request.getMostSignificantBits() == id
                                 || request.getMostSignificantBits() >>> Integer.SIZE == id)
                         .findFirst()
-                        .flatMap(request -> book.beside(tx, Desk.beside(request))
+                        .flatMap(request -> state.beside(tx, RequestStore.beside(request))
                                 .map(bytes -> new Kept(request, SavedUse.decode(bytes))))));
     }
 
-    private Book book(StoreReader tx, UUID token) {
+    private GovernanceState state(StoreReader tx, UUID token) {
         return ledger.read(tx, token).orElseThrow(Governance::noPolicy);
     }
 
@@ -283,53 +292,61 @@ public final class Governance {
     }
 
     /** For administration, in the transaction: what to throw once it is committed, empty if the deed is done. */
-    Optional<HsmException> perform(StoreWriter tx, Book book, InForce inForce, Deed deed, byte[] data, Work work) {
-        return perform(tx, book, inForce, deed, data, work, new ArrayList<>());
+    Optional<HsmException> perform(
+            StoreWriter tx,
+            GovernanceState state,
+            ActivePolicy activePolicy,
+            GovernedAction action,
+            byte[] data,
+            Work work) {
+        return perform(tx, state, activePolicy, action, data, work, new ArrayList<>());
     }
 
     /** The same after other changes to the book, whose records are in {@code events}. The deed must be one that needs approval. */
     Optional<HsmException> perform(
             StoreWriter tx,
-            Book book,
-            InForce inForce,
-            Deed deed,
+            GovernanceState state,
+            ActivePolicy activePolicy,
+            GovernedAction action,
             byte[] data,
             Work work,
             List<AuditEvent.Builder> events) {
-        return new Execution(this, tx, book, inForce, deed, events)
-                .run(decide(inForce, deed), Consultation.NONE, data, new Execution.Spend(), work);
+        return new Execution(this, tx, state, activePolicy, action, events)
+                .run(decide(activePolicy, action), Consultation.NONE, data, new Execution.Spend(), work);
     }
 
     /** Whether a deed could be done now without asking anybody. */
-    boolean isFree(StoreReader tx, Book book, InForce inForce, Deed deed, byte[] data) {
-        return !(decide(inForce, deed) instanceof Decision.NeedsApproval)
-                || desk.open(tx, book, deed.subject(data))
-                        .filter(dossier -> dossier.state() == RequestState.APPROVED
-                                && !dossier.isOverdue(book.now())
-                                && desk.isGood(dossier, inForce))
+    boolean isFree(
+            StoreReader tx, GovernanceState state, ActivePolicy activePolicy, GovernedAction action, byte[] data) {
+        return !(decide(activePolicy, action) instanceof Decision.NeedsApproval)
+                || requestStore
+                        .open(tx, state, action.subject(data))
+                        .filter(record -> record.state() == RequestState.APPROVED
+                                && !record.isOverdue(state.now())
+                                && requestStore.isGood(record, activePolicy))
                         .isPresent();
     }
 
     /** Records that an operation failed; no approval is spent on it. */
-    void failed(Deed deed, Fault fault) {
-        audit.refusals().record(deed.event(deed.action()).failed(fault).build());
+    void failed(GovernedAction action, Fault fault) {
+        audit.refusals().record(action.event(action.action()).failed(fault).build());
     }
 
     /** The policy in a book with its approvers, empty if none has been put in force yet. */
-    static Optional<InForce> policy(StoreReader tx, Book book) {
-        return book.row(tx, POLICY)
-                .map(text -> new InForce(read(text), text, Digests.ofPolicy(text), people(tx, book)));
+    static Optional<ActivePolicy> policy(StoreReader tx, GovernanceState state) {
+        return state.row(tx, POLICY)
+                .map(text -> new ActivePolicy(read(text), text, Digests.ofPolicy(text), people(tx, state)));
     }
 
     /** Stores the approvers. What the removed keys have left behind goes with them, so that enrolling one again revives nothing. */
-    static void putPeople(StoreWriter tx, Book book, People people) {
-        PersonRows.removeLeaving(tx, book, people(tx, book), people);
-        book.put(tx, PEOPLE, people.encode(), new byte[0]);
+    static void putPeople(StoreWriter tx, GovernanceState state, People people) {
+        PersonRows.removeLeaving(tx, state, people(tx, state), people);
+        state.put(tx, PEOPLE, people.encode(), new byte[0]);
     }
 
-    static People people(StoreReader tx, Book book) {
+    static People people(StoreReader tx, GovernanceState state) {
         try {
-            return book.row(tx, PEOPLE).map(People::decode).orElse(People.NOBODY);
+            return state.row(tx, PEOPLE).map(People::decode).orElse(People.NOBODY);
         } catch (CborException e) {
             throw Fault.DEVICE_ERROR.because("the list of approvers is damaged", e);
         }
@@ -347,8 +364,8 @@ public final class Governance {
         return audit;
     }
 
-    Desk desk() {
-        return desk;
+    RequestStore requestStore() {
+        return requestStore;
     }
 
     Ledger ledger() {

@@ -13,7 +13,7 @@ import org.ferrohsm.audit.record.AuditEvent;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.Reason;
 import org.ferrohsm.core.governance.approval.Digests;
-import org.ferrohsm.core.governance.approval.Dossier;
+import org.ferrohsm.core.governance.approval.RequestRecord;
 import org.ferrohsm.core.governance.module.Message;
 import org.ferrohsm.core.governance.policy.Decision;
 import org.ferrohsm.crypto.object.HsmObject;
@@ -28,7 +28,7 @@ public final class GovernedUse implements Lease {
     public static final String DATA = "ferrohsm-approval-data-v1";
 
     private final Governance governance;
-    private Deed deed;
+    private GovernedAction action;
     private final MessageDigest data = Digests.begin(DATA);
     private byte @Nullable [] bound;
     private Runnable guard = () -> {};
@@ -39,16 +39,16 @@ public final class GovernedUse implements Lease {
 
     private @Nullable Message message;
 
-    public GovernedUse(Governance governance, Deed deed) {
+    public GovernedUse(Governance governance, GovernedAction action) {
         this.governance = governance;
-        this.deed = deed;
-        parts = deed.operation().hasMessage() && governance.hasModules(deed.token()) ? new Message.Parts() : null;
+        this.action = action;
+        parts = action.operation().hasMessage() && governance.hasModules(action.token()) ? new Message.Parts() : null;
     }
 
     /** A use that has had all its input. {@code message} is null unless modules need it. */
-    GovernedUse(Governance governance, Deed deed, byte[] bound, @Nullable Message message) {
+    GovernedUse(Governance governance, GovernedAction action, byte[] bound, @Nullable Message message) {
         this.governance = governance;
-        this.deed = deed;
+        this.action = action;
         this.bound = bound.clone();
         this.message = message;
     }
@@ -63,18 +63,19 @@ public final class GovernedUse implements Lease {
         byte[] digest = bound;
         return digest == null
                 ? null
-                : SavedUse.of(function, deed, digest, result, message == null ? null : sealer.apply(message.encode()));
+                : SavedUse.of(
+                        function, action, digest, result, message == null ? null : sealer.apply(message.encode()));
     }
 
     /** Tells approvers what the data mean. Only for data that the token has built itself. */
     public GovernedUse describedAs(String text) {
-        deed = deed.recovery() ? deed.toMake(text) : deed.describedAs(text);
+        action = action.recovery() ? action.toMake(text) : action.describedAs(text);
         return this;
     }
 
     /** Tells approvers what is done with the result. */
     public GovernedUse toMake(String effects) {
-        deed = deed.toMake(effects);
+        action = action.toMake(effects);
         return this;
     }
 
@@ -84,11 +85,13 @@ public final class GovernedUse implements Lease {
      * @throws org.ferrohsm.core.fault.HsmException FUNCTION_REJECTED if a module would have to decide on several
      */
     public void cover(Batch batch, List<byte[]> inputs) {
-        deed = deed.covering(batch);
+        action = action.covering(batch);
         bound = batch.data();
         message = inputs.size() == 1 ? Message.of(inputs.get(0)) : null;
-        InForce inForce = governance.inForce(deed.token());
-        if (message == null && inForce != null && governance.decide(inForce, deed) instanceof Decision.AsksModules) {
+        ActivePolicy activePolicy = governance.activePolicy(action.token());
+        if (message == null
+                && activePolicy != null
+                && governance.decide(activePolicy, action) instanceof Decision.AsksModules) {
             failed(Fault.FUNCTION_REJECTED);
             throw Reason.POLICY_DENIED.because(
                     "a module of the policy decides on each signature with this key: sign the files one at a time");
@@ -122,7 +125,7 @@ public final class GovernedUse implements Lease {
 
     @Override
     public void ofNothing() {
-        deed = deed.withoutData();
+        action = action.withoutData();
     }
 
     @Override
@@ -142,14 +145,14 @@ public final class GovernedUse implements Lease {
      */
     public void used(Governance.Work work) {
         byte[] digest = endInput();
-        governance.perform(deed, digest, message, newest, new Execution.Spend(), tx -> {
+        governance.perform(action, digest, message, newest, new Execution.Spend(), tx -> {
             List<AuditEvent.Builder> events = new ArrayList<>();
-            Batch batch = deed.batch();
+            Batch batch = action.batch();
             for (Map<String, String> details : batch == null ? List.of(Map.<String, String>of()) : batch.details()) {
-                AuditEvent.Builder event = deed.event(deed.action());
+                AuditEvent.Builder event = action.event(action.action());
                 details.forEach(event::detail);
-                if (deed.times() > 1) {
-                    event.detail("set-position", events.size() + 1).detail("set-size", deed.times());
+                if (action.times() > 1) {
+                    event.detail("set-position", events.size() + 1).detail("set-size", action.times());
                 }
                 events.add(event);
             }
@@ -159,10 +162,10 @@ public final class GovernedUse implements Lease {
     }
 
     /** Refuses, or opens a request, as {@link #used} would, but spends and counts nothing. Empty if the use needs no approval. */
-    public Optional<Dossier> approval() {
+    public Optional<RequestRecord> approval() {
         byte[] digest = endInput();
-        List<Dossier> approved = new ArrayList<>();
-        governance.perform(deed, digest, message, newest, new Execution.Preview(approved::add), tx -> List.of());
+        List<RequestRecord> approved = new ArrayList<>();
+        governance.perform(action, digest, message, newest, new Execution.Preview(approved::add), tx -> List.of());
         return approved.stream().findFirst();
     }
 
@@ -179,6 +182,6 @@ public final class GovernedUse implements Lease {
 
     @Override
     public void failed(Fault fault) {
-        governance.failed(deed, fault);
+        governance.failed(action, fault);
     }
 }

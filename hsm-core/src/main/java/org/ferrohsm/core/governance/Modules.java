@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
-import org.ferrohsm.core.governance.ledger.Book;
+import org.ferrohsm.core.governance.ledger.GovernanceState;
 import org.ferrohsm.core.governance.ledger.Ledger;
 import org.ferrohsm.core.governance.module.ModuleCode;
 import org.ferrohsm.core.governance.module.ModuleInput;
@@ -55,15 +55,15 @@ public final class Modules implements AutoCloseable {
     }
 
     /** Leaves the book with exactly the modules of a policy. */
-    static void put(StoreWriter tx, Book book, PolicyDocument policy, List<ModuleCode> given) {
-        Set<String> stored = stored(book);
+    static void put(StoreWriter tx, GovernanceState state, PolicyDocument policy, List<ModuleCode> given) {
+        Set<String> stored = stored(state);
         requireAll(policy, stored, given);
         stored.stream()
                 .filter(sha256 -> !policy.modules().containsKey(sha256))
-                .forEach(sha256 -> book.remove(tx, ROW + sha256));
+                .forEach(sha256 -> state.remove(tx, ROW + sha256));
         given.stream()
                 .filter(module -> !stored.contains(module.sha256()))
-                .forEach(module -> book.put(tx, ROW + module.sha256(), module.bytes(), new byte[0]));
+                .forEach(module -> state.put(tx, ROW + module.sha256(), module.bytes(), new byte[0]));
     }
 
     private static void requireAll(PolicyDocument policy, Set<String> stored, List<ModuleCode> given) {
@@ -74,9 +74,9 @@ public final class Modules implements AutoCloseable {
                 "give its file with --module");
     }
 
-    private static Set<String> stored(Book book) {
+    private static Set<String> stored(GovernanceState state) {
         Set<String> digests = new HashSet<>();
-        book.forEachDigest((name, digest) -> {
+        state.forEachDigest((name, digest) -> {
             if (name.startsWith(ROW)) {
                 digests.add(name.substring(ROW.length()));
             }
@@ -97,7 +97,7 @@ public final class Modules implements AutoCloseable {
     }
 
     private byte[] code(UUID token, String sha256) {
-        return store.read(tx -> ledger.read(tx, token).flatMap(book -> book.row(tx, ROW + sha256)))
+        return store.read(tx -> ledger.read(tx, token).flatMap(state -> state.row(tx, ROW + sha256)))
                 .orElseThrow(() -> Consultation.changed("the policy"));
     }
 

@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.ferrohsm.audit.record.AuditEvent;
 import org.ferrohsm.core.governance.approval.Digests;
-import org.ferrohsm.core.governance.ledger.Book;
+import org.ferrohsm.core.governance.ledger.GovernanceState;
 import org.ferrohsm.core.governance.people.People;
 import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.StoreWriter;
@@ -31,54 +31,54 @@ public record PersonRows(Governance governance) {
     private static final int ID_BYTES = 16;
 
     /** The rows of a token in one transaction. */
-    public record Rows(StoreReader tx, Book book) {
+    public record Rows(StoreReader tx, GovernanceState state) {
         public Optional<byte[]> get(String name) {
-            return book.row(tx, PREFIX + name);
+            return state.row(tx, PREFIX + name);
         }
 
         /** The rows whose names begin with {@code kind}, ordered by name. */
         public List<byte[]> all(String kind) {
             Set<String> names = new TreeSet<>();
-            book.forEach((name, hint) -> names.add(name));
+            state.forEach((name, hint) -> names.add(name));
             return names.stream()
                     .filter(name -> name.startsWith(PREFIX + kind))
-                    .flatMap(name -> book.row(tx, name).stream())
+                    .flatMap(name -> state.row(tx, name).stream())
                     .toList();
         }
 
         /** The enrolled approvers. */
         public People people() {
-            return Governance.people(tx, book);
+            return Governance.people(tx, state);
         }
     }
 
     /** Changes rows in one transaction. */
     public static final class Editor {
         private final StoreWriter tx;
-        private final Book book;
+        private final GovernanceState state;
         private final List<AuditEvent.Builder> events = new ArrayList<>();
 
         private boolean changed;
 
-        private Editor(StoreWriter tx, Book book) {
+        private Editor(StoreWriter tx, GovernanceState state) {
             this.tx = tx;
-            this.book = book;
+            this.state = state;
         }
 
         public Rows rows() {
-            return new Rows(tx, book);
+            return new Rows(tx, state);
         }
 
         /** Stores a row that lasts until the person, or one of {@code keys}, is removed from the approvers. */
         public void put(String name, byte[] content, String person, List<byte[]> keys) {
             ByteBuffer hint = ByteBuffer.allocate((1 + keys.size()) * ID_BYTES).put(idOf(person));
             keys.forEach(key -> hint.put(idOf(key)));
-            book.put(tx, PREFIX + name, content, hint.array());
+            state.put(tx, PREFIX + name, content, hint.array());
             changed = true;
         }
 
         public void remove(String name) {
-            book.remove(tx, PREFIX + name);
+            state.remove(tx, PREFIX + name);
             changed = true;
         }
 
@@ -101,7 +101,7 @@ public record PersonRows(Governance governance) {
     public <T> Optional<T> read(UUID token, Function<Rows, Optional<T>> reader) {
         return governance
                 .store()
-                .read(tx -> governance.ledger().read(tx, token).flatMap(book -> reader.apply(new Rows(tx, book))));
+                .read(tx -> governance.ledger().read(tx, token).flatMap(state -> reader.apply(new Rows(tx, state))));
     }
 
     public <T> T edit(UUID token, Function<Editor, T> work) {
@@ -109,7 +109,7 @@ public record PersonRows(Governance governance) {
             Editor editor = new Editor(tx, governance.ledger().readOrBegin(tx, token));
             T result = work.apply(editor);
             if (!editor.events.isEmpty()) {
-                governance.ledger().save(tx, editor.book, editor.events);
+                governance.ledger().save(tx, editor.state, editor.events);
             } else if (editor.changed) {
                 throw new IllegalStateException("a row was changed without a record");
             }
@@ -117,13 +117,13 @@ public record PersonRows(Governance governance) {
         });
     }
 
-    static void removeLeaving(StoreWriter tx, Book book, People before, People after) {
+    static void removeLeaving(StoreWriter tx, GovernanceState state, People before, People after) {
         Set<ByteBuffer> leaving = ids(before);
         leaving.removeAll(ids(after));
-        book.forEach((name, hint) -> {
+        state.forEach((name, hint) -> {
             for (int at = 0; name.startsWith(PREFIX) && at < hint.length; at += ID_BYTES) {
                 if (leaving.contains(ByteBuffer.wrap(hint, at, ID_BYTES))) {
-                    book.remove(tx, name);
+                    state.remove(tx, name);
                 }
             }
         });

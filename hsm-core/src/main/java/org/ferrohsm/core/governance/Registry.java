@@ -21,10 +21,10 @@ import org.ferrohsm.audit.record.AuditEvent;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.governance.approval.Digests;
-import org.ferrohsm.core.governance.approval.Dossier;
+import org.ferrohsm.core.governance.approval.RequestRecord;
 import org.ferrohsm.core.governance.approval.RequestState;
 import org.ferrohsm.core.governance.approval.Subject;
-import org.ferrohsm.core.governance.ledger.Book;
+import org.ferrohsm.core.governance.ledger.GovernanceState;
 import org.ferrohsm.core.governance.policy.GovernedOperation;
 import org.ferrohsm.core.token.Holder;
 import org.ferrohsm.core.token.Initialisation;
@@ -56,23 +56,23 @@ public final class Registry {
     }
 
     /** The rows in one transaction. The hint of a row is the number of the token's initialisation. */
-    public record Rows(StoreReader tx, Book book, long initialisation) {
+    public record Rows(StoreReader tx, GovernanceState state, long initialisation) {
         public Optional<byte[]> get(String name) {
-            return book.hint(inBook(name))
+            return state.hint(inState(name))
                     .filter(hint -> name.startsWith(LASTING) || number(hint) == initialisation)
-                    .flatMap(hint -> book.row(tx, inBook(name)));
+                    .flatMap(hint -> state.row(tx, inState(name)));
         }
 
         public boolean hasPolicy() {
-            return book.hint(Governance.POLICY).isPresent();
+            return state.hint(Governance.POLICY).isPresent();
         }
 
         /** The rows whose names begin with {@code kind}, ordered by name. */
         public List<byte[]> all(String kind) {
             Set<String> names = new TreeSet<>();
-            book.forEach((name, hint) -> {
-                if (name.startsWith(inBook(kind))) {
-                    names.add(kind + name.substring(inBook(kind).length()));
+            state.forEach((name, hint) -> {
+                if (name.startsWith(inState(kind))) {
+                    names.add(kind + name.substring(inState(kind).length()));
                 }
             });
             return names.stream().flatMap(name -> get(name).stream()).toList();
@@ -116,35 +116,35 @@ public final class Registry {
                 .read(tx -> governance
                         .ledger()
                         .read(tx, token)
-                        .flatMap(book -> reader.apply(new Rows(tx, book, initialisation))));
+                        .flatMap(state -> reader.apply(new Rows(tx, state, initialisation))));
     }
 
     /** The rows of every other token, in the same transaction. */
     public List<Rows> others(Rows own) {
         StoreReader tx = own.tx;
         return tx.tokens().stream()
-                .filter(token -> !token.id().equals(own.book.token()))
+                .filter(token -> !token.id().equals(own.state.token()))
                 .flatMap(token -> governance.ledger().read(tx, token.id()).stream())
-                .map(book -> new Rows(
-                        tx, book, slots.initialisation(tx, book.token()).number()))
+                .map(state -> new Rows(
+                        tx, state, slots.initialisation(tx, state.token()).number()))
                 .toList();
     }
 
     /** The label of the token with these rows. */
     public String label(Rows rows) {
-        return slots.description(rows.tx, rows.book.token()).label();
+        return slots.description(rows.tx, rows.state.token()).label();
     }
 
     /** Like {@link #read}, but reads again only after the token's governance has changed. */
     public <T> Supplier<Optional<T>> watch(UUID token, Function<Rows, Optional<T>> reader) {
-        record Seen<V>(byte @Nullable [] book, Initialisation initialisation, Optional<V> value) {}
+        record Seen<V>(byte @Nullable [] state, Initialisation initialisation, Optional<V> value) {}
         AtomicReference<Seen<T>> last = new AtomicReference<>();
         return () -> {
-            byte[] book = slots.governance(token);
+            byte[] state = slots.governance(token);
             Initialisation initialisation = slots.initialisation(token);
             Seen<T> seen = last.get();
-            if (seen == null || !Arrays.equals(seen.book, book) || !seen.initialisation.equals(initialisation)) {
-                seen = new Seen<>(book, initialisation, read(token, reader));
+            if (seen == null || !Arrays.equals(seen.state, state) || !seen.initialisation.equals(initialisation)) {
+                seen = new Seen<>(state, initialisation, read(token, reader));
                 last.set(seen);
             }
             return seen.value;
@@ -157,54 +157,67 @@ public final class Registry {
      * @param keys those of the login that makes the change
      * @throws HsmException FUNCTION_REJECTED until it is approved
      */
-    public void change(TokenKeys keys, Asker asker, AuditAction action, Function<Rows, Optional<Change>> planner) {
+    public void change(
+            TokenKeys keys, Requester requestedBy, AuditAction action, Function<Rows, Optional<Change>> planner) {
         Optional<HsmException> refusal = governance.store().write(tx -> {
             slots.requireSame(tx, keys.token(), keys.initialisation());
             Rows rows = new Rows(
                     tx,
                     governance.ledger().readOrBegin(tx, keys.token()),
                     keys.initialisation().number());
-            return planner.apply(rows).flatMap(change -> make(tx, rows, asker, action, change));
+            return planner.apply(rows).flatMap(change -> make(tx, rows, requestedBy, action, change));
         });
         if (refusal.isPresent()) {
             throw refusal.get();
         }
     }
 
-    private Optional<HsmException> make(StoreWriter tx, Rows rows, Asker asker, AuditAction action, Change change) {
+    private Optional<HsmException> make(
+            StoreWriter tx, Rows rows, Requester requestedBy, AuditAction action, Change change) {
         if (change.description.length() > LONGEST_DESCRIPTION) {
             throw Fault.ARGUMENTS_BAD.because(
                     "the change is too long for approvers to read: use fewer or shorter names");
         }
-        Book book = rows.book;
-        Governance.Work work = writer -> store(writer, rows, asker, action, change);
-        Optional<InForce> policy = change.needsApproval ? Governance.policy(tx, book) : Optional.empty();
+        GovernanceState state = rows.state;
+        Governance.Work work = writer -> store(writer, rows, requestedBy, action, change);
+        Optional<ActivePolicy> policy = change.needsApproval ? Governance.policy(tx, state) : Optional.empty();
         if (policy.isPresent()) {
-            return governance.perform(tx, book, policy.get(), deed(book, asker, action, change), digest(change), work);
+            return governance.perform(
+                    tx, state, policy.get(), action(state, requestedBy, action, change), digest(change), work);
         }
-        governance.ledger().save(tx, book, work.run(tx));
+        governance.ledger().save(tx, state, work.run(tx));
         return Optional.empty();
     }
 
     /** Stores a row without asking anybody, and returns the records of that. */
-    List<AuditEvent.Builder> store(StoreWriter tx, Rows rows, Asker asker, AuditAction action, Change change) {
+    List<AuditEvent.Builder> store(
+            StoreWriter tx, Rows rows, Requester requestedBy, AuditAction action, Change change) {
         write(tx, rows, change);
         List<AuditEvent.Builder> events = new ArrayList<>();
-        events.add(deed(rows.book, asker, action, change)
+        events.add(action(rows.state, requestedBy, action, change)
                 .event(action)
                 .requestHash(digest(change))
                 .detail("change", change.description));
         if (!change.leaving.isEmpty()) {
-            endRequests(tx, rows.book, change.leaving, events);
+            endRequests(tx, rows.state, change.leaving, events);
             // Nor may a later client with the same name go on with its programs' sessions.
-            LoginMark.change(tx, rows.book.token(), new Holder(Role.USER, change.leaving), new SecureRandom());
+            LoginMark.change(tx, rows.state.token(), new Holder(Role.USER, change.leaving), new SecureRandom());
         }
         return events;
     }
 
-    private static Deed deed(Book book, Asker asker, AuditAction action, Change change) {
-        return new Deed(
-                book.token(), asker, action, GovernedOperation.PEOPLE, null, null, null, null, change.description);
+    private static GovernedAction action(
+            GovernanceState state, Requester requestedBy, AuditAction action, Change change) {
+        return new GovernedAction(
+                state.token(),
+                requestedBy,
+                action,
+                GovernedOperation.PEOPLE,
+                null,
+                null,
+                null,
+                null,
+                change.description);
     }
 
     private static byte[] digest(Change change) {
@@ -212,17 +225,17 @@ public final class Registry {
     }
 
     /** A later client with the same name must not inherit them. A review checks on the requester, so it stays. */
-    private void endRequests(StoreWriter tx, Book book, String requester, List<AuditEvent.Builder> events) {
-        for (Dossier dossier : governance.desk().all(tx, book)) {
-            Subject subject = dossier.request().subject();
+    private void endRequests(StoreWriter tx, GovernanceState state, String requester, List<AuditEvent.Builder> events) {
+        for (RequestRecord record : governance.requestStore().all(tx, state)) {
+            Subject subject = record.request().subject();
             if ((subject.requester() + " ").startsWith(requester + " ")
                     && subject.operation() != GovernedOperation.REVIEW) {
                 governance
-                        .desk()
+                        .requestStore()
                         .end(
                                 tx,
-                                book,
-                                dossier,
+                                state,
+                                record,
                                 RequestState.Event.SUPERSESSION,
                                 "its requester has been removed",
                                 events);
@@ -231,17 +244,17 @@ public final class Registry {
     }
 
     static void write(StoreWriter tx, Rows rows, Change change) {
-        rows.book.forEach((name, hint) -> {
+        rows.state.forEach((name, hint) -> {
             if (name.startsWith(PREFIX) && number(hint) != rows.initialisation) {
-                rows.book.remove(tx, name);
+                rows.state.remove(tx, name);
             }
         });
         // Rows have the keys of issuers and the shares of a dealing, and change too rarely to tell which do.
-        if (rows.book.hint(PREFIX + change.row).isPresent()) {
+        if (rows.state.hint(PREFIX + change.row).isPresent()) {
             tx.erasesSecret();
         }
         if (change.content == null) {
-            rows.book.remove(tx, inBook(change.row));
+            rows.state.remove(tx, inState(change.row));
         } else {
             put(tx, rows, change.row, change.content);
         }
@@ -249,14 +262,14 @@ public final class Registry {
     }
 
     static void put(StoreWriter tx, Rows rows, String name, byte[] content) {
-        rows.book.put(
+        rows.state.put(
                 tx,
-                inBook(name),
+                inState(name),
                 content,
                 ByteBuffer.allocate(Long.BYTES).putLong(rows.initialisation).array());
     }
 
-    private static String inBook(String name) {
+    private static String inState(String name) {
         return name.startsWith(LASTING) ? name : PREFIX + name;
     }
 

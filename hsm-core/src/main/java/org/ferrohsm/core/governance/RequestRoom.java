@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.ferrohsm.core.governance.approval.Dossier;
+import org.ferrohsm.core.governance.approval.RequestRecord;
 import org.ferrohsm.core.governance.approval.Subject;
 import org.ferrohsm.core.governance.policy.GovernedOperation;
 
@@ -25,8 +25,8 @@ final class RequestRoom {
     private RequestRoom() {}
 
     /** The request that has to end before {@code next} is opened: one that nobody has voted on if there is any, and the oldest. */
-    static Optional<Dossier> toEnd(List<Dossier> open, Subject next) {
-        List<Dossier> sharing = open.stream()
+    static Optional<RequestRecord> toEnd(List<RequestRecord> open, Subject next) {
+        List<RequestRecord> sharing = open.stream()
                 .filter(each -> !isReview(each.request().subject())
                         && isOfKey(each.request().subject()) == isOfKey(next))
                 .toList();
@@ -37,13 +37,13 @@ final class RequestRoom {
                         sharing.stream().map(RequestRoom::account), Stream.of(next.requester()))
                 .collect(Collectors.groupingBy(account -> account, Collectors.counting()));
         return sharing.stream()
-                .min(Comparator.<Dossier>comparingLong(each -> -counts.getOrDefault(account(each), 0L))
+                .min(Comparator.<RequestRecord>comparingLong(each -> -counts.getOrDefault(account(each), 0L))
                         .thenComparing(each -> !each.votes().isEmpty())
                         .thenComparingLong(each -> each.request().opened()));
     }
 
-    private static String account(Dossier dossier) {
-        return dossier.request().subject().requester();
+    private static String account(RequestRecord record) {
+        return record.request().subject().requester();
     }
 
     private static boolean isOfKey(Subject subject) {

@@ -9,10 +9,10 @@ import java.util.UUID;
 import org.ferrohsm.audit.log.AuditLog;
 import org.ferrohsm.audit.record.AuditAction;
 import org.ferrohsm.audit.record.AuditEvent;
-import org.ferrohsm.core.governance.approval.Ballot;
-import org.ferrohsm.core.governance.approval.Dossier;
+import org.ferrohsm.core.governance.approval.RequestRecord;
 import org.ferrohsm.core.governance.approval.RequestState;
-import org.ferrohsm.core.governance.ledger.Book;
+import org.ferrohsm.core.governance.approval.VoteCounter;
+import org.ferrohsm.core.governance.ledger.GovernanceState;
 import org.ferrohsm.core.governance.ledger.Ledger;
 import org.ferrohsm.core.governance.policy.GovernedOperation;
 import org.ferrohsm.store.api.StoreWriter;
@@ -26,12 +26,12 @@ public final class Restoration {
 
     private final Ledger ledger;
     private final AuditLog audit;
-    private final Desk desk;
+    private final RequestStore requestStore;
 
-    public Restoration(Ledger ledger, AuditLog audit, Ballot ballot, SecureRandom random) {
+    public Restoration(Ledger ledger, AuditLog audit, VoteCounter voteCounter, SecureRandom random) {
         this.ledger = ledger;
         this.audit = audit;
-        this.desk = new Desk(ballot, random);
+        this.requestStore = new RequestStore(voteCounter, random);
     }
 
     /**
@@ -42,23 +42,28 @@ public final class Restoration {
      * @param description of the backup, for those who are asked
      */
     public void adopt(
-            StoreWriter tx, UUID token, Asker asker, AuditEvent.Builder event, byte[] backup, String description) {
-        Book book = ledger.restored(tx, token).orElse(null);
-        if (book == null) {
+            StoreWriter tx,
+            UUID token,
+            Requester requester,
+            AuditEvent.Builder event,
+            byte[] backup,
+            String description) {
+        GovernanceState state = ledger.restored(tx, token).orElse(null);
+        if (state == null) {
             audit.append(tx, event.token(token).build());
             return;
         }
-        List<Dossier> open = desk.all(tx, book);
-        for (Dossier each : open) {
+        List<RequestRecord> open = requestStore.all(tx, state);
+        for (RequestRecord each : open) {
             // The log that told of these requests has ended, so no record ends them in this one.
-            desk.end(tx, book, each, RequestState.Event.SUPERSESSION, WHY, new ArrayList<>());
+            requestStore.end(tx, state, each, RequestState.Event.SUPERSESSION, WHY, new ArrayList<>());
         }
         List<AuditEvent.Builder> events = new ArrayList<>();
         events.add(event.detail("requests-ended", open.size()));
-        Governance.policy(tx, book).ifPresent(inForce -> {
-            Deed review = new Deed(
+        Governance.policy(tx, state).ifPresent(activePolicy -> {
+            GovernedAction review = new GovernedAction(
                     token,
-                    asker,
+                    requester,
                     AuditAction.RESTORE,
                     GovernedOperation.REVIEW,
                     null,
@@ -66,15 +71,15 @@ public final class Restoration {
                     null,
                     null,
                     "look at why the token was restored from " + description);
-            desk.request(
+            requestStore.request(
                     tx,
-                    book,
-                    inForce,
+                    state,
+                    activePolicy,
                     review,
                     review.subject(backup),
-                    Desk.review(inForce.policy().administration().quorum()),
+                    RequestStore.review(activePolicy.policy().administration().quorum()),
                     events);
         });
-        ledger.save(tx, book, events);
+        ledger.save(tx, state, events);
     }
 }

@@ -22,13 +22,13 @@ public record RowUpdates(Governance governance, Slots slots) {
      * One change.
      *
      * @param beside rows that are sealed but not in the book, so that there can be any number of them
-     * @param deed what a policy's administration must approve, with a description that states the whole change; null for nothing
+     * @param action what a policy's administration must approve, with a description that states the whole change; null for nothing
      */
     public record Update(
             Map<String, byte[]> rows,
             Map<String, byte[]> beside,
             AuditEvent.Builder event,
-            @Nullable Deed deed) {}
+            @Nullable GovernedAction action) {}
 
     /** What a caller gets, and the change that goes with it. */
     public record Planned<T>(T result, Optional<Update> update) {}
@@ -55,17 +55,17 @@ public record RowUpdates(Governance governance, Slots slots) {
     private Optional<HsmException> make(StoreWriter tx, Registry.Rows rows, Update update) {
         Governance.Work work = writer -> {
             update.rows.forEach((name, content) -> Registry.put(writer, rows, name, content));
-            update.beside.forEach((name, content) -> rows.book().putBeside(writer, name, content));
+            update.beside.forEach((name, content) -> rows.state().putBeside(writer, name, content));
             return List.of(update.event);
         };
-        Deed deed = update.deed;
-        Optional<InForce> policy = deed == null ? Optional.empty() : Governance.policy(tx, rows.book());
-        if (deed != null && policy.isPresent()) {
-            byte[] data =
-                    CallBytes.digest(Objects.requireNonNull(deed.description()).getBytes(UTF_8));
-            return governance.perform(tx, rows.book(), policy.get(), deed, data, work);
+        GovernedAction action = update.action;
+        Optional<ActivePolicy> policy = action == null ? Optional.empty() : Governance.policy(tx, rows.state());
+        if (action != null && policy.isPresent()) {
+            byte[] data = CallBytes.digest(
+                    Objects.requireNonNull(action.description()).getBytes(UTF_8));
+            return governance.perform(tx, rows.state(), policy.get(), action, data, work);
         }
-        governance.ledger().save(tx, rows.book(), work.run(tx));
+        governance.ledger().save(tx, rows.state(), work.run(tx));
         return Optional.empty();
     }
 }

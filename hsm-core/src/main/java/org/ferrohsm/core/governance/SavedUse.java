@@ -46,29 +46,36 @@ public record SavedUse(
     private static final int DIGEST = 32;
 
     /** The use as its own process has it; {@code null} where it cannot go on elsewhere, since the key cannot. */
-    static @Nullable SavedUse of(String function, Deed deed, byte[] data, byte[] result, byte @Nullable [] message) {
-        HsmObject key = deed.key();
-        return key == null || !key.onToken() || deed.recovery()
+    static @Nullable SavedUse of(
+            String function, GovernedAction governedAction, byte[] data, byte[] result, byte @Nullable [] message) {
+        HsmObject key = governedAction.key();
+        return key == null || !key.onToken() || governedAction.recovery()
                 ? null
                 : new SavedUse(
                         function,
-                        deed.action(),
-                        deed.operation(),
+                        governedAction.action(),
+                        governedAction.operation(),
                         key.id(),
                         VersionId.revision(key),
-                        deed.mechanism(),
-                        deed.parameters(),
+                        governedAction.mechanism(),
+                        governedAction.parameters(),
                         data,
-                        deed.asker().account(),
+                        governedAction.requester().account(),
                         result,
                         message);
     }
 
-    /** The same use by {@code asker}, with the reopened key. */
+    /** The same use by {@code requester}, with the reopened key. */
     public GovernedUse by(
-            Governance governance, UUID token, Asker asker, HsmObject opened, Given given, @Nullable Message seen) {
-        Deed deed = new Deed(token, asker, action, operation, opened, null, mechanism, parameters, null, given, false);
-        return new GovernedUse(governance, deed, data, seen);
+            Governance governance,
+            UUID token,
+            Requester requester,
+            HsmObject opened,
+            ImpliedOperations given,
+            @Nullable Message seen) {
+        GovernedAction governedAction = new GovernedAction(
+                token, requester, action, operation, opened, null, mechanism, parameters, null, given, false);
+        return new GovernedUse(governance, governedAction, data, seen);
     }
 
     byte[] encode() {

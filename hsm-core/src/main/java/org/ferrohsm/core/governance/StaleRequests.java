@@ -11,12 +11,12 @@ import java.util.Optional;
 import java.util.UUID;
 import org.ferrohsm.audit.record.AuditEvent;
 import org.ferrohsm.core.admin.JobOrigin;
-import org.ferrohsm.core.governance.approval.Dossier;
 import org.ferrohsm.core.governance.approval.Request;
+import org.ferrohsm.core.governance.approval.RequestRecord;
 import org.ferrohsm.core.governance.approval.RequestState;
 import org.ferrohsm.core.governance.approval.RequestWording;
 import org.ferrohsm.core.governance.approval.Subject;
-import org.ferrohsm.core.governance.ledger.Book;
+import org.ferrohsm.core.governance.ledger.GovernanceState;
 import org.ferrohsm.core.governance.policy.GovernedOperation;
 import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.StoreWriter;
@@ -30,31 +30,31 @@ public record StaleRequests(Governance governance) {
 
     /** After a change to keys, which is committed already. An approval is bound to one revision of its key. */
     public void close(UUID token, Map<UUID, KeyChanged> keys) {
-        if (keys.isEmpty() || governance.inForce(token) == null) {
+        if (keys.isEmpty() || governance.activePolicy(token) == null) {
             return;
         }
         // Few changes meet a request, and looking takes no lock.
         if (governance
                 .store()
                 .read(tx -> governance.ledger().read(tx, token).stream()
-                        .flatMap(book -> governance.desk().all(tx, book).stream())
+                        .flatMap(state -> governance.requestStore().all(tx, state).stream())
                         .allMatch(open -> why(open, keys).isEmpty()))) {
             return;
         }
         governance.store().write(tx -> {
-            Book book = governance.ledger().readOrBegin(tx, token);
+            GovernanceState state = governance.ledger().readOrBegin(tx, token);
             List<AuditEvent.Builder> events = new ArrayList<>();
-            for (Dossier open : governance.desk().all(tx, book)) {
-                why(open, keys).ifPresent(why -> end(tx, book, open, why, events));
+            for (RequestRecord open : governance.requestStore().all(tx, state)) {
+                why(open, keys).ifPresent(why -> end(tx, state, open, why, events));
             }
             if (!events.isEmpty()) {
-                governance.ledger().save(tx, book, events);
+                governance.ledger().save(tx, state, events);
             }
             return true;
         });
     }
 
-    private static Optional<String> why(Dossier open, Map<UUID, KeyChanged> keys) {
+    private static Optional<String> why(RequestRecord open, Map<UUID, KeyChanged> keys) {
         Subject subject = open.request().subject();
         return Optional.ofNullable(subject.object())
                 .map(keys::get)
@@ -64,17 +64,17 @@ public record StaleRequests(Governance governance) {
     }
 
     /** Closes what earlier attempts of a run have asked of the key for which {@code opened} asks something else. */
-    void closeEarlierAttempts(StoreWriter tx, Book book, Request opened, List<AuditEvent.Builder> events) {
+    void closeEarlierAttempts(StoreWriter tx, GovernanceState state, Request opened, List<AuditEvent.Builder> events) {
         RequestWording.origin(opened).ifPresent(job -> {
-            for (Dossier open : governance.desk().all(tx, book)) {
+            for (RequestRecord open : governance.requestStore().all(tx, state)) {
                 Subject subject = open.request().subject();
                 if (client(subject).equals(client(opened.subject()))
                         && Objects.equals(subject.object(), opened.subject().object())
                         && subject.operation() == opened.subject().operation()
-                        && lastJob(tx, book, open.request())
+                        && lastJob(tx, state, open.request())
                                 .filter(job::repeats)
                                 .isPresent()) {
-                    end(tx, book, open, "a later attempt of the run has replaced it", events);
+                    end(tx, state, open, "a later attempt of the run has replaced it", events);
                 }
             }
         });
@@ -85,31 +85,32 @@ public record StaleRequests(Governance governance) {
     }
 
     /** Notes that another job or attempt has made the same call. The request keeps its votes, and is no longer stale. */
-    static void joined(StoreWriter tx, Book book, Request request, String origin) {
+    static void joined(StoreWriter tx, GovernanceState state, Request request, String origin) {
         if (!origin.isEmpty()
-                && lastJob(tx, book, request)
+                && lastJob(tx, state, request)
                         .filter(job -> !job.text().equals(origin))
                         .isPresent()) {
-            book.putBeside(tx, LAST_JOB + request.id(), origin.getBytes(StandardCharsets.UTF_8));
+            state.putBeside(tx, LAST_JOB + request.id(), origin.getBytes(StandardCharsets.UTF_8));
         }
     }
 
-    private static Optional<JobOrigin> lastJob(StoreReader tx, Book book, Request request) {
+    private static Optional<JobOrigin> lastJob(StoreReader tx, GovernanceState state, Request request) {
         return RequestWording.origin(request)
-                .map(first -> book.beside(tx, LAST_JOB + request.id())
+                .map(first -> state.beside(tx, LAST_JOB + request.id())
                         .map(row -> new JobOrigin(new String(row, StandardCharsets.UTF_8)))
                         .orElse(first));
     }
 
-    static void forget(StoreWriter tx, Book book, Request over) {
-        RequestWording.origin(over).ifPresent(job -> book.removeBeside(tx, LAST_JOB + over.id()));
+    static void forget(StoreWriter tx, GovernanceState state, Request over) {
+        RequestWording.origin(over).ifPresent(job -> state.removeBeside(tx, LAST_JOB + over.id()));
     }
 
-    private void end(StoreWriter tx, Book book, Dossier open, String why, List<AuditEvent.Builder> events) {
-        if (open.isOverdue(book.now())) {
-            governance.desk().expire(tx, book, open, events);
+    private void end(
+            StoreWriter tx, GovernanceState state, RequestRecord open, String why, List<AuditEvent.Builder> events) {
+        if (open.isOverdue(state.now())) {
+            governance.requestStore().expire(tx, state, open, events);
         } else {
-            governance.desk().end(tx, book, open, RequestState.Event.SUPERSESSION, why, events);
+            governance.requestStore().end(tx, state, open, RequestState.Event.SUPERSESSION, why, events);
         }
     }
 }

@@ -70,7 +70,7 @@ public final class Issuers {
             if (rows.all(Issuer.KIND).size() >= MAX_ISSUERS) {
                 throw Fault.ARGUMENTS_BAD.because("a token can have at most " + MAX_ISSUERS + " issuers");
             }
-            return Issuer.of(settings, first, second, List.of(), rows.book().moment())
+            return Issuer.of(settings, first, second, List.of(), rows.state().moment())
                     .stored("create " + describe(settings), true)
                     .orElseThrow()
                     .with(claims.take(
@@ -92,7 +92,7 @@ public final class Issuers {
 
     public static List<IssuerInfo> list(Registry.Rows rows) {
         return rows.all(Issuer.KIND).stream()
-                .map(row -> Issuer.decode(row).info(rows.book().moment()))
+                .map(row -> Issuer.decode(row).info(rows.state().moment()))
                 .toList();
     }
 
@@ -228,11 +228,11 @@ public final class Issuers {
                         Issuer.find(rows, seen.settings().name())
                                 .filter(issuer -> issuer.algorithm() == seen.algorithm())
                                 .orElseThrow(IssuerDirectory::unknown),
-                        rows.book().moment()));
+                        rows.state().moment()));
     }
 
     private void change(Session session, Function<Registry.Rows, Optional<Registry.Change>> planner) {
-        registry.change(session.access().keys(), Gate.asker(session), AuditAction.ISSUER_CHANGE, planner);
+        registry.change(session.access().keys(), Gate.requester(session), AuditAction.ISSUER_CHANGE, planner);
     }
 
     private IssuerKey generate(Session session, IssuerSettings settings) {

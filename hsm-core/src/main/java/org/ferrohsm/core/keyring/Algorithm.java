@@ -149,7 +149,7 @@ record Algorithm(String name, MechanismCall call, byte[] input) {
     }
 
     /** The call for the public key in the input. On one curve, all have the same length and the same bytes before their point. */
-    MechanismCall agreement(RingKey key) {
+    MechanismCall agreement(ClientKeyVersion key) {
         byte[] own = key.publicKey();
         int start = own.length
                 - (key.type() == KeyType.X25519

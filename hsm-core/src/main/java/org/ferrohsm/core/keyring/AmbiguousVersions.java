@@ -37,29 +37,32 @@ final class AmbiguousVersions {
     /** If several keys have the number, data is opened by whichever fits, each under its own rules. */
     static CallResult withVersion(
             ClientCall caller,
-            KeyRing ring,
+            VersionedKey versionedKey,
             KeyRequest request,
             Optional<UUID> id,
-            BiFunction<KeyRing, RingKey, CallResult> work) {
+            BiFunction<VersionedKey, ClientKeyVersion, CallResult> work) {
         if (id.isPresent()) {
-            return work.apply(ring, ring.identified(id.get(), request.version()));
+            return work.apply(versionedKey, versionedKey.identified(id.get(), request.version()));
         }
         if (request.action().isChange()) {
-            return work.apply(ring, RingChanges.subject(ring, request));
+            return work.apply(versionedKey, ClientKeyChanges.subject(versionedKey, request));
         }
         if (!OPENING.contains(request.action().right())) {
-            return work.apply(ring, ring.version(request.version()));
+            return work.apply(versionedKey, versionedKey.version(request.version()));
         }
-        List<RingKey> keys = ring.candidates(request.version());
-        return keys.size() == 1 ? work.apply(ring, keys.get(0)) : tryEach(caller, keys, key -> work.apply(ring, key));
+        List<ClientKeyVersion> keys = versionedKey.candidates(request.version());
+        return keys.size() == 1
+                ? work.apply(versionedKey, keys.get(0))
+                : tryEach(caller, keys, key -> work.apply(versionedKey, key));
     }
 
     /** The result of the first key that fits. If none does, a refusal goes before a misfit: the refused key may be the right one. */
-    private static CallResult tryEach(ClientCall caller, List<RingKey> keys, Function<RingKey, CallResult> use) {
+    private static CallResult tryEach(
+            ClientCall caller, List<ClientKeyVersion> keys, Function<ClientKeyVersion, CallResult> use) {
         Optional<CallResult> waiting = Optional.empty();
         Optional<CallResult> invalid = Optional.empty();
         List<HsmException> failures = new ArrayList<>();
-        for (RingKey key : keys) {
+        for (ClientKeyVersion key : keys) {
             try {
                 CallResult result = use.apply(key);
                 if (result.waiting().isPresent()) {

@@ -27,7 +27,7 @@ final class ClosedRequests {
             default ->
                 governance
                                 .request(caller.token(), request)
-                                .filter(dossier -> WITHDRAWN.equals(dossier.reason()))
+                                .filter(record -> WITHDRAWN.equals(record.reason()))
                                 .isPresent()
                         ? Reason.APPROVAL_WITHDRAWN
                         : Reason.APPROVAL_SUPERSEDED;
@@ -48,8 +48,8 @@ final class ClosedRequests {
     private static String why(GovernanceService governance, ClientCall caller, UUID request) {
         return governance
                 .request(caller.token(), request)
-                .filter(dossier -> dossier.state() != RequestState.EXPIRED)
-                .map(dossier -> RequestWording.reason(dossier, governance.people(caller.token())))
+                .filter(record -> record.state() != RequestState.EXPIRED)
+                .map(record -> RequestWording.reason(record, governance.people(caller.token())))
                 .filter(reason -> !reason.isEmpty())
                 .map(reason -> " (" + reason + ")")
                 .orElse("");

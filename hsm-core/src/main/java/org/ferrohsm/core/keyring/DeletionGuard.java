@@ -18,9 +18,10 @@ import org.ferrohsm.core.token.PrivateRows;
 /** Vault's {@code deletion_allowed}. Its entry names a version, so it never applies to a later key with the same label. */
 public record DeletionGuard(Gate gate, AuditLog audit, SecureRandom random) {
     public boolean isAllowed(ClientCall caller, String label) {
-        KeyRing ring = KeyRing.require(caller, label);
+        VersionedKey versionedKey = VersionedKey.require(caller, label);
         return stored(caller, label)
-                .filter(id -> ring.versions().stream().anyMatch(key -> Arrays.equals(id, RecordFields.bytes(key.id()))))
+                .filter(id -> versionedKey.versions().stream()
+                        .anyMatch(key -> Arrays.equals(id, RecordFields.bytes(key.id()))))
                 .isPresent();
     }
 
@@ -29,7 +30,7 @@ public record DeletionGuard(Gate gate, AuditLog audit, SecureRandom random) {
             return;
         }
         caller.require(Right.DESTROY);
-        RingKey key = KeyRing.require(caller, label).newest();
+        ClientKeyVersion key = VersionedKey.require(caller, label).newest();
         String entry = entry(caller, label);
         AuditEvent event = gate.event(caller.session(), AuditAction.OBJECT_CHANGE)
                 .object(key.id(), key.revision())
@@ -47,7 +48,8 @@ public record DeletionGuard(Gate gate, AuditLog audit, SecureRandom random) {
     }
 
     void forgetIfGone(ClientCall caller, String label) {
-        if (stored(caller, label).isPresent() && KeyRing.find(caller, label).isEmpty()) {
+        if (stored(caller, label).isPresent()
+                && VersionedKey.find(caller, label).isEmpty()) {
             String entry = entry(caller, label);
             caller.session().access().store().write(tx -> {
                 tx.removeEntry(caller.token(), entry);

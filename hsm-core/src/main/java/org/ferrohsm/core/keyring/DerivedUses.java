@@ -68,11 +68,11 @@ public record DerivedUses(Gate gate, Engines engines) {
     }
 
     /** A program can put an ordinary key in a derived version's place. It would ignore the contexts that keep tenants apart. */
-    static void requireContextCounts(KeyRing ring, RingKey key, KeyRequest request) {
+    static void requireContextCounts(VersionedKey versionedKey, ClientKeyVersion key, KeyRequest request) {
         if ((request.action() instanceof Encrypt || request.action() instanceof Sign)
                 && key.derivation() == Derivation.NONE
                 && request.contextOrEmpty().length > 0
-                && ring.versions().stream().anyMatch(each -> each.derivation() != Derivation.NONE)) {
+                && versionedKey.versions().stream().anyMatch(each -> each.derivation() != Derivation.NONE)) {
             throw Fault.KEY_FUNCTION_NOT_PERMITTED.because(
                     "version " + key.number()
                             + " is not derived, unlike others of this key, so it would ignore the context: give that version another label, and rotate the key");
@@ -86,7 +86,7 @@ public record DerivedUses(Gate gate, Engines engines) {
     }
 
     /** {@code handle} is that of the key or, for verifying, of its public key. */
-    CallResult run(Session session, RingKey key, long handle, Algorithm algorithm, KeyRequest request) {
+    CallResult run(Session session, ClientKeyVersion key, long handle, Algorithm algorithm, KeyRequest request) {
         Right operation = request.action().right();
         byte[] companion = companion(request.action());
         session.access().rules().deriveFromContext();

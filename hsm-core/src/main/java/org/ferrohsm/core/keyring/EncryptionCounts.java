@@ -15,7 +15,7 @@ import org.ferrohsm.core.named.Change;
  * <p>Only messages whose nonce begins with 16 zero bits are counted. That is as good as counting all of them: the error at the limit
  * is about 0.6 %. It also needs no state in any process, so nothing is lost in a crash, and other calls never wait for the store.
  */
-record EncryptionCounts(KeyRings rings) {
+record EncryptionCounts(VersionedKeys versionedKeys) {
     private static final int SAMPLE_BITS = Short.SIZE;
     private static final long LIMIT = 1L << 31;
 
@@ -26,17 +26,18 @@ record EncryptionCounts(KeyRings rings) {
                 || ByteBuffer.wrap(result.data()).getShort() != 0) {
             return;
         }
-        RingKey key = KeyRing.find(caller, label).map(KeyRing::newest).orElse(null);
+        ClientKeyVersion key =
+                VersionedKey.find(caller, label).map(VersionedKey::newest).orElse(null);
         // Whoever decrypts for a key that only encrypts would not have the new version.
         if (key != null
                 && key.number() == result.version()
                 && key.attributes().flag(Cka.CKA_DECRYPT)
                 && add(caller, key) >= LIMIT) {
-            rings.addVersionAfter(caller, key, Change.addVersion());
+            versionedKeys.addVersionAfter(caller, key, Change.addVersion());
         }
     }
 
-    private static long add(ClientCall caller, RingKey key) {
+    private static long add(ClientCall caller, ClientKeyVersion key) {
         String entry = "encryptions/" + key.id();
         return caller.session().access().store().write(tx -> {
             long count = (1L << SAMPLE_BITS)

@@ -36,7 +36,7 @@ final class FileCalls {
         return action instanceof SignFiles order ? Method.of(type, order) : Method.forOpenPgp(type);
     }
 
-    static CallResult run(FileSigner files, ClientCall caller, RingKey version, KeyAction action) {
+    static CallResult run(FileSigner files, ClientCall caller, ClientKeyVersion version, KeyAction action) {
         Session session = caller.session();
         HsmObject key = session.access()
                 .open(version.handleFor(Right.SIGN, session.access()).orElseThrow(), Fault.KEY_HANDLE_INVALID);

@@ -267,7 +267,7 @@ public final class KeyCallCodec {
     }
 
     /** The call without what differs between its spellings, so that a denied one cannot be made again in other words. */
-    static KeyCall meaning(KeyRequest request, RingKey key) {
+    static KeyCall meaning(KeyRequest request, ClientKeyVersion key) {
         KeyAction action = request.action();
         KeyCall call = withoutOptions(request);
         boolean isSignature = action instanceof Sign || action instanceof Verify;
@@ -310,18 +310,18 @@ public final class KeyCallCodec {
     /** The lowest format that can hold a call. A release that does not know all of it would make another. */
     static long format(KeyCall call) {
         if (isForFiles(call)) {
-            return KeptFormat.FIFTH;
+            return CallFormat.FIFTH;
         }
         boolean transfers = call.operation() == Right.WRAP || call.operation() == Right.UNWRAP;
         if (List.of(Right.DERIVE, Right.DECAPSULATE, Right.SUSPEND).contains(call.operation())
                 || (transfers && call.algorithm().contains(" "))
                 || (List.of(Right.EDIT, Right.DESTROY).contains(call.operation())
                         && stateChange(call).isPresent())) {
-            return KeptFormat.FOURTH;
+            return CallFormat.FOURTH;
         }
         return call.algorithm().contains(SEPARATOR) || call.algorithm().equals(KeyCall.CONFIGURE)
-                ? KeptFormat.THIRD
-                : KeptFormat.FIRST;
+                ? CallFormat.THIRD
+                : CallFormat.FIRST;
     }
 
     /** No plain signature is kept with anything in that field. */

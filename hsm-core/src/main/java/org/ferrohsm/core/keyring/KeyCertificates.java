@@ -24,14 +24,15 @@ public record KeyCertificates(NamedKeys named) {
     public List<byte[]> chain(ClientCall caller, String label, long version) {
         TokenAccess access = caller.session().access();
         return new PartLookup(access)
-                .certificate(KeyRing.require(caller, label).version(version).open(access))
+                .certificate(
+                        VersionedKey.require(caller, label).version(version).open(access))
                 .map(new Chains(access)::of)
                 .orElse(List.of());
     }
 
     /** The object that a version's OpenPGP certificate belongs to. */
     public HsmObject version(ClientCall caller, String label, long version) {
-        return KeyRing.require(caller, label)
+        return VersionedKey.require(caller, label)
                 .version(version)
                 .open(caller.session().access());
     }
@@ -39,13 +40,13 @@ public record KeyCertificates(NamedKeys named) {
     public void replace(ClientCall caller, String label, long version, List<byte[]> chain) {
         caller.require(Right.EDIT);
         NamedKeys.retrying(() -> {
-            KeyRing ring = KeyRing.require(caller, label);
-            Target target = Target.object(ring.version(version).id());
+            VersionedKey versionedKey = VersionedKey.require(caller, label);
+            Target target = Target.object(versionedKey.version(version).id());
             requireOrdered(chain);
             return named.apply(
                     caller.session(),
                     Authority.CLIENT,
-                    ring.whole(caller),
+                    versionedKey.whole(caller),
                     Change.of(NamedChange.certify(target, chain)));
         });
     }

@@ -104,7 +104,7 @@ record KeyImports(NamedKeys named) {
     void create(ClientCall caller, KeyOrder order, AttributeSet settings) {
         caller.require(Right.CREATE);
         caller.require(Right.UNWRAP);
-        KeyRings.requireLabel(caller, order.label());
+        VersionedKeys.requireLabel(caller, order.label());
         KeySpec spec = KeySpec.parse(order.type());
         Change change = order.wrapped()
                 .map(wrapped ->
@@ -117,7 +117,7 @@ record KeyImports(NamedKeys named) {
                 .put(VersionSettings.ALLOWS_ROTATION, order.allowsRotation())
                 .build();
         NamedKeys.retrying(() -> named.apply(
-                caller.session(), Authority.CLIENT, KeyRings.unused(caller, order.label()), change.with(marked)));
+                caller.session(), Authority.CLIENT, VersionedKeys.unused(caller, order.label()), change.with(marked)));
     }
 
     private Change publicKey(ClientCall caller, KeyOrder order, KeySpec spec) {
@@ -137,14 +137,14 @@ record KeyImports(NamedKeys named) {
     void addVersion(ClientCall caller, String label, Wrapped wrapped) {
         caller.require(Right.ROTATE);
         caller.require(Right.UNWRAP);
-        KeyRing ring = KeyRing.require(caller, label);
-        RingKey newest = ring.version(0);
+        VersionedKey versionedKey = VersionedKey.require(caller, label);
+        ClientKeyVersion newest = versionedKey.version(0);
         AttributeSet model = newest.attributes();
         if (!model.contains(VersionSettings.ALLOWS_ROTATION)) {
             throw Fault.ARGUMENTS_BAD.because(
                     "the key's newest version was not imported through this API: rotate it, or use `ferrohsm key import`");
         }
-        if (ring.versions().stream()
+        if (versionedKey.versions().stream()
                 .anyMatch(each -> Arrays.equals(each.attributes().bytes(Cka.CKA_ID), id(wrapped)))) {
             throw Fault.ARGUMENTS_BAD.because("this ciphertext has already been imported as a version of the key");
         }
@@ -165,7 +165,7 @@ record KeyImports(NamedKeys named) {
         AttributeSet settings = AttributeSet.builder()
                 .put(VersionSettings.ALLOWS_ROTATION, VersionSettings.allowsRotation(model))
                 .build();
-        named.apply(caller.session(), Authority.CLIENT, ring.whole(caller), change.with(settings));
+        named.apply(caller.session(), Authority.CLIENT, versionedKey.whole(caller), change.with(settings));
     }
 
     private Change unwrap(

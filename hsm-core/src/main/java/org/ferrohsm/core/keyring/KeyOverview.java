@@ -22,7 +22,7 @@ import org.ferrohsm.core.admin.OverviewOperations.KeyView;
 import org.ferrohsm.core.admin.OverviewOperations.Rule;
 import org.ferrohsm.core.attribute.AttributeSet;
 import org.ferrohsm.core.ck.Cko;
-import org.ferrohsm.core.governance.Deed;
+import org.ferrohsm.core.governance.GovernedAction;
 import org.ferrohsm.core.governance.policy.KeyFacts;
 import org.ferrohsm.core.governance.policy.PolicyWording;
 import org.ferrohsm.core.service.GovernanceService;
@@ -36,11 +36,11 @@ public record KeyOverview(GovernanceService governance, EventLog events) {
     private static final int VERSIONS_SEARCHED = 32;
 
     public KeyView of(ClientCall caller, String label) {
-        KeyRing ring = KeyRing.require(caller, label);
+        VersionedKey versionedKey = VersionedKey.require(caller, label);
         return new KeyView(
-                rules(caller, ring.newest()),
-                lastUse(caller, ring),
-                ring.versions().stream()
+                rules(caller, versionedKey.newest()),
+                lastUse(caller, versionedKey),
+                versionedKey.versions().stream()
                         .filter(version -> version.created().isEmpty())
                         .flatMap(version ->
                                 Identities.created(version.id()).map(time -> new Arrival(version.id(), time)).stream())
@@ -48,12 +48,13 @@ public record KeyOverview(GovernanceService governance, EventLog events) {
     }
 
     public static Optional<HeldKey> held(ClientCall caller, String label, ObjectService objects) {
-        KeyRing ring = KeyRing.require(caller, label);
-        AttributeSet newest = ring.newest().open(caller.session().access()).attributes();
+        VersionedKey versionedKey = VersionedKey.require(caller, label);
+        AttributeSet newest =
+                versionedKey.newest().open(caller.session().access()).attributes();
         if (!KmipKey.isHeld(newest)) {
             return Optional.empty();
         }
-        Optional<KmipKey.Fetch> last = ring.versions().stream()
+        Optional<KmipKey.Fetch> last = versionedKey.versions().stream()
                 .flatMap(version -> objects.lastFetch(caller.session(), version.id()).stream())
                 .map(KmipKey.Fetch::of)
                 .max(Comparator.comparing(KmipKey.Fetch::time));
@@ -63,23 +64,23 @@ public record KeyOverview(GovernanceService governance, EventLog events) {
                 last.map(KmipKey.Fetch::credential)));
     }
 
-    private List<Rule> rules(ClientCall caller, RingKey key) {
-        KeyFacts facts = Deed.facts(key.open(caller.session().access()));
+    private List<Rule> rules(ClientCall caller, ClientKeyVersion key) {
+        KeyFacts facts = GovernedAction.facts(key.open(caller.session().access()));
         List<KeyFacts> halves = new ArrayList<>(List.of(facts));
         if (!key.type().isSecret()) {
             halves.add(new KeyFacts(Set.of(), Cko.CKO_PUBLIC_KEY, facts.label()));
         }
         return governance
-                .inForce(caller.token())
-                .map(inForce -> PolicyWording.forKey(inForce.policy(), halves))
+                .activePolicy(caller.token())
+                .map(activePolicy -> PolicyWording.forKey(activePolicy.policy(), halves))
                 .orElseGet(() -> List.of(PolicyWording.withoutPolicy(facts)));
     }
 
     /** By the versions' ids, since a label also finds the other keys that have had it. */
-    private Optional<KeyUse> lastUse(ClientCall caller, KeyRing ring) {
+    private Optional<KeyUse> lastUse(ClientCall caller, VersionedKey versionedKey) {
         EventFilter uses =
                 EventFilter.ALL.withToken(caller.token()).withTopic(Topic.USES).withOutcome(Outcome.DONE);
-        List<RingKey> versions = ring.versions();
+        List<ClientKeyVersion> versions = versionedKey.versions();
         Optional<Event> last = Optional.empty();
         for (int at = versions.size() - 1; at >= Math.max(0, versions.size() - VERSIONS_SEARCHED); at--) {
             EventFilter later = uses.withKey(versions.get(at).id().toString())

@@ -111,9 +111,9 @@ public final class KeySearch {
     public ClientKeyPage withId(ClientCall caller, KeyFilter filter, UUID id) {
         return new ClientKeyPage(
                 Optional.ofNullable(caller.session().access().load(id))
-                        .flatMap(object -> KeyRing.find(caller, VersionId.family(object.attributes())))
-                        .filter(ring -> ring.withId(id).isPresent())
-                        .map(ring -> ring.describe(caller, objects))
+                        .flatMap(object -> VersionedKey.find(caller, VersionId.family(object.attributes())))
+                        .filter(versionedKey -> versionedKey.withId(id).isPresent())
+                        .map(versionedKey -> versionedKey.describe(caller, objects))
                         .filter(key -> new Summary(
                                         0,
                                         key.info().label(),
@@ -159,7 +159,7 @@ public final class KeySearch {
             return Optional.of(new Summary(
                     object.version(),
                     VersionId.family(attributes),
-                    object.holdsSecret() || KeyRing.isImportedPublicKey(object)
+                    object.holdsSecret() || VersionedKey.isImportedPublicKey(object)
                             ? KeySpec.of(attributes).toString()
                             : "",
                     String.join(" ", PolicyTags.of(attributes))));
@@ -177,9 +177,12 @@ public final class KeySearch {
             return Optional.empty();
         }
         try {
-            Optional<KeyRing> ring = KeyRing.read(caller.session().access(), label);
-            newest.put(label, ring.map(each -> each.newest().id()));
-            return ring.filter(each -> each.newest().id().equals(id)).map(each -> each.describe(caller, objects));
+            Optional<VersionedKey> versionedKey =
+                    VersionedKey.read(caller.session().access(), label);
+            newest.put(label, versionedKey.map(each -> each.newest().id()));
+            return versionedKey
+                    .filter(each -> each.newest().id().equals(id))
+                    .map(each -> each.describe(caller, objects));
         } catch (HsmException e) {
             return skipped(e);
         }

@@ -64,13 +64,13 @@ final class KeyTransfers {
                         caller.session(),
                         algorithm.call(),
                         wrappingKey,
-                        KeyRing.require(caller, wrap.label()).version(0).handle(),
+                        VersionedKey.require(caller, wrap.label()).version(0).handle(),
                         Output.UNLIMITED)
                 .require();
     }
 
     void unwrap(ClientCall caller, long unwrappingKey, Algorithm algorithm, Unwrap unwrap) {
-        KeyRings.requireLabel(caller, unwrap.label());
+        VersionedKeys.requireLabel(caller, unwrap.label());
         KeyType type = family(unwrap);
         Set<KeyUsage> uses = uses(unwrap, type);
         // An approval covers the template, so its id cannot be random.
@@ -87,8 +87,8 @@ final class KeyTransfers {
                             ? Optional.of(encryptingHalf(key))
                             : Optional.empty();
                 });
-        NamedKeys.retrying(
-                () -> named.apply(caller.session(), Authority.CLIENT, KeyRings.unused(caller, unwrap.label()), change));
+        NamedKeys.retrying(() ->
+                named.apply(caller.session(), Authority.CLIENT, VersionedKeys.unused(caller, unwrap.label()), change));
     }
 
     /** Encrypting is the one use that needs a stored public key. */

@@ -59,7 +59,7 @@ public final class KeyUses {
     private final KeyTransfers transfers;
     private final SharedSecrets secrets;
     private final GovernanceService governance;
-    private final RingChanges changes;
+    private final ClientKeyChanges changes;
     private final DerivedUses derived;
 
     public KeyUses(
@@ -68,7 +68,7 @@ public final class KeyUses {
             MessageService messages,
             NamedKeys named,
             GovernanceService governance,
-            RingChanges changes,
+            ClientKeyChanges changes,
             DerivedUses derived) {
         this.crypto = crypto;
         this.files = files;
@@ -82,7 +82,7 @@ public final class KeyUses {
     }
 
     /** For a change, whether it may: only its effects tell. */
-    boolean needsApproval(Session session, RingKey key, KeyAction action) {
+    boolean needsApproval(Session session, ClientKeyVersion key, KeyAction action) {
         if (FileCalls.covers(action)) {
             // What a module would be asked is known only when the call is made.
             return isGoverned(session) && !(explain(session, key, action) instanceof Decision.Allow);
@@ -93,7 +93,7 @@ public final class KeyUses {
     }
 
     /** Modules are asked beforehand only if their answer decides whether the call must be kept. */
-    private Decision withModules(Session session, RingKey key, KeyAction action) {
+    private Decision withModules(Session session, ClientKeyVersion key, KeyAction action) {
         Decision decision = explain(session, key, action);
         if (!(decision instanceof Decision.AsksModules asks)) {
             return decision;
@@ -108,11 +108,11 @@ public final class KeyUses {
     }
 
     /** The emergency stop also holds back the results that a key has already made. */
-    void requireUsable(Session session, RingKey key) {
+    void requireUsable(Session session, ClientKeyVersion key) {
         requireUsable(session, key, "its results cannot be fetched again");
     }
 
-    void requireUsable(Session session, RingKey key, String consequence) {
+    void requireUsable(Session session, ClientKeyVersion key, String consequence) {
         StateRules.requireEnabled(key.attributes());
         KeyState state = key.state(session, named.objects());
         if (!state.allowsExport()) {
@@ -120,19 +120,19 @@ public final class KeyUses {
         }
     }
 
-    boolean isSuspended(Session session, RingKey key) {
+    boolean isSuspended(Session session, ClientKeyVersion key) {
         return key.state(session, named.objects()) == KeyState.SUSPENDED;
     }
 
     boolean isGoverned(Session session) {
-        return governance.inForce(session.access().token()).isPresent();
+        return governance.activePolicy(session.access().token()).isPresent();
     }
 
-    Decision explain(Session session, RingKey key, KeyAction action) {
+    Decision explain(Session session, ClientKeyVersion key, KeyAction action) {
         return explain(session, key, action, null);
     }
 
-    private Decision explain(Session session, RingKey key, KeyAction action, @Nullable Message message) {
+    private Decision explain(Session session, ClientKeyVersion key, KeyAction action, @Nullable Message message) {
         Right operation = action.right();
         if (operation == Right.ROTATE) {
             return changes.explainRotation(session, governance, key);
@@ -152,11 +152,11 @@ public final class KeyUses {
                 message);
     }
 
-    CallResult run(ClientCall caller, KeyRing ring, RingKey key, KeyRequest request) {
+    CallResult run(ClientCall caller, VersionedKey versionedKey, ClientKeyVersion key, KeyRequest request) {
         Session session = caller.session();
         KeyAction action = request.action();
         if (action.isChange()) {
-            return changes.run(caller, ring, key, action);
+            return changes.run(caller, versionedKey, key, action);
         }
         if (key.attributes().flag(Cka.CKA_ALWAYS_AUTHENTICATE)) {
             throw Fault.KEY_FUNCTION_NOT_PERMITTED.because(
@@ -164,7 +164,7 @@ public final class KeyUses {
         }
         // The gate sees only the public key when that does the work.
         StateRules.requireEnabled(key.attributes());
-        DerivedUses.requireContextCounts(ring, key, request);
+        DerivedUses.requireContextCounts(versionedKey, key, request);
         if (FileCalls.covers(action)) {
             return FileCalls.run(files, caller, key, action);
         }
@@ -183,7 +183,7 @@ public final class KeyUses {
         }
     }
 
-    private Algorithm salted(Algorithm algorithm, RingKey key, KeyAction action) {
+    private Algorithm salted(Algorithm algorithm, ClientKeyVersion key, KeyAction action) {
         if (!(algorithm.call().parameters() instanceof PssParameters pss) || pss.saltLength() != Scheme.AUTO_SALT) {
             return algorithm;
         }
@@ -197,13 +197,14 @@ public final class KeyUses {
                 algorithm.input());
     }
 
-    private static long handle(Session session, RingKey key, Right operation) {
+    private static long handle(Session session, ClientKeyVersion key, Right operation) {
         return key.handleFor(operation, session.access())
                 .orElseThrow(() -> Fault.KEY_FUNCTION_NOT_PERMITTED.because(
                         "the token does not have this key's public key: fetch it and " + operation + " locally"));
     }
 
-    private CallResult use(ClientCall caller, RingKey key, long handle, Algorithm algorithm, KeyRequest request) {
+    private CallResult use(
+            ClientCall caller, ClientKeyVersion key, long handle, Algorithm algorithm, KeyRequest request) {
         KeyAction action = request.action();
         if (key.derivation() != Derivation.NONE && !(action instanceof Wrap || action instanceof Unwrap)) {
             return derived.run(caller.session(), key, handle, algorithm, request);
@@ -216,7 +217,7 @@ public final class KeyUses {
                 Optional.empty());
     }
 
-    private byte[] output(ClientCall caller, RingKey key, long handle, Algorithm algorithm, KeyAction action) {
+    private byte[] output(ClientCall caller, ClientKeyVersion key, long handle, Algorithm algorithm, KeyAction action) {
         Session session = caller.session();
         int width = key.type().ecdsaWidth();
         if (action instanceof Sign sign) {

@@ -27,7 +27,7 @@ import org.ferrohsm.core.ck.Ckk;
 import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.Reason;
-import org.ferrohsm.core.governance.Deed;
+import org.ferrohsm.core.governance.GovernedAction;
 import org.ferrohsm.core.named.Authority;
 import org.ferrohsm.core.named.Change;
 import org.ferrohsm.core.named.KmipChanges;
@@ -124,7 +124,7 @@ public final class KmipKeys {
         UUID id = Identities.dated(named.random(), named.clock());
         String label = label(view, details.name().orElseGet(id::toString));
         NamedKeys.retrying(() -> {
-            NamedKey unused = KeyRings.unused(caller, label);
+            NamedKey unused = VersionedKeys.unused(caller, label);
             details.name().ifPresent(name -> requireFree(view, name));
             // The client could rename the other versions along with its own.
             if (!unused.versions().stream().allMatch(version -> view.owns(version.key()))) {
@@ -225,7 +225,7 @@ public final class KmipKeys {
     private void change(KmipView view, HsmObject key, Change change, String reason) {
         if (!view.owns(key)) {
             throw view.caller()
-                    .refuse("has not created the key " + Deed.quoted(key)
+                    .refuse("has not created the key " + GovernedAction.quoted(key)
                             + ", so it cannot change it: use `ferrohsm key`");
         }
         named.applyForClient(view.caller().session(), Authority.KMIP, NamedKey.of(view.access(), key), change, reason);

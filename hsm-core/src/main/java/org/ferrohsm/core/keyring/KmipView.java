@@ -15,7 +15,7 @@ import org.ferrohsm.core.admin.KmipOperations.ManagedObject;
 import org.ferrohsm.core.admin.KmipOperations.State;
 import org.ferrohsm.core.ck.Ckk;
 import org.ferrohsm.core.fault.Fault;
-import org.ferrohsm.core.governance.Deed;
+import org.ferrohsm.core.governance.GovernedAction;
 import org.ferrohsm.core.named.KeyLookup;
 import org.ferrohsm.core.named.KmipChanges;
 import org.ferrohsm.core.named.NamedKey;
@@ -65,8 +65,8 @@ record KmipView(ClientCall caller, NamedKeys named) {
                     "the client " + caller.client().name() + " has no key with that id");
         }
         if (!caller.sees(NamedKey.nameOf(key))) {
-            throw caller.refuse(
-                    "has created the key, but its label " + Deed.quoted(key) + " is no longer among the client's");
+            throw caller.refuse("has created the key, but its label " + GovernedAction.quoted(key)
+                    + " is no longer among the client's");
         }
         return key;
     }

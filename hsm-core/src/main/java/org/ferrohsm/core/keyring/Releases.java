@@ -40,7 +40,7 @@ public record Releases(KeyUses uses, Enrolments enrolments, Challenges nonces, A
     public static final Duration FRESH = Duration.ofSeconds(60);
 
     /** Stands for the request that a check does not open. */
-    private static final Waiting NOT_ASKED = new Waiting(KeptCalls.NO_REQUEST, KeptCalls.NO_REQUEST);
+    private static final Waiting NOT_ASKED = new Waiting(CallStore.NO_REQUEST, CallStore.NO_REQUEST);
 
     private record Match(EnrolledEvidence enrolled, Enrolment enrolment) {}
 
@@ -59,13 +59,13 @@ public record Releases(KeyUses uses, Enrolments enrolments, Challenges nonces, A
                 .detail("occasion", call.check() ? "check" : "start");
         Released released;
         try {
-            KeyRing ring = KeyRing.require(caller, call.key());
+            VersionedKey versionedKey = VersionedKey.require(caller, call.key());
             Match match = appraise(caller, call);
             event.detail("evidence", match.enrolled.name())
                     .detail("kind", (match.enrolment.isSimulated() ? "simulated " : "") + match.enrolment.kind());
             long expires = caller.credential().expires();
             released = new Released(
-                    encrypted(caller, ring, call, event),
+                    encrypted(caller, versionedKey, call, event),
                     match.enrolled.name(),
                     match.enrolment.isSimulated(),
                     Math.min(expires, match.enrolled.until().orElse(expires)));
@@ -121,18 +121,19 @@ public record Releases(KeyUses uses, Enrolments enrolments, Challenges nonces, A
     }
 
     /** Empty if a check would have to ask for approval. */
-    private Optional<byte[]> encrypted(ClientCall caller, KeyRing ring, ReleaseCall call, AuditEvent.Builder event) {
+    private Optional<byte[]> encrypted(
+            ClientCall caller, VersionedKey versionedKey, ReleaseCall call, AuditEvent.Builder event) {
         UnaryOperator<byte[]> encrypter = Recipient.encrypterFor(call.recipient(), engines);
         KeyRequest use =
                 KeyRequest.of(call.key(), call.version(), new Decrypt(call.ciphertext(), call.associatedData(), false));
 
         // Suspending leaves retired versions as they are, and a seal that is older than the last rotation uses one.
-        ring.versions().stream()
-                .max(Comparator.comparingLong(RingKey::number))
+        versionedKey.versions().stream()
+                .max(Comparator.comparingLong(ClientKeyVersion::number))
                 .filter(newest -> uses.isSuspended(caller.session(), newest))
                 .ifPresent(newest -> uses.requireUsable(caller.session(), newest, "it releases nothing"));
         caller.statePurpose("start a node whose evidence was accepted");
-        CallResult opened = AmbiguousVersions.withVersion(caller, ring, use, Optional.empty(), (now, key) -> {
+        CallResult opened = AmbiguousVersions.withVersion(caller, versionedKey, use, Optional.empty(), (now, key) -> {
             // A suspended key would otherwise ask the administration quorum, perhaps for a stolen machine.
             uses.requireUsable(caller.session(), key, "it releases nothing");
             if (call.check() && uses.needsApproval(caller.session(), key, use.action())) {

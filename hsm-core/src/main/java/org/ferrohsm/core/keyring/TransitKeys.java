@@ -24,7 +24,7 @@ import org.ferrohsm.core.token.TokenAccess;
 import org.ferrohsm.crypto.object.VersionSettings;
 
 /** Creates and describes keys with the settings that Vault's clients know. */
-public record TransitKeys(NamedKeys named, KeyRings rings, DeletionGuard deletion) {
+public record TransitKeys(NamedKeys named, VersionedKeys versionedKeys, DeletionGuard deletion) {
     public void create(ClientCall caller, KeyOrder order) {
         AttributeSet settings = AttributeSet.EMPTY;
         if (order.rotateAfter() != 0) {
@@ -38,9 +38,9 @@ public record TransitKeys(NamedKeys named, KeyRings rings, DeletionGuard deletio
             return;
         }
         KeySpec spec = KeySpec.parse(order.type());
-        rings.create(
+        versionedKeys.create(
                 caller,
-                new KeyRings.NewKey(order.label(), spec, uses(spec.type()), List.of()),
+                new VersionedKeys.NewKey(order.label(), spec, uses(spec.type()), List.of()),
                 order.derivation(),
                 settings,
                 Conditions.NONE);
@@ -60,54 +60,54 @@ public record TransitKeys(NamedKeys named, KeyRings rings, DeletionGuard deletio
     }
 
     public KeyDetails describe(ClientCall caller, String label, byte[] context) {
-        KeyRing ring = rings.upToDate(caller, label);
-        RingKey newest = ring.newest();
+        VersionedKey versionedKey = versionedKeys.upToDate(caller, label);
+        ClientKeyVersion newest = versionedKey.newest();
         AttributeSet attributes = newest.attributes();
         long period = VersionSettings.rotateAfter(attributes);
         return new KeyDetails(
-                ring.info(
+                versionedKey.info(
                         caller,
                         named.objects(),
                         key -> Optional.of(key.stored()),
                         key -> publicKey(caller, key, context)),
                 newest.derivation(),
-                ring.versions().stream()
+                versionedKey.versions().stream()
                         .filter(key -> !VersionSettings.isDisabled(key.attributes()))
-                        .map(RingKey::number)
+                        .map(ClientKeyVersion::number)
                         .findFirst()
                         .orElse(newest.number() + 1),
                 period,
-                period == 0 ? Optional.empty() : rings.whyPaused(caller, ring),
+                period == 0 ? Optional.empty() : versionedKeys.whyPaused(caller, versionedKey),
                 deletion.isAllowed(caller, label),
                 !attributes.flag(Cka.CKA_LOCAL),
                 VersionSettings.allowsRotation(attributes),
                 newest.isPublicOnly(),
-                chains(caller.session().access(), ring));
+                chains(caller.session().access(), versionedKey));
     }
 
     public KeySettings settings(ClientCall caller, String label) {
-        KeyRing ring = KeyRing.require(caller, label);
-        long period = VersionSettings.rotateAfter(ring.newest().attributes());
+        VersionedKey versionedKey = VersionedKey.require(caller, label);
+        long period = VersionSettings.rotateAfter(versionedKey.newest().attributes());
         return new KeySettings(
-                ring.newest().derivation(),
-                ring.versions().stream()
+                versionedKey.newest().derivation(),
+                versionedKey.versions().stream()
                         .filter(key -> VersionSettings.isDisabled(key.attributes()))
-                        .map(RingKey::id)
+                        .map(ClientKeyVersion::id)
                         .toList(),
                 period,
-                period == 0 ? Optional.empty() : rings.whyPaused(caller, ring));
+                period == 0 ? Optional.empty() : versionedKeys.whyPaused(caller, versionedKey));
     }
 
-    private static byte[] publicKey(ClientCall caller, RingKey key, byte[] context) {
+    private static byte[] publicKey(ClientCall caller, ClientKeyVersion key, byte[] context) {
         return key.type() == KeyType.ED25519 && key.derivation() != Derivation.NONE && context.length > 0
                 ? DerivedUses.publicKey(key.open(caller.session().access()), context)
                 : key.publicKey();
     }
 
-    private static List<KeyDetails.Chain> chains(TokenAccess access, KeyRing ring) {
+    private static List<KeyDetails.Chain> chains(TokenAccess access, VersionedKey versionedKey) {
         PartLookup parts = new PartLookup(access);
         Chains chains = new Chains(access);
-        return ring.versions().stream()
+        return versionedKey.versions().stream()
                 .filter(key -> !key.type().isSecret())
                 .flatMap(key -> parts
                         .certificate(key.open(access))

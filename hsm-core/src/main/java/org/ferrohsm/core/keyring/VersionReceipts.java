@@ -26,8 +26,8 @@ import org.ferrohsm.crypto.object.VersionId;
 public record VersionReceipts(AuditLog audit, Clock clock, SecureRandom random) {
     /** A version that will be made. {@code id} is the CKA_ID of a key that is created; a rotation is known by the key that it replaces. */
     record Plan(UUID replaces, long number, byte[] id) {
-        Optional<RingKey> madeIn(KeyRing ring) {
-            return ring.versions().stream()
+        Optional<ClientKeyVersion> madeIn(VersionedKey versionedKey) {
+            return versionedKey.versions().stream()
                     .filter(key -> id.length == 0
                             ? key.number() >= number
                             : Arrays.equals(id, key.attributes().bytes(Cka.CKA_ID)))
@@ -39,27 +39,27 @@ public record VersionReceipts(AuditLog audit, Clock clock, SecureRandom random) 
         return VersionId.next(number, clock, random);
     }
 
-    KeptCalls.Place placeOf(ClientCall caller, String idempotencyKey, KeptCall call) {
-        return new KeptCalls(caller, random, clock.millis()).placeOf(idempotencyKey, () -> call);
+    CallStore.Place placeOf(ClientCall caller, String idempotencyKey, StoredCall call) {
+        return new CallStore(caller, random, clock.millis()).placeOf(idempotencyKey, () -> call);
     }
 
     /** {@code maker} may find that the call has to wait, and then keeps it in {@code place} itself. */
     CallResult once(
             ClientCall caller,
-            KeptCalls.Place place,
-            KeptCall call,
+            CallStore.Place place,
+            StoredCall call,
             Supplier<Plan> planner,
             Function<Plan, CallResult> maker) {
-        KeptCalls kept = new KeptCalls(caller, random, clock.millis());
+        CallStore kept = new CallStore(caller, random, clock.millis());
         UUID id = place.id().get();
         if (!place.isTaken()) {
             Plan plan = planner.get();
             kept.put(
                     id,
-                    KeptCalls.NO_REQUEST,
-                    KeptCall.ofVersion(plan.replaces, call.operation(), call.label(), plan.number, plan.id));
+                    CallStore.NO_REQUEST,
+                    StoredCall.ofVersion(plan.replaces, call.operation(), call.label(), plan.number, plan.id));
         }
-        KeptCall receipt = kept.get(id)
+        StoredCall receipt = kept.get(id)
                 .orElseThrow(
                         () -> Fault.SESSION_COUNT.because("this client has too many results that it has not fetched"));
         if (receipt.result().isPresent()) {
@@ -70,22 +70,23 @@ public record VersionReceipts(AuditLog audit, Clock clock, SecureRandom random) 
         }
         Plan plan = new Plan(receipt.key(), receipt.version(), receipt.plannedId());
         CallResult result =
-                KeyRing.find(caller, call.label()).flatMap(plan::madeIn).isEmpty()
+                VersionedKey.find(caller, call.label()).flatMap(plan::madeIn).isEmpty()
                         ? make(kept, id, plan, maker)
                         : made(call.operation(), plan.number);
         if (result.waiting().isEmpty()) {
-            RingKey made = plan.madeIn(KeyRing.require(caller, call.label())).orElseThrow(NamedKeys::conflict);
+            ClientKeyVersion made =
+                    plan.madeIn(VersionedKey.require(caller, call.label())).orElseThrow(NamedKeys::conflict);
             kept.put(
                     id,
-                    KeptCalls.NO_REQUEST,
-                    KeptCall.ofVersion(made.id(), call.operation(), call.label(), made.number(), plan.id)
+                    CallStore.NO_REQUEST,
+                    StoredCall.ofVersion(made.id(), call.operation(), call.label(), made.number(), plan.id)
                             .finished(result));
         }
         return result;
     }
 
     /** A refused call leaves no plan. It would count somebody else's version as its own, and many would push a denial out. */
-    private static CallResult make(KeptCalls kept, UUID id, Plan plan, Function<Plan, CallResult> maker) {
+    private static CallResult make(CallStore kept, UUID id, Plan plan, Function<Plan, CallResult> maker) {
         try {
             return maker.apply(plan);
         } catch (HsmException e) {
@@ -100,13 +101,13 @@ public record VersionReceipts(AuditLog audit, Clock clock, SecureRandom random) 
         return new CallResult(operation, number, "", new byte[0], Optional.empty());
     }
 
-    private CallResult repeat(ClientCall caller, KeptCall receipt) {
-        if (KeyRing.find(caller, receipt.label())
-                .filter(ring -> ring.withId(receipt.key()).isPresent())
+    private CallResult repeat(ClientCall caller, StoredCall receipt) {
+        if (VersionedKey.find(caller, receipt.label())
+                .filter(versionedKey -> versionedKey.withId(receipt.key()).isPresent())
                 .isEmpty()) {
             throw Fault.KEY_HANDLE_INVALID.because("the key that this call made has been destroyed or renamed");
         }
-        audit.append(KeptCalls.repetition(caller, receipt).build());
+        audit.append(CallStore.repetition(caller, receipt).build());
         return receipt.result().orElseThrow();
     }
 }

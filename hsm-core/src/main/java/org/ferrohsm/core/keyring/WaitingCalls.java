@@ -23,7 +23,7 @@ import org.ferrohsm.core.admin.ServiceOperations.Waiting;
 import org.ferrohsm.core.attribute.AttributeSet;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
-import org.ferrohsm.core.governance.approval.Dossier;
+import org.ferrohsm.core.governance.approval.RequestRecord;
 import org.ferrohsm.core.governance.approval.RequestState;
 import org.ferrohsm.core.governance.policy.Decision;
 import org.ferrohsm.core.named.ValueIndex;
@@ -56,18 +56,19 @@ final class WaitingCalls {
         this.random = random;
     }
 
-    KeptCalls keptFor(ClientCall caller) {
-        return new KeptCalls(caller, random, clock.millis());
+    CallStore keptFor(ClientCall caller) {
+        return new CallStore(caller, random, clock.millis());
     }
 
     /** Carries out a call that may need approval, or keeps it. {@code id} is that of its idempotency key. */
-    CallResult ask(ClientCall caller, KeyRing ring, RingKey key, KeptCall call, Optional<UUID> id) {
-        return withKept(caller, key.attributes(), key.id(), kept -> ask(caller, kept, ring, call, id));
+    CallResult ask(
+            ClientCall caller, VersionedKey versionedKey, ClientKeyVersion key, StoredCall call, Optional<UUID> id) {
+        return withKept(caller, key.attributes(), key.id(), kept -> ask(caller, kept, versionedKey, call, id));
     }
 
     /** Carries out a change that needs none, and keeps its result. */
-    CallResult keepResult(ClientCall caller, KeyRing ring, KeptCall call, UUID id) {
-        return attempt(caller, keptFor(caller), ring, call, Optional.empty(), Optional.of(id));
+    CallResult keepResult(ClientCall caller, VersionedKey versionedKey, StoredCall call, UUID id) {
+        return attempt(caller, keptFor(caller), versionedKey, call, Optional.empty(), Optional.of(id));
     }
 
     CallResult result(ClientCall caller, UUID id) {
@@ -80,7 +81,7 @@ final class WaitingCalls {
                 key.map(HsmObject::id).orElse(id),
                 kept -> {
                     // Polling looks up one request, however many are open.
-                    KeptCalls.Entry entry = kept
+                    CallStore.Entry entry = kept
                             .tidy(each -> each.id().equals(id)
                                     && governance
                                             .standing(caller.token(), each.request())
@@ -89,11 +90,11 @@ final class WaitingCalls {
                             .filter(each -> each.id().equals(id))
                             .findFirst()
                             .orElseThrow(WaitingCalls::unknown);
-                    KeptCall call = kept.get(id).orElseThrow(WaitingCalls::unknown);
+                    StoredCall call = kept.get(id).orElseThrow(WaitingCalls::unknown);
                     if (call.result().isPresent()) {
                         return repeat(caller, entry, call);
                     }
-                    KeyRing ring = call.unchanged(caller);
+                    VersionedKey versionedKey = call.unchanged(caller);
                     RequestState state = governance.standing(caller.token(), entry.request());
                     if (state.isOver()) {
                         throw ClosedRequests.refusal(governance, caller, entry.request(), state);
@@ -103,22 +104,28 @@ final class WaitingCalls {
                     }
                     governance
                             .request(caller.token(), entry.request())
-                            .ifPresent(dossier -> caller.continueFor(dossier.request()));
+                            .ifPresent(record -> caller.continueFor(record.request()));
                     return attempt(
-                            caller, kept, ring, call.meaning(entry.meaning()), Optional.of(entry), Optional.empty());
+                            caller,
+                            kept,
+                            versionedKey,
+                            call.meaning(entry.meaning()),
+                            Optional.of(entry),
+                            Optional.empty());
                 });
     }
 
-    private CallResult ask(ClientCall caller, KeptCalls kept, KeyRing ring, KeptCall call, Optional<UUID> id) {
+    private CallResult ask(
+            ClientCall caller, CallStore kept, VersionedKey versionedKey, StoredCall call, Optional<UUID> id) {
         if (call.inputBytes() > MAX_KEPT_BYTES
                 && !FileCalls.covers(call.request().action())) {
             throw Fault.DATA_LEN_RANGE.because(
                     "a call that needs approval can have at most 64 KiB of data: sign a digest, or encrypt a data key");
         }
         Map<UUID, RequestState> open = open(caller);
-        List<KeptCalls.Entry> entries = tidy(caller, kept, open);
+        List<CallStore.Entry> entries = tidy(caller, kept, open);
         byte[] digest = call.digest();
-        Optional<KeptCalls.Entry> same = entries.stream()
+        Optional<CallStore.Entry> same = entries.stream()
                 .filter(each -> !each.finished() && Arrays.equals(each.digest(), digest))
                 .findFirst();
         entries.stream()
@@ -137,38 +144,38 @@ final class WaitingCalls {
                                 .filter(each -> open.get(each.request()) == RequestState.PENDING)
                                 .count()
                         >= MAX_WAITING
-                && !isFreeRotation(caller, ring, call)) {
+                && !isFreeRotation(caller, versionedKey, call)) {
             throw Fault.SESSION_COUNT.because("this client already has " + MAX_WAITING + " calls waiting for approval");
         }
-        return attempt(caller, kept, ring, call, same, id);
+        return attempt(caller, kept, versionedKey, call, same, id);
     }
 
     /** Every change under a policy comes this way, but a rotation that needs no approval is not held up by those that do. */
-    private boolean isFreeRotation(ClientCall caller, KeyRing ring, KeptCall call) {
+    private boolean isFreeRotation(ClientCall caller, VersionedKey versionedKey, StoredCall call) {
         KeyAction action = call.request().action();
         return action instanceof Rotate
-                && uses.explain(caller.session(), ring.newest(), action) instanceof Decision.Allow;
+                && uses.explain(caller.session(), versionedKey.newest(), action) instanceof Decision.Allow;
     }
 
     private CallResult attempt(
             ClientCall caller,
-            KeptCalls kept,
-            KeyRing ring,
-            KeptCall call,
-            Optional<KeptCalls.Entry> known,
+            CallStore kept,
+            VersionedKey versionedKey,
+            StoredCall call,
+            Optional<CallStore.Entry> known,
             Optional<UUID> chosen) {
         try {
-            CallResult result = uses.run(caller, ring, ring.awaited(call.key()), call.request());
+            CallResult result = uses.run(caller, versionedKey, versionedKey.awaited(call.key()), call.request());
             known.ifPresent(entry -> kept.put(entry.id(), entry.request(), call.finished(result)));
             chosen.ifPresent(id -> kept.put(
-                    id, known.map(KeptCalls.Entry::request).orElse(KeptCalls.NO_REQUEST), call.finished(result)));
+                    id, known.map(CallStore.Entry::request).orElse(CallStore.NO_REQUEST), call.finished(result)));
             return result;
         } catch (HsmException e) {
             UUID request = e.request();
             if (request == null) {
                 throw e;
             }
-            UUID id = chosen.or(() -> known.map(KeptCalls.Entry::id)).orElseGet(() -> Identities.next(random));
+            UUID id = chosen.or(() -> known.map(CallStore.Entry::id)).orElseGet(() -> Identities.next(random));
             if (chosen.isPresent()
                     || known.filter(entry -> entry.request().equals(request)).isEmpty()) {
                 kept.put(id, request, call);
@@ -178,19 +185,19 @@ final class WaitingCalls {
     }
 
     /** A kept result is only as available as its key and the client's right to it. */
-    private CallResult repeat(ClientCall caller, KeptCalls.Entry entry, KeptCall call) {
+    private CallResult repeat(ClientCall caller, CallStore.Entry entry, StoredCall call) {
         caller.require(call.operation());
         if (!CHANGES.contains(call.operation())) {
             uses.requireUsable(
-                    caller.session(), KeyRing.require(caller, call.label()).awaited(call.key()));
+                    caller.session(), VersionedKey.require(caller, call.label()).awaited(call.key()));
         }
         if (call.operation() == Right.WRAP) {
-            KeyRing other = KeyRing.require(caller, call.exportedLabel());
+            VersionedKey other = VersionedKey.require(caller, call.exportedLabel());
             uses.requireUsable(
                     caller.session(), call.exported().map(other::awaited).orElseGet(other::newest));
         }
-        AuditEvent.Builder event = KeptCalls.repetition(caller, call);
-        audit.append((entry.request().equals(KeptCalls.NO_REQUEST)
+        AuditEvent.Builder event = CallStore.repetition(caller, call);
+        audit.append((entry.request().equals(CallStore.NO_REQUEST)
                         ? event
                         : event.detail("request", entry.request().toString()))
                 .build());
@@ -198,7 +205,7 @@ final class WaitingCalls {
     }
 
     /** A shared key can wait seconds for its co-signers, so its calls take turns apart from the client's others. */
-    private CallResult withKept(ClientCall caller, AttributeSet key, UUID id, Function<KeptCalls, CallResult> work) {
+    private CallResult withKept(ClientCall caller, AttributeSet key, UUID id, Function<CallStore, CallResult> work) {
         boolean shared = SharedKey.is(key);
         if (shared) {
             RunningCall.suspend();
@@ -208,7 +215,7 @@ final class WaitingCalls {
     }
 
     /** Another process may have opened a request since {@code open} was read. */
-    private List<KeptCalls.Entry> tidy(ClientCall caller, KeptCalls kept, Map<UUID, RequestState> open) {
+    private List<CallStore.Entry> tidy(ClientCall caller, CallStore kept, Map<UUID, RequestState> open) {
         return kept.tidy(each -> !open.containsKey(each.request())
                 && governance.standing(caller.token(), each.request()).isOver());
     }
@@ -216,10 +223,10 @@ final class WaitingCalls {
     private Map<UUID, RequestState> open(ClientCall caller) {
         return governance.requests(caller.token()).stream()
                 .filter(each -> !each.isOverdue(clock.millis()))
-                .collect(Collectors.toMap(each -> each.request().id(), Dossier::state));
+                .collect(Collectors.toMap(each -> each.request().id(), RequestRecord::state));
     }
 
-    private static CallResult waiting(KeptCall call, UUID id, UUID request) {
+    private static CallResult waiting(StoredCall call, UUID id, UUID request) {
         return new CallResult(call.operation(), call.version(), "", new byte[0], Optional.of(new Waiting(id, request)));
     }
 

@@ -19,8 +19,8 @@ import org.ferrohsm.core.admin.KeyOperations.Transition;
 import org.ferrohsm.core.admin.NamedChange;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
-import org.ferrohsm.core.governance.Deed;
-import org.ferrohsm.core.governance.InForce;
+import org.ferrohsm.core.governance.ActivePolicy;
+import org.ferrohsm.core.governance.GovernedAction;
 import org.ferrohsm.core.governance.policy.LifecycleRule;
 import org.ferrohsm.core.named.Change;
 import org.ferrohsm.core.named.KeyChange;
@@ -56,7 +56,7 @@ final class JobBatch implements AutoCloseable {
     private final Session session;
     private final Job job;
     private final JobKind kind;
-    private final Optional<InForce> policy;
+    private final Optional<ActivePolicy> policy;
     private final List<KeyChange> changes = new ArrayList<>();
     private final List<String> skipped = new ArrayList<>();
 
@@ -65,7 +65,7 @@ final class JobBatch implements AutoCloseable {
 
     private int changed;
 
-    JobBatch(Lifecycle lifecycle, Session session, Job job, Optional<InForce> policy) {
+    JobBatch(Lifecycle lifecycle, Session session, Job job, Optional<ActivePolicy> policy) {
         this.lifecycle = lifecycle;
         this.session = session;
         this.job = job;
@@ -128,7 +128,7 @@ final class JobBatch implements AutoCloseable {
             if (key == null || !isDue(key)) {
                 return true;
             }
-            name = Deed.quoted(key);
+            name = GovernedAction.quoted(key);
             requirePolicy(key);
             if (kind == JobKind.ROTATE) {
                 return addRotation(key);
@@ -159,7 +159,7 @@ final class JobBatch implements AutoCloseable {
                 prepareTransition(key, keys);
             }
         } catch (HsmException e) {
-            keys.forEach(key -> skip(Deed.quoted(key), e));
+            keys.forEach(key -> skip(GovernedAction.quoted(key), e));
         }
     }
 
@@ -239,8 +239,8 @@ final class JobBatch implements AutoCloseable {
         }
         try (HsmObject object = row.object()) {
             if (row.repaired().isPresent()) {
-                throw Fault.DEVICE_ERROR.because(
-                        "the index of " + Deed.quoted(object) + " is wrong; `ferrohsm job start reindex` repairs it");
+                throw Fault.DEVICE_ERROR.because("the index of " + GovernedAction.quoted(object)
+                        + " is wrong; `ferrohsm job start reindex` repairs it");
             }
             // This decrypts the entry that holds the key's state.
             lifecycle.named().states().of(session.access().token(), object);
@@ -251,7 +251,8 @@ final class JobBatch implements AutoCloseable {
         if (!key.isKey() || !Glob.matchesAny(List.of(job.order().labels()), VersionId.family(key.attributes()))) {
             return false;
         }
-        Optional<Long> term = policy.flatMap(inForce -> term(inForce.policy().lifecycleOf(key.attributes())))
+        Optional<Long> term = policy.flatMap(
+                        activePolicy -> term(activePolicy.policy().lifecycleOf(key.attributes())))
                 .map(Duration::toMillis);
         Optional<Long> age = job.order().olderThan().or(() -> term);
         // A job's own age must not take a key away from a KMIP client.

@@ -13,7 +13,7 @@ import org.ferrohsm.core.admin.KeyOperations.JobOrder;
 import org.ferrohsm.core.admin.KeyOperations.JobState;
 import org.ferrohsm.core.admin.KeyOperations.JobStep;
 import org.ferrohsm.core.fault.Fault;
-import org.ferrohsm.core.governance.InForce;
+import org.ferrohsm.core.governance.ActivePolicy;
 import org.ferrohsm.core.named.KeyChange;
 import org.ferrohsm.core.named.NamedKeys;
 import org.ferrohsm.core.session.Session;
@@ -80,7 +80,7 @@ public final class Jobs {
         });
     }
 
-    private static void check(JobOrder order, Optional<InForce> policy) {
+    private static void check(JobOrder order, Optional<ActivePolicy> policy) {
         if (order.kind().isCheck()) {
             if (!order.labels().equals("*") || order.olderThan().isPresent()) {
                 throw Fault.ARGUMENTS_BAD.because("this job checks all objects: leave out --labels and --older-than");
@@ -124,7 +124,7 @@ public final class Jobs {
         if (before.job().state() != JobState.OPEN) {
             return new JobStep(before.job(), List.of());
         }
-        Optional<InForce> policy = lifecycle.policy(session);
+        Optional<ActivePolicy> policy = lifecycle.policy(session);
         check(before.job().order(), policy);
         try (JobBatch batch = new JobBatch(lifecycle, session, before.job(), policy)) {
             JobRow after = batch.plan(before);
@@ -134,7 +134,7 @@ public final class Jobs {
                 JobRow present = row(tx, id);
                 if (!present.equals(before)
                         || !version(policy)
-                                .equals(version(lifecycle.named().governance().inForce(tx, access.token())))
+                                .equals(version(lifecycle.named().governance().activePolicy(tx, access.token())))
                         || !batch.changes().stream().allMatch(change -> change.isCurrent(tx))) {
                     return new JobStep(present.job(), List.of());
                 }
@@ -153,8 +153,8 @@ public final class Jobs {
         }
     }
 
-    private static Optional<Long> version(Optional<InForce> policy) {
-        return policy.map(inForce -> inForce.policy().version());
+    private static Optional<Long> version(Optional<ActivePolicy> policy) {
+        return policy.map(activePolicy -> activePolicy.policy().version());
     }
 
     private Job replace(StoreWriter tx, JobRow before, JobRow after) {

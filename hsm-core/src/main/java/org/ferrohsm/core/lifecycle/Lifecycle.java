@@ -12,7 +12,7 @@ import org.ferrohsm.core.attribute.AttributeValue;
 import org.ferrohsm.core.call.KeyPairHandles;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.fault.Fault;
-import org.ferrohsm.core.governance.InForce;
+import org.ferrohsm.core.governance.ActivePolicy;
 import org.ferrohsm.core.named.NamedKeys;
 import org.ferrohsm.core.named.PartLookup;
 import org.ferrohsm.core.service.KeyImport;
@@ -57,8 +57,9 @@ public record Lifecycle(NamedKeys named, AuditLog audit, RowCheck rows) {
         return new Jobs(this, session);
     }
 
-    Optional<InForce> policy(Session session) {
-        return Optional.ofNullable(named.governance().inForce(session.access().token()));
+    Optional<ActivePolicy> policy(Session session) {
+        return Optional.ofNullable(
+                named.governance().activePolicy(session.access().token()));
     }
 
     static String name(Enum<?> constant) {

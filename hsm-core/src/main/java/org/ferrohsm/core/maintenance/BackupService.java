@@ -29,8 +29,8 @@ import org.ferrohsm.core.backup.Progress;
 import org.ferrohsm.core.backup.RowSink;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
-import org.ferrohsm.core.governance.Asker;
-import org.ferrohsm.core.governance.StoreConsent;
+import org.ferrohsm.core.governance.Requester;
+import org.ferrohsm.core.governance.StorePolicyEnforcer;
 import org.ferrohsm.core.seal.RootKey;
 import org.ferrohsm.core.seal.SealKeySource;
 import org.ferrohsm.core.service.Gate;
@@ -57,7 +57,7 @@ public final class BackupService {
     private final StateRoot stateRoot;
     private final SecureRandom random;
     private final Checkpoints checkpoints;
-    private final StoreConsent consent;
+    private final StorePolicyEnforcer enforcer;
     private final Clock clock;
 
     public BackupService(
@@ -66,7 +66,7 @@ public final class BackupService {
             StateRoot stateRoot,
             SecureRandom random,
             Checkpoints checkpoints,
-            StoreConsent consent,
+            StorePolicyEnforcer enforcer,
             Clock clock) {
         this.store = store;
         this.root = root;
@@ -74,7 +74,7 @@ public final class BackupService {
         this.stateRoot = stateRoot;
         this.random = random;
         this.checkpoints = checkpoints;
-        this.consent = consent;
+        this.enforcer = enforcer;
         this.clock = clock;
     }
 
@@ -113,18 +113,18 @@ public final class BackupService {
 
     private void write(Application application, Path part, Progress progress) throws IOException {
         try (FileChannel channel = PrivateFiles.create(part)) {
-            write(Gate.asker(application), channel, progress);
+            write(Gate.requester(application), channel, progress);
             channel.force(true);
         }
     }
 
     /** Writes a backup to an empty file. */
-    void write(Asker asker, FileChannel channel, Progress progress) throws IOException {
-        consent.require(asker);
+    void write(Requester requester, FileChannel channel, Progress progress) throws IOException {
+        enforcer.require(requester);
         OutputStream out = Channels.newOutputStream(channel);
         BackupFile.Written written = new Transactions(store).read(tx -> snapshot(tx, out, progress));
-        long seq = consent.record(
-                asker,
+        long seq = enforcer.record(
+                requester,
                 event -> Manifest.event(event, written),
                 tx -> BackupHistory.add(tx, written.id(), clock.millis()));
         String checkpoint = checkpoints.make().format();

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.function.Function;
 import org.ferrohsm.audit.log.AuditLog;
 import org.ferrohsm.core.fault.Fault;
-import org.ferrohsm.core.governance.Asker;
-import org.ferrohsm.core.governance.StoreConsent;
+import org.ferrohsm.core.governance.Requester;
+import org.ferrohsm.core.governance.StorePolicyEnforcer;
 import org.ferrohsm.core.seal.RootEntry;
 import org.ferrohsm.core.seal.RootKey;
 import org.ferrohsm.core.seal.RootKeys;
@@ -18,7 +18,7 @@ import org.ferrohsm.core.token.Transactions;
 import org.ferrohsm.store.api.StoreWriter;
 
 /** Replaces the store's root entry, with the approvals and the audit record in the same transaction. */
-record SealChanges(LayeredStore store, Function<String, StoreConsent> consentTo, AuditLog audit) {
+record SealChanges(LayeredStore store, Function<String, StorePolicyEnforcer> consentTo, AuditLog audit) {
     RootKeys keys() {
         return new Transactions(store).read(tx -> store.keys());
     }
@@ -31,11 +31,12 @@ record SealChanges(LayeredStore store, Function<String, StoreConsent> consentTo,
 
     /** {@code keys} are those that this process needs to follow the change. */
     void commit(Application application, RootEntry before, RootEntry after, String change, List<RootKey> keys) {
-        Asker asker = Gate.asker(application);
-        StoreConsent consent = consentTo.apply(change);
-        consent.require(asker);
+        Requester requester = Gate.requester(application);
+        StorePolicyEnforcer enforcer = consentTo.apply(change);
+        enforcer.require(requester);
         keys.forEach(store::offer);
-        consent.record(asker, event -> SealService.describe(event, change, after), tx -> replace(tx, before, after));
+        enforcer.record(
+                requester, event -> SealService.describe(event, change, after), tx -> replace(tx, before, after));
     }
 
     static void replace(StoreWriter tx, RootEntry before, RootEntry after) {

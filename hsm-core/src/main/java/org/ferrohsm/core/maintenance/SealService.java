@@ -19,7 +19,7 @@ import org.ferrohsm.audit.record.AuditEvent;
 import org.ferrohsm.core.admin.SealOperations;
 import org.ferrohsm.core.admin.ServiceOperations;
 import org.ferrohsm.core.fault.Fault;
-import org.ferrohsm.core.governance.StoreConsent;
+import org.ferrohsm.core.governance.StorePolicyEnforcer;
 import org.ferrohsm.core.seal.RootEntry;
 import org.ferrohsm.core.seal.RootKey;
 import org.ferrohsm.core.seal.RootKeys;
@@ -50,14 +50,14 @@ public final class SealService implements AutoCloseable {
     public SealService(
             LayeredStore store,
             SealReview review,
-            Function<String, StoreConsent> consent,
+            Function<String, StorePolicyEnforcer> enforcer,
             AuditLog audit,
             LongSupplier nanos,
             SecureRandom random) {
         this.store = store;
         this.review = review;
         providers = review.providers();
-        changes = new SealChanges(store, consent, audit);
+        changes = new SealChanges(store, enforcer, audit);
         rotation = new RootRotation(changes, review, random);
         unsealing = new Ceremony(providers, nanos);
     }

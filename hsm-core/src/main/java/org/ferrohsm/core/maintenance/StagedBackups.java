@@ -16,7 +16,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import org.ferrohsm.core.admin.StoreOperations;
 import org.ferrohsm.core.fault.Fault;
-import org.ferrohsm.core.governance.Asker;
+import org.ferrohsm.core.governance.Requester;
 import org.ferrohsm.core.service.Gate;
 import org.ferrohsm.core.session.Application;
 import org.ferrohsm.platform.PrivateFiles;
@@ -46,11 +46,11 @@ public final class StagedBackups {
 
     /** Makes a backup as {@link BackupService#create} does, and returns its length. */
     public long create(Application application) {
-        return create(new Reader(application, ""), Gate.asker(application)).length();
+        return create(new Reader(application, ""), Gate.requester(application)).length();
     }
 
     /** The same for any reader. */
-    public StoreOperations.StagedBackup create(Reader reader, Asker asker) {
+    public StoreOperations.StagedBackup create(Reader reader, Requester requester) {
         try {
             FileChannel file = FileChannel.open(
                     PrivateFiles.createTempFile(
@@ -60,7 +60,7 @@ public final class StagedBackups {
                     StandardOpenOption.DELETE_ON_CLOSE);
             FileChannel unused = file;
             try {
-                backups.write(asker, file, (done, total) -> {});
+                backups.write(requester, file, (done, total) -> {});
                 long length = file.position(0).size();
                 Staged made = new Staged(UUID.randomUUID(), file);
                 Staged replaced = staged.put(reader, made);

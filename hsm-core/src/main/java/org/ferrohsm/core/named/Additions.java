@@ -25,7 +25,7 @@ import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.Reason;
 import org.ferrohsm.core.governance.CallBytes;
-import org.ferrohsm.core.governance.Deed;
+import org.ferrohsm.core.governance.GovernedAction;
 import org.ferrohsm.core.service.KeyService;
 import org.ferrohsm.core.token.PrivateRows;
 import org.ferrohsm.crypto.object.HsmObject;
@@ -43,12 +43,12 @@ final class Additions {
 
     private final Draft draft;
     private final NamedKey key;
-    private final Newcomer next;
+    private final NewVersion next;
 
     Additions(Draft draft) {
         this.draft = draft;
         this.key = draft.key;
-        this.next = new Newcomer(draft);
+        this.next = new NewVersion(draft);
     }
 
     /** False for a key that is certainly out of use, which spares a lookup for each old version. */
@@ -277,14 +277,14 @@ final class Additions {
 
     private static void requireAlike(Version version, HsmObject wanted) {
         differences(version, wanted).ifPresent(difference -> {
-            throw Fault.TEMPLATE_INCONSISTENT.because("the token already has this key as " + Deed.quoted(version.key())
-                    + ", but with other " + difference);
+            throw Fault.TEMPLATE_INCONSISTENT.because("the token already has this key as "
+                    + GovernedAction.quoted(version.key()) + ", but with other " + difference);
         });
     }
 
     /** Whoever is told that the token has a key deletes its file, and looks for it by the id that they gave. */
     private static void requireUsableAs(HsmObject present, Template wanted) {
-        String has = "the token already has this key as " + Deed.quoted(present);
+        String has = "the token already has this key as " + GovernedAction.quoted(present);
         if (present.ownStatus().state() == KeyState.TRASHED) {
             throw Fault.ACTION_PROHIBITED.because(has + ", but in the trash: `ferrohsm key restore` brings it back");
         }

@@ -13,7 +13,7 @@ import org.ferrohsm.core.admin.NamedKeyOperations.Action;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.governance.CallBytes;
-import org.ferrohsm.core.governance.Deed;
+import org.ferrohsm.core.governance.GovernedAction;
 import org.ferrohsm.core.governance.policy.Decision;
 import org.ferrohsm.core.governance.policy.GovernedOperation;
 import org.ferrohsm.crypto.object.HsmObject;
@@ -26,13 +26,13 @@ final class Approvals {
     private Approvals() {}
 
     /** What the policy must allow; empty if it has no say. */
-    static Optional<Deed> needed(Draft draft, String text) {
+    static Optional<GovernedAction> needed(Draft draft, String text) {
         // A destruction that is recorded as a change needs the administration too.
         AuditAction action = draft.needsAdministration
                 ? AuditAction.OBJECT_CHANGE
                 : draft.has(Action.TRASH) ? AuditAction.KEY_STATE : AuditAction.OBJECT_DESTROY;
-        Optional<Deed> destruction = governed(draft, action, GovernedOperation.DESTROY, draft.disposed, text);
-        Optional<Deed> administration = administration(draft, text);
+        Optional<GovernedAction> destruction = governed(draft, action, GovernedOperation.DESTROY, draft.disposed, text);
+        Optional<GovernedAction> administration = administration(draft, text);
         // A request has one operation, and neither approval stands for the other.
         if (destruction.isPresent() && administration.isPresent()) {
             throw Fault.FUNCTION_REJECTED.because(
@@ -42,13 +42,13 @@ final class Approvals {
     }
 
     /** A new key is another object in each attempt, so the request names none. */
-    private static Optional<Deed> arrival(Draft draft, String text) {
+    private static Optional<GovernedAction> arrival(Draft draft, String text) {
         return draft.needsAdministration
-                ? Optional.of(draft.deed(AuditAction.KEY_STATE, GovernedOperation.STATE, null, text))
+                ? Optional.of(draft.action(AuditAction.KEY_STATE, GovernedOperation.STATE, null, text))
                 : Optional.empty();
     }
 
-    private static Optional<Deed> administration(Draft draft, String text) {
+    private static Optional<GovernedAction> administration(Draft draft, String text) {
         List<HsmObject> edited = objects(
                 draft.authority == Authority.CLIENT
                         ? draft.steps(Action.RETAG, Action.RENAME)
@@ -77,7 +77,7 @@ final class Approvals {
                                 draft.isMove ? GovernedOperation.STATE : GovernedOperation.ROTATE,
                                 moved,
                                 text)
-                        .filter(deed -> draft.policy.isPresent());
+                        .filter(governedAction -> draft.policy.isPresent());
             case CHANGE, JOB, TOKEN, KMIP -> Optional.empty();
         };
     }
@@ -91,12 +91,12 @@ final class Approvals {
                 .collect(Collectors.toCollection(ArrayList::new));
     }
 
-    private static Optional<Deed> governed(
+    private static Optional<GovernedAction> governed(
             Draft draft, AuditAction action, GovernedOperation operation, List<HsmObject> keys, String text) {
         boolean tagged = keys.stream().anyMatch(key -> PolicyTags.has(key.attributes()));
         return keys.isEmpty() || (draft.policy.isEmpty() && !tagged)
                 ? Optional.empty()
-                : Optional.of(draft.deed(action, operation, keys.get(0), text).alsoTo(keys.subList(1, keys.size())));
+                : Optional.of(draft.action(action, operation, keys.get(0), text).alsoTo(keys.subList(1, keys.size())));
     }
 
     /** What an approval is bound to: the effects, and the objects as they were when it was asked for. */
@@ -150,8 +150,9 @@ final class Approvals {
             return true;
         }
         return draft.policy
-                .map(inForce -> (PolicyTags.has(part.attributes())
-                                && inForce.policy()
+                .map(activePolicy -> (PolicyTags.has(part.attributes())
+                                && activePolicy
+                                        .policy()
                                         .lifecycleOf(part.attributes())
                                         .hold()
                                         .isPresent())
@@ -162,7 +163,8 @@ final class Approvals {
     /** The policy's default does not count: a rule for a key's tag is meant for the whole key, although its parts have no tags. */
     static boolean hasOwnRule(Draft draft, HsmObject part) {
         return draft.policy
-                .filter(inForce -> inForce.policy().covers(GovernedOperation.DESTROY, Deed.facts(part)))
+                .filter(activePolicy ->
+                        activePolicy.policy().covers(GovernedOperation.DESTROY, GovernedAction.facts(part)))
                 .isPresent();
     }
 
@@ -171,6 +173,6 @@ final class Approvals {
                 .governance()
                 .decide(
                         draft.policy.orElseThrow(),
-                        draft.deed(AuditAction.OBJECT_DESTROY, GovernedOperation.DESTROY, object, null));
+                        draft.action(AuditAction.OBJECT_DESTROY, GovernedOperation.DESTROY, object, null));
     }
 }

@@ -4,7 +4,7 @@ package org.ferrohsm.core.named;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.ferrohsm.core.governance.Deed;
+import org.ferrohsm.core.governance.GovernedAction;
 import org.ferrohsm.core.text.ShellCommand;
 import org.ferrohsm.crypto.object.HsmObject;
 
@@ -14,7 +14,7 @@ public final class Clashes {
 
     public static List<String> of(NamedKey key, PartLookup parts) {
         List<String> clashes = new ArrayList<>();
-        String name = Deed.quoted(key.name());
+        String name = GovernedAction.quoted(key.name());
         ShellCommand repair = repair(key);
         List<Version> plain = key.versions().stream()
                 .filter(version -> version.label().equals(key.name()))
@@ -44,7 +44,7 @@ public final class Clashes {
         for (Version version : key.visible()) {
             long certificates = parts.certificates(version.key());
             if (certificates > 1) {
-                clashes.add(Deed.quoted(version.key()) + " has " + certificates
+                clashes.add(GovernedAction.quoted(version.key()) + " has " + certificates
                         + " certificates: `ferrohsm cert import` with the current one removes the others");
             }
         }

@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 import org.ferrohsm.audit.record.AuditAction;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
-import org.ferrohsm.core.governance.Deed;
+import org.ferrohsm.core.governance.GovernedAction;
 import org.ferrohsm.core.token.KeyStates;
 import org.ferrohsm.crypto.object.HsmObject;
 
@@ -48,7 +48,7 @@ final class Copies {
     private static HsmException refusal(List<HsmObject> copies) {
         return Fault.ACTION_PROHIBITED.because("retiring the key would also retire its "
                 + (copies.size() == 1 ? "copy " : "copies ")
-                + copies.stream().limit(MOST_NAMED).map(Deed::quoted).collect(Collectors.joining(", "))
+                + copies.stream().limit(MOST_NAMED).map(GovernedAction::quoted).collect(Collectors.joining(", "))
                 + (copies.size() > MOST_NAMED ? " and " + (copies.size() - MOST_NAMED) + " more" : "")
                 + ": destroy those, or use `ferrohsm key rotate`");
     }

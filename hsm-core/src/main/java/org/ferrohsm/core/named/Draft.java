@@ -12,8 +12,8 @@ import org.ferrohsm.audit.record.AuditAction;
 import org.ferrohsm.core.admin.NamedKeyOperations.Action;
 import org.ferrohsm.core.attribute.AttributeSet;
 import org.ferrohsm.core.fault.HsmException;
-import org.ferrohsm.core.governance.Deed;
-import org.ferrohsm.core.governance.InForce;
+import org.ferrohsm.core.governance.ActivePolicy;
+import org.ferrohsm.core.governance.GovernedAction;
 import org.ferrohsm.core.governance.policy.GovernedOperation;
 import org.ferrohsm.core.service.Gate;
 import org.ferrohsm.core.session.Session;
@@ -33,7 +33,7 @@ final class Draft implements AutoCloseable {
     final KeyChange change;
     final Rows rows;
     final PartLookup parts;
-    final Optional<InForce> policy;
+    final Optional<ActivePolicy> policy;
 
     /** A preview generates nothing and records nothing. */
     final boolean isPreview;
@@ -85,8 +85,8 @@ final class Draft implements AutoCloseable {
         this.change = new KeyChange(named, session, reason);
         this.rows = new Rows(session.access());
         this.parts = new PartLookup(rows);
-        this.policy =
-                Optional.ofNullable(named.governance().inForce(session.access().token()));
+        this.policy = Optional.ofNullable(
+                named.governance().activePolicy(session.access().token()));
         this.time = key.versions().stream()
                 .mapToLong(
                         version -> KeyStatus.ofValue(version.key().attributes()).since() + 1)
@@ -126,11 +126,11 @@ final class Draft implements AutoCloseable {
                 || !VersionId.family(change.after(version.key())).equals(from.name());
     }
 
-    Deed deed(
+    GovernedAction action(
             AuditAction action, GovernedOperation operation, @Nullable HsmObject object, @Nullable String description) {
-        return new Deed(
+        return new GovernedAction(
                 session.access().token(),
-                Gate.asker(session),
+                Gate.requester(session),
                 action,
                 operation,
                 object,

@@ -12,7 +12,7 @@ import org.ferrohsm.core.attribute.AttributeValue;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.Reason;
-import org.ferrohsm.core.governance.Deed;
+import org.ferrohsm.core.governance.GovernedAction;
 import org.ferrohsm.core.governance.policy.GovernedOperation;
 import org.ferrohsm.core.governance.policy.KeyFacts;
 import org.ferrohsm.core.governance.policy.PolicyDocument;
@@ -41,7 +41,7 @@ final class Edits {
         edit.tags().ifPresent(tags -> retag(draft, named, tags));
         if (!targets.isWholeKey()
                 && edit.label().equals(Optional.of(draft.key.name()))
-                && isNewcomer(draft.key, newest)) {
+                && isNewVersion(draft.key, newest)) {
             takeOver(draft, newest, edit.replacing());
         } else {
             name.ifPresent(label -> rename(draft, whole ? all : named, label, whole, edit.replacing()));
@@ -62,7 +62,7 @@ final class Edits {
             if (!PolicyTags.of(after).equals(PolicyTags.of(key.attributes()))) {
                 KnownTags.require(draft, after);
                 draft.change.update(key, after);
-                draft.add(Action.RETAG, draft.key, key, Deed.retagging(key.attributes(), after));
+                draft.add(Action.RETAG, draft.key, key, GovernedAction.retagging(key.attributes(), after));
             }
         }
     }
@@ -88,9 +88,9 @@ final class Edits {
             throw Reason.LABEL_TAKEN.because("a public key with that label already exists");
         }
         boolean arrives = objects.get(0).holdsSecret();
-        Optional<Reservation> reserved = arrives ? Arrivals.admit(draft, target, false) : Optional.empty();
+        Optional<Reservation> reserved = arrives ? NameAdmission.admit(draft, target, false) : Optional.empty();
         if (reserved.isPresent() && objects.size() > 1) {
-            throw Reason.POLICY_DENIED.because("the policy protects the name " + Deed.quoted(name)
+            throw Reason.POLICY_DENIED.because("the policy protects the name " + GovernedAction.quoted(name)
                     + ", which can only take a key with one version");
         }
         for (HsmObject object : objects) {
@@ -109,7 +109,7 @@ final class Edits {
     }
 
     /** Whether a program has just put this key beside the current version, under the same label and without a number. */
-    private static boolean isNewcomer(NamedKey key, HsmObject object) {
+    private static boolean isNewVersion(NamedKey key, HsmObject object) {
         List<Version> claimants = key.claimants();
         return claimants.size() == 2
                 && claimants.stream().anyMatch(version -> version.id().equals(object.id()))
@@ -121,11 +121,11 @@ final class Edits {
     }
 
     /** Gives a newcomer the label that it shares. The other key is destroyed only if the caller says so. */
-    private static void takeOver(Draft draft, HsmObject newcomer, boolean replacing) {
-        requireModifiable(newcomer);
+    private static void takeOver(Draft draft, HsmObject newVersion, boolean replacing) {
+        requireModifiable(newVersion);
         HsmObject other = draft.key.claimants().stream()
                 .map(Version::key)
-                .filter(key -> !key.id().equals(newcomer.id()))
+                .filter(key -> !key.id().equals(newVersion.id()))
                 .findFirst()
                 .orElseThrow();
         if (replacing) {
@@ -133,17 +133,17 @@ final class Edits {
         } else {
             draft.replaced = Optional.of(other);
         }
-        makeNewest(draft, draft.key, newcomer, Arrivals.admit(draft, draft.key, false));
+        makeNewest(draft, draft.key, newVersion, NameAdmission.admit(draft, draft.key, false));
     }
 
     private static void makeNewest(Draft draft, NamedKey key, HsmObject object, Optional<Reservation> reserved) {
         AttributeSet before = draft.change.after(object);
-        AttributeSet tagged = Restrictions.withTags(before, Arrivals.tagsOf(draft, reserved));
+        AttributeSet tagged = Restrictions.withTags(before, NameAdmission.tagsOf(draft, reserved));
         if (!PolicyTags.of(tagged).equals(PolicyTags.of(before))) {
             draft.change.update(object, tagged);
         }
         if (reserved.isPresent()) {
-            draft.remark = ", which then has " + Deed.retagging(AttributeSet.EMPTY, tagged) + " and was "
+            draft.remark = ", which then has " + GovernedAction.retagging(AttributeSet.EMPTY, tagged) + " and was "
                     + (tagged.flag(Cka.CKA_LOCAL) ? "generated in this token" : "imported")
                     + (KmipKey.isHeld(tagged) ? " for the client " + KmipKey.client(tagged) + " to fetch" : "");
         }
@@ -185,8 +185,8 @@ final class Edits {
             return false;
         }
         PolicyDocument policy = draft.policy.get().policy();
-        KeyFacts was = Deed.facts(object);
-        KeyFacts becomes = Deed.facts(object.seenAs(after));
+        KeyFacts was = GovernedAction.facts(object);
+        KeyFacts becomes = GovernedAction.facts(object.seenAs(after));
         // A rule for "fetch" takes the place of others, so gaining one exempts a held key too.
         boolean gainsFetch = KmipKey.isHeld(after)
                 && policy.covers(GovernedOperation.FETCH, becomes)

@@ -13,7 +13,7 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.ferrohsm.core.admin.NamedKeyOperations.Action;
-import org.ferrohsm.core.governance.Deed;
+import org.ferrohsm.core.governance.GovernedAction;
 import org.ferrohsm.crypto.object.HsmObject;
 import org.ferrohsm.crypto.object.KmipKey;
 
@@ -157,7 +157,7 @@ final class EffectText {
     private static String copies(List<Step> steps) {
         List<String> labels = steps.stream()
                 .limit(MOST_RANGES)
-                .map(step -> Deed.quoted(step.object()))
+                .map(step -> GovernedAction.quoted(step.object()))
                 .collect(Collectors.toCollection(ArrayList::new));
         if (steps.size() > MOST_RANGES) {
             labels.add((steps.size() - MOST_RANGES) + " more");
@@ -166,7 +166,7 @@ final class EffectText {
     }
 
     private static String part(HsmObject part) {
-        return "the " + kind(part) + " " + Deed.quoted(part);
+        return "the " + kind(part) + " " + GovernedAction.quoted(part);
     }
 
     private static String kinds(List<Step> steps, Function<Step, List<HsmObject>> parts) {
@@ -189,6 +189,6 @@ final class EffectText {
     }
 
     private static String quoted(String label) {
-        return Deed.quoted(label);
+        return GovernedAction.quoted(label);
     }
 }

@@ -66,8 +66,8 @@ final class Labels {
                                 .count()
                         == 1);
         List<HsmObject> strays = draft.parts.strays(key);
-        if (Arrivals.isForeign(draft, key)) {
-            Intruders.evict(draft, key);
+        if (NameAdmission.isForeign(draft, key)) {
+            NameConflicts.evict(draft, key);
             return;
         }
         new Labels(draft, key).allBut(keeper);
@@ -78,7 +78,7 @@ final class Labels {
                 draft.add(Action.RELABEL, key, stray, label);
             }
         }
-        Intruders.evict(draft, key);
+        NameConflicts.evict(draft, key);
     }
 
     private void allBut(Optional<Version> keeper) {
@@ -154,9 +154,9 @@ final class Labels {
     private boolean isTaken(String label) {
         List<HsmObject> holders = draft.rows.find(Rows.having(Cka.CKA_LABEL, label));
         if (!holders.isEmpty()) {
-            Intruders.evict(draft, draft.read(label));
+            NameConflicts.evict(draft, draft.read(label));
         }
-        return Arrivals.reservation(draft, label).isPresent()
+        return NameAdmission.reservation(draft, label).isPresent()
                 || holders.stream()
                         .anyMatch(other -> other.holdsSecret()
                                 && Version.labelOf(draft.change.after(other)).equals(label));

@@ -13,7 +13,7 @@ import org.ferrohsm.core.admin.NamedKeyOperations.Action;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.Reason;
-import org.ferrohsm.core.governance.InForce;
+import org.ferrohsm.core.governance.ActivePolicy;
 import org.ferrohsm.core.governance.policy.LifecycleRule;
 import org.ferrohsm.crypto.object.HsmObject;
 import org.ferrohsm.crypto.object.KeyState;
@@ -139,7 +139,7 @@ final class Moves {
 
     private static LifecycleRule lifecycle(Draft draft, HsmObject object) {
         return object.isKey()
-                ? LifecycleRule.of(draft.policy.map(InForce::policy), object.attributes())
+                ? LifecycleRule.of(draft.policy.map(ActivePolicy::policy), object.attributes())
                 : LifecycleRule.NONE;
     }
 }

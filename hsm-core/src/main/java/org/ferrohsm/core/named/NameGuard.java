@@ -16,10 +16,10 @@ import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.fault.Reason;
+import org.ferrohsm.core.governance.ActivePolicy;
 import org.ferrohsm.core.governance.CallBytes;
-import org.ferrohsm.core.governance.Deed;
 import org.ferrohsm.core.governance.Governance;
-import org.ferrohsm.core.governance.InForce;
+import org.ferrohsm.core.governance.GovernedAction;
 import org.ferrohsm.core.governance.policy.GovernedOperation;
 import org.ferrohsm.core.governance.policy.PolicyDocument;
 import org.ferrohsm.core.named.Reservations.Objection;
@@ -41,7 +41,7 @@ import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.StoreWriter;
 import org.jspecify.annotations.Nullable;
 
-/** Invariant 7: a quorum guards a name, and a key keeps its restrictions. This is the side of PKCS#11, and {@link Arrivals} that of named keys. */
+/** Invariant 7: a quorum guards a name, and a key keeps its restrictions. This is the side of PKCS#11, and {@link NameAdmission} that of named keys. */
 public record NameGuard(Gate gate, Governance governance, KeyRecords records, ObjectSealer sealer, ValueIndex index)
         implements ObjectGuard {
     /**
@@ -65,14 +65,14 @@ public record NameGuard(Gate gate, Governance governance, KeyRecords records, Ob
         /** A key that had a rule for its label, which the new one would not have. */
         Optional<AttributeSet> exempted(PolicyDocument policy, HsmObject key) {
             return keys.stream()
-                    .filter(former ->
-                            !policy.rulesFor(Deed.facts(key)).containsAll(policy.rulesFor(Deed.facts(former))))
+                    .filter(former -> !policy.rulesFor(GovernedAction.facts(key))
+                            .containsAll(policy.rulesFor(GovernedAction.facts(former))))
                     .findFirst();
         }
     }
 
     static boolean isGoverned(PolicyDocument policy, AttributeSet key) {
-        return PolicyTags.has(key) || policy.protects(Deed.facts(key));
+        return PolicyTags.has(key) || policy.protects(GovernedAction.facts(key));
     }
 
     /** Whether lookups find an object in another place afterwards. */
@@ -85,7 +85,7 @@ public record NameGuard(Gate gate, Governance governance, KeyRecords records, Ob
     }
 
     private Optional<PolicyDocument> policy(UUID token) {
-        return Optional.ofNullable(governance.inForce(token)).map(InForce::policy);
+        return Optional.ofNullable(governance.activePolicy(token)).map(ActivePolicy::policy);
     }
 
     Reservations reservations(StoreReader tx, TokenKeys keys, PolicyDocument policy) {
@@ -206,7 +206,7 @@ public record NameGuard(Gate gate, Governance governance, KeyRecords records, Ob
     /** What keeps the records of a stored object's change. {@code after} is null if it is destroyed. */
     Consumer<StoreWriter> noting(UUID token, HsmObject before, @Nullable AttributeSet after) {
         Optional<PolicyDocument> policy = policy(token);
-        return tx -> policy.ifPresent(each -> new Departures(tx, token, records, each).note(before, after));
+        return tx -> policy.ifPresent(each -> new NameRelease(tx, token, records, each).note(before, after));
     }
 
     @Override
@@ -214,7 +214,7 @@ public record NameGuard(Gate gate, Governance governance, KeyRecords records, Ob
         Optional<PolicyDocument> policy = policy(token.id());
         return (tx, keys) -> policy.ifPresent(each -> tx.forEachObject(token.id(), row -> {
             try (HsmObject object = sealer.open(row, keys)) {
-                new Departures(tx, token.id(), records, each).note(object, null);
+                new NameRelease(tx, token.id(), records, each).note(object, null);
             } catch (HsmException e) {
                 // Erasing is the last resort for a damaged token.
                 if (!Transactions.isDamagedRow(e)) {
@@ -247,7 +247,7 @@ public record NameGuard(Gate gate, Governance governance, KeyRecords records, Ob
 
     /** What is wrong with the protected name or CKA_ID that a stored object's key has. */
     public List<String> inspect(Session session, HsmObject object) {
-        return Intruders.report(this, session.access(), NamedKey.of(session.access(), object));
+        return NameConflicts.report(this, session.access(), NamedKey.of(session.access(), object));
     }
 
     /** Lets anybody use a protected name again whose keys are gone, once the administration has approved that. */
@@ -257,8 +257,8 @@ public record NameGuard(Gate gate, Governance governance, KeyRecords records, Ob
         TokenAccess access = session.access();
         UUID token = access.token();
         Reservations.Reservation reserved = ask(access, each -> each.of(name))
-                .orElseThrow(() ->
-                        Fault.KEY_HANDLE_INVALID.because("the policy does not protect the name " + Deed.quoted(name)));
+                .orElseThrow(() -> Fault.KEY_HANDLE_INVALID.because(
+                        "the policy does not protect the name " + GovernedAction.quoted(name)));
         policy(token).flatMap(policy -> policy.ruleNaming(name)).ifPresent(rule -> {
             throw Fault.ACTION_PROHIBITED.because(rule.named() + " lists this label: remove it from the policy first");
         });
@@ -266,13 +266,13 @@ public record NameGuard(Gate gate, Governance governance, KeyRecords records, Ob
             throw Fault.ACTION_PROHIBITED.because(
                     "a protected key still has this name, perhaps in the archive or the trash: destroy it, or change its tags");
         }
-        String text = "stop protecting the name " + Deed.quoted(name)
+        String text = "stop protecting the name " + GovernedAction.quoted(name)
                 + ", so that any user can give it to a key without tags";
         byte[] subject = name.getBytes(StandardCharsets.UTF_8);
         governance.perform(
-                new Deed(
+                new GovernedAction(
                         token,
-                        Gate.asker(session),
+                        Gate.requester(session),
                         AuditAction.KEY_STATE,
                         GovernedOperation.STATE,
                         null,

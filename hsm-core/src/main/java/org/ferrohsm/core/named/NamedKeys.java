@@ -20,8 +20,8 @@ import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.fault.Reason;
 import org.ferrohsm.core.governance.CallBytes;
-import org.ferrohsm.core.governance.Deed;
 import org.ferrohsm.core.governance.Governance;
+import org.ferrohsm.core.governance.GovernedAction;
 import org.ferrohsm.core.governance.GovernedUse;
 import org.ferrohsm.core.service.Gate;
 import org.ferrohsm.core.service.KeyService;
@@ -183,9 +183,9 @@ public record NamedKeys(
         Numbers.keepHighest(draft);
         Copies.showOrRefuse(draft);
         Parts.follow(draft);
-        Intruders.clearName(draft);
+        NameConflicts.clearName(draft);
         RemoteChanges.requireRights(draft);
-        Arrivals.check(draft);
+        NameAdmission.check(draft);
         draft.change.dependOn(draft.rows.answers());
 
         String text = EffectText.of(draft);
@@ -212,9 +212,9 @@ public record NamedKeys(
 
     private void commit(Draft draft, String text) {
         Governance.Work work = draft.change.work();
-        Optional<Deed> deed = Approvals.needed(draft, text);
-        if (deed.isPresent()) {
-            governance.perform(deed.get(), Approvals.digest(draft), work);
+        Optional<GovernedAction> action = Approvals.needed(draft, text);
+        if (action.isPresent()) {
+            governance.perform(action.get(), Approvals.digest(draft), work);
         } else if (draft.use.orElse(null) instanceof GovernedUse governed) {
             governed.toMake(text).used(work);
         } else {
@@ -222,7 +222,7 @@ public record NamedKeys(
             governance.performUngoverned(tx -> {
                 if (draft.policy.isEmpty()
                         && governance
-                                .inForce(tx, draft.session.access().token())
+                                .activePolicy(tx, draft.session.access().token())
                                 .isPresent()) {
                     throw conflict();
                 }

@@ -15,7 +15,7 @@ import org.ferrohsm.core.attribute.AttributeSet;
 import org.ferrohsm.core.attribute.Template;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Cko;
-import org.ferrohsm.core.governance.Deed;
+import org.ferrohsm.core.governance.GovernedAction;
 import org.ferrohsm.core.governance.policy.GovernedOperation;
 import org.ferrohsm.core.governance.policy.KeyFacts;
 import org.ferrohsm.core.governance.policy.PolicyDocument;
@@ -94,10 +94,10 @@ final class Reservations {
      */
     Optional<Objection> toNewLabel(HsmObject object, Predicate<HsmObject> leaves) {
         return covering(Spellings.of(object)).flatMap(reserved -> {
-            String protects = "the policy protects the name " + Deed.quoted(reserved.name);
+            String protects = "the policy protects the name " + GovernedAction.quoted(reserved.name);
             if (object.holdsSecret()) {
                 return Optional.of(new Objection(
-                        protects + ", so no other key can have the label " + Deed.quoted(Spellings.of(object))
+                        protects + ", so no other key can have the label " + GovernedAction.quoted(Spellings.of(object))
                                 + ": choose another, or use `ferrohsm key rotate` or `key generate`",
                         reserved.isCertain));
             }
@@ -105,7 +105,7 @@ final class Reservations {
             if (!isOwn(object, reserved, keys)) {
                 return Optional.of(new Objection(
                         protects + ", and this " + EffectText.kind(object) + " is not for its key with the label "
-                                + Deed.quoted(object) + ": choose another label",
+                                + GovernedAction.quoted(object) + ": choose another label",
                         reserved.isCertain
                                 && !(keys.hasUnread()
                                         && publicKeys(object, reserved).isEmpty())));
@@ -129,8 +129,9 @@ final class Reservations {
         return finder.find(List.of(part.objectClass()), place).objects().stream()
                 .filter(other -> !other.id().equals(part.id()) && !Version.isHidden(other) && !leaves.test(other))
                 .filter(other -> fits(other, part))
-                .anyMatch(other ->
-                        part.isKey() ? isCertain : policy.covers(GovernedOperation.DESTROY, Deed.facts(other)));
+                .anyMatch(other -> part.isKey()
+                        ? isCertain
+                        : policy.covers(GovernedOperation.DESTROY, GovernedAction.facts(other)));
     }
 
     /** Without a login, the key's public half speaks for it. */
@@ -153,8 +154,8 @@ final class Reservations {
                 .flatMap(name -> of(name).stream())
                 .filter(reserved -> isForeign(object, reserved))
                 .findFirst()
-                .map(reserved -> "the " + EffectText.kind(object) + " " + Deed.quoted(label)
-                        + " does not belong to the key " + Deed.quoted(reserved.name)
+                .map(reserved -> "the " + EffectText.kind(object) + " " + GovernedAction.quoted(label)
+                        + " does not belong to the key " + GovernedAction.quoted(reserved.name)
                         + (reserved.isCertain ? ", which the policy protects" : ""));
     }
 
@@ -201,7 +202,7 @@ final class Reservations {
      * new key its first one, end a clash, and make a change that the administration decides on.
      */
     Optional<Objection> toOtherId(HsmObject before, AttributeSet after) {
-        if (before.isKey() && policy.administersUsesOf(Deed.facts(before))) {
+        if (before.isKey() && policy.administersUsesOf(GovernedAction.facts(before))) {
             return Optional.empty();
         }
         boolean isFirst = before.attributes().bytes(Cka.CKA_ID).length == 0
@@ -298,7 +299,7 @@ final class Reservations {
     }
 
     private boolean protects(AttributeSet key) {
-        return policy.protects(Deed.facts(key));
+        return policy.protects(GovernedAction.facts(key));
     }
 
     private Optional<AttributeSet> record(By by, byte[] subject) {

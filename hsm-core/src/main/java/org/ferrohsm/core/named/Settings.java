@@ -10,7 +10,7 @@ import org.ferrohsm.core.attribute.AttributeSet;
 import org.ferrohsm.core.attribute.AttributeValue;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.fault.Fault;
-import org.ferrohsm.core.governance.InForce;
+import org.ferrohsm.core.governance.ActivePolicy;
 import org.ferrohsm.core.governance.policy.GovernedOperation;
 import org.ferrohsm.core.session.Session;
 import org.ferrohsm.crypto.object.HsmObject;
@@ -104,7 +104,7 @@ public final class Settings {
     public static Optional<String> objection(NamedKeys named, Session session, HsmObject key) {
         return objection(
                         Optional.ofNullable(
-                                named.governance().inForce(session.access().token())),
+                                named.governance().activePolicy(session.access().token())),
                         key.attributes())
                 .or(() -> inactive(new KeyLookup(named, session).state(key)));
     }
@@ -119,8 +119,8 @@ public final class Settings {
     }
 
     /** A period does no more than the client that set it could do now without asking. */
-    private static Optional<String> objection(Optional<InForce> policy, AttributeSet key) {
-        if (policy.filter(inForce -> inForce.policy().administered().contains(GovernedOperation.ROTATE))
+    private static Optional<String> objection(Optional<ActivePolicy> policy, AttributeSet key) {
+        if (policy.filter(activePolicy -> activePolicy.policy().administered().contains(GovernedOperation.ROTATE))
                 .isPresent()) {
             return Optional.of("the policy asks for approval of each rotation: use \"rotate-after\" in its lifecycle");
         }

@@ -10,8 +10,8 @@ import org.ferrohsm.core.attribute.AttributeSet;
 import org.ferrohsm.core.attribute.SecretAttributes;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.governance.CallBytes;
-import org.ferrohsm.core.governance.Deed;
 import org.ferrohsm.core.governance.Governance;
+import org.ferrohsm.core.governance.GovernedAction;
 import org.ferrohsm.core.governance.policy.GovernedOperation;
 import org.ferrohsm.core.service.Gate;
 import org.ferrohsm.core.session.Session;
@@ -70,14 +70,14 @@ public record SharedVersions(NamedKeys named) {
         try (HsmObject next = key.changed(marked.build())) {
             Governance.Work work = tx -> List.of(
                     access.writer().update(tx, access.keys(), event(session, AuditAction.KEY_SHARE, next, text), next));
-            if (named.governance().inForce(access.token()) == null && !PolicyTags.has(key.attributes())) {
+            if (named.governance().activePolicy(access.token()) == null && !PolicyTags.has(key.attributes())) {
                 named.governance().performUngoverned(work);
             } else {
                 named.governance()
                         .perform(
-                                new Deed(
+                                new GovernedAction(
                                         access.token(),
-                                        Gate.asker(session),
+                                        Gate.requester(session),
                                         AuditAction.KEY_SHARE,
                                         operation,
                                         key,

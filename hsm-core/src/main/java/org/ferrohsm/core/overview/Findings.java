@@ -22,7 +22,7 @@ import org.ferrohsm.core.admin.ServiceOperations.SealState;
 import org.ferrohsm.core.admin.SignInFile;
 import org.ferrohsm.core.admin.WebhookOperations.WebhookStatus;
 import org.ferrohsm.core.ck.Ckf;
-import org.ferrohsm.core.governance.approval.Dossier;
+import org.ferrohsm.core.governance.approval.RequestRecord;
 import org.ferrohsm.core.governance.approval.RequestState;
 import org.ferrohsm.core.governance.people.People;
 import org.ferrohsm.core.governance.policy.GovernedOperation;
@@ -154,7 +154,7 @@ public final class Findings {
         return this;
     }
 
-    public Findings reviews(List<Dossier> open) {
+    public Findings reviews(List<RequestRecord> open) {
         open.stream()
                 .filter(each -> each.state() == RequestState.PENDING
                         && each.request().subject().operation() == GovernedOperation.REVIEW)

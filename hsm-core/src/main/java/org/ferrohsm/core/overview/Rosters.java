@@ -15,7 +15,7 @@ import org.ferrohsm.core.admin.OverviewOperations.Group;
 import org.ferrohsm.core.admin.OverviewOperations.Person;
 import org.ferrohsm.core.admin.OverviewOperations.Roster;
 import org.ferrohsm.core.admin.OverviewOperations.VotingKey;
-import org.ferrohsm.core.governance.InForce;
+import org.ferrohsm.core.governance.ActivePolicy;
 import org.ferrohsm.core.governance.people.Approver;
 import org.ferrohsm.core.governance.people.Passkey;
 import org.ferrohsm.core.governance.people.People;
@@ -33,7 +33,7 @@ public final class Rosters {
         this.quorums = quorums;
     }
 
-    public static Roster of(People people, Optional<InForce> policy) {
+    public static Roster of(People people, Optional<ActivePolicy> policy) {
         return new Rosters(people, policy.map(each -> each.policy().quorums()).orElse(Map.of())).roster();
     }
 

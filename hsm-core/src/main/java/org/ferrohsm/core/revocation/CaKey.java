@@ -21,7 +21,7 @@ import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
-import org.ferrohsm.core.governance.Deed;
+import org.ferrohsm.core.governance.GovernedAction;
 import org.ferrohsm.core.named.KeyLookup;
 import org.ferrohsm.core.named.NamedKeys;
 import org.ferrohsm.core.named.PartLookup;
@@ -64,7 +64,7 @@ public record CaKey(NamedKeys named, Session session, HsmObject key, Engines eng
                                 .reduce((older, newer) -> newer))
                 .orElseThrow(
                         () -> Fault.OBJECT_HANDLE_INVALID.because(
-                                Deed.version(key)
+                                GovernedAction.version(key)
                                         + " has no certificate of its own: create one with `ferrohsm cert self-sign --ca`, or use `ferrohsm cert import`"));
         return CertificateFacts.read(stored.attributes().bytes(Cka.CKA_VALUE));
     }
@@ -72,7 +72,7 @@ public record CaKey(NamedKeys named, Session session, HsmObject key, Engines eng
     /** Refuses a certificate or a list in DER that another key has signed. {@code what} names it. */
     void requireSigned(byte[] der, String what) {
         if (!X509.read(der, what, this::hasSigned)) {
-            throw Fault.SIGNATURE_INVALID.because(what + " was not signed by " + Deed.version(key)
+            throw Fault.SIGNATURE_INVALID.because(what + " was not signed by " + GovernedAction.version(key)
                     + ": choose the CA that did, or its version as NAME@NUMBER");
         }
     }
@@ -109,6 +109,6 @@ public record CaKey(NamedKeys named, Session session, HsmObject key, Engines eng
         return named.gate()
                 .event(session, action)
                 .object(key.id(), key.version())
-                .key(Deed.details(key));
+                .key(GovernedAction.details(key));
     }
 }

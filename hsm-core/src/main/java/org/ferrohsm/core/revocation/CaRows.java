@@ -17,7 +17,7 @@ import org.ferrohsm.audit.record.AuditEvent;
 import org.ferrohsm.core.admin.AuthorityOperations.Revocation;
 import org.ferrohsm.core.admin.AuthorityOperations.RevocationReason;
 import org.ferrohsm.core.fault.Fault;
-import org.ferrohsm.core.governance.Deed;
+import org.ferrohsm.core.governance.GovernedAction;
 import org.ferrohsm.core.governance.Registry;
 import org.ferrohsm.core.governance.RowUpdates.Planned;
 import org.ferrohsm.core.governance.RowUpdates.Update;
@@ -77,7 +77,7 @@ final class CaRows {
     }
 
     IssuedRow issued(long position) {
-        return IssuedRow.decode(rows.book()
+        return IssuedRow.decode(rows.state()
                 .beside(rows.tx(), name(position))
                 .orElseThrow(() -> Fault.DEVICE_ERROR.because(
                         "the record of an issued certificate is gone: restore the store from a backup")));
@@ -88,7 +88,7 @@ final class CaRows {
     }
 
     private Optional<Long> position(BigInteger serial) {
-        return rows.book()
+        return rows.state()
                 .beside(rows.tx(), name(serial))
                 .map(bytes -> ByteBuffer.wrap(bytes).getLong());
     }
@@ -114,9 +114,9 @@ final class CaRows {
     }
 
     /** All changes so far. */
-    <T> Planned<T> saved(T result, AuditEvent.Builder event, @Nullable Deed deed) {
+    <T> Planned<T> saved(T result, AuditEvent.Builder event, @Nullable GovernedAction action) {
         changed.put(SUMMARY + summary.id(), summary.encode());
-        return new Planned<>(result, Optional.of(new Update(changed, beside, event, deed)));
+        return new Planned<>(result, Optional.of(new Update(changed, beside, event, action)));
     }
 
     private String name(long position) {

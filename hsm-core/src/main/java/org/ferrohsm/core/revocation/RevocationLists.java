@@ -19,7 +19,7 @@ import org.ferrohsm.core.admin.AuthorityOperations.Revocation;
 import org.ferrohsm.core.call.MechanismCall;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
-import org.ferrohsm.core.governance.Deed;
+import org.ferrohsm.core.governance.GovernedAction;
 import org.ferrohsm.core.governance.RowUpdates.Planned;
 import org.ferrohsm.core.service.CryptoService;
 import org.ferrohsm.core.service.DescribedSigning;
@@ -139,7 +139,8 @@ public record RevocationLists(Revocations revocations, CryptoService crypto) {
         return new Draft(
                 content.encode(signature.algorithm(), own.keyIdentifier()),
                 signature,
-                "sign a revocation list of " + Deed.quoted(own.owner()) + " with " + Deed.version(ca.key())
+                "sign a revocation list of " + GovernedAction.quoted(own.owner()) + " with "
+                        + GovernedAction.version(ca.key())
                         + ", valid from " + Instant.ofEpochMilli(start) + " until "
                         + Instant.ofEpochMilli(content.nextUpdate()) + ", which " + changes(state));
     }
@@ -155,7 +156,7 @@ public record RevocationLists(Revocations revocations, CryptoService crypto) {
 
     static void requireSignsLists(CertificateFacts own) {
         if (!own.signsLists()) {
-            throw Fault.KEY_FUNCTION_NOT_PERMITTED.because("the certificate of " + Deed.quoted(own.owner())
+            throw Fault.KEY_FUNCTION_NOT_PERMITTED.because("the certificate of " + GovernedAction.quoted(own.owner())
                     + (own.isAuthority() ? " lacks the key usage cRLSign" : " is not a CA certificate")
                     + ", so verifiers would reject its lists: have it issued again with --ca");
         }

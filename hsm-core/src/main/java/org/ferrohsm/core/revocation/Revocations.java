@@ -19,9 +19,9 @@ import org.ferrohsm.core.admin.AuthorityOperations.Revocation;
 import org.ferrohsm.core.admin.AuthorityOperations.RevocationReason;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
-import org.ferrohsm.core.governance.Asker;
-import org.ferrohsm.core.governance.Deed;
+import org.ferrohsm.core.governance.GovernedAction;
 import org.ferrohsm.core.governance.Registry;
+import org.ferrohsm.core.governance.Requester;
 import org.ferrohsm.core.governance.RowUpdates;
 import org.ferrohsm.core.governance.RowUpdates.Planned;
 import org.ferrohsm.core.governance.policy.GovernedOperation;
@@ -82,7 +82,7 @@ public record Revocations(Registry registry, RowUpdates updates, Clock clock) {
             }
             if (!row.issuer().equals(IssuedRow.canonical(own.name()))) {
                 throw Fault.ACTION_PROHIBITED.because(
-                        "the CA issued it under another name than " + Deed.quoted(own.owner())
+                        "the CA issued it under another name than " + GovernedAction.quoted(own.owner())
                                 + ", so verifiers would not look for it in the list: import the CA's earlier certificate");
             }
             long now = clock.instant().truncatedTo(ChronoUnit.SECONDS).toEpochMilli();
@@ -96,7 +96,7 @@ public record Revocations(Registry registry, RowUpdates updates, Clock clock) {
     /** Without this, one mistaken or hostile revocation would leave approvers the choice of signing it or having no more lists. */
     public Issued unrevoke(CaKey ca, String serialNumber) {
         BigInteger serial = X509.serial(serialNumber);
-        Asker asker = Gate.asker(ca.session());
+        Requester requester = Gate.requester(ca.session());
         return change(ca, rows -> {
             IssuedRow row = rows.issued(serial).orElseThrow(Revocations::unknown);
             Revocation revocation = rows.revoked().remove(serial);
@@ -109,9 +109,9 @@ public record Revocations(Registry registry, RowUpdates updates, Clock clock) {
             rows.saveRevoked();
             String text = "take back the revocation of " + row.inWords(revocation.reason()) + " of "
                     + Instant.ofEpochMilli(revocation.time()) + " by the CA with the list " + ca.id();
-            Deed deed = new Deed(
+            GovernedAction governedAction = new GovernedAction(
                     ca.session().access().token(),
-                    asker,
+                    requester,
                     AuditAction.CERT_UNREVOKE,
                     GovernedOperation.STATE,
                     null,
@@ -119,7 +119,7 @@ public record Revocations(Registry registry, RowUpdates updates, Clock clock) {
                     null,
                     null,
                     text);
-            return rows.saved(row.view(null), about(ca, AuditAction.CERT_UNREVOKE, row), deed);
+            return rows.saved(row.view(null), about(ca, AuditAction.CERT_UNREVOKE, row), governedAction);
         });
     }
 

@@ -20,7 +20,7 @@ import org.ferrohsm.core.ck.Ckm;
 import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
-import org.ferrohsm.core.governance.Deed;
+import org.ferrohsm.core.governance.GovernedAction;
 import org.ferrohsm.core.session.RemoteClient;
 import org.ferrohsm.core.session.Session;
 import org.ferrohsm.crypto.mechanism.Flow;
@@ -86,7 +86,7 @@ public final class ClientRights {
     }
 
     /** Refuses to continue a use whose right or key the client has lost since it began. */
-    void requireStill(Session session, Consent.Use use) {
+    void requireStill(Session session, PolicyEnforcer.Use use) {
         RemoteClient client = client(session);
         if (client != null) {
             HsmObject key = session.access().newest(use.key());
@@ -199,7 +199,7 @@ public final class ClientRights {
                     session,
                     action,
                     object,
-                    "the label " + Deed.quoted(name) + " is not among the keys of " + client.login());
+                    "the label " + GovernedAction.quoted(name) + " is not among the keys of " + client.login());
         }
         if (name.isEmpty() || !object.isKey()) {
             return;
@@ -211,10 +211,18 @@ public final class ClientRights {
                 .toList();
         if (!rivals.stream().allMatch(client::sees)) {
             throw prohibit(
-                    session, action, object, "the label " + Deed.quoted(name) + " is not available: choose another");
+                    session,
+                    action,
+                    object,
+                    "the label " + GovernedAction.quoted(name) + " is not available: choose another");
         }
         if (!rivals.isEmpty()) {
-            require(session, action, object, Right.ROTATE, "a second key with the label " + Deed.quoted(name));
+            require(
+                    session,
+                    action,
+                    object,
+                    Right.ROTATE,
+                    "a second key with the label " + GovernedAction.quoted(name));
         }
     }
 
@@ -256,7 +264,7 @@ public final class ClientRights {
     }
 
     private AuditEvent.Builder event(Session session, AuditAction action, HsmObject object) {
-        AuditEvent.Builder event = gate.event(session, action).key(Deed.details(object));
+        AuditEvent.Builder event = gate.event(session, action).key(GovernedAction.details(object));
         // What was never stored has a new id at each try, and its refusals could not be counted as repeats.
         return object.onToken() && session.access().load(object.id()) == null
                 ? event

@@ -8,7 +8,7 @@ import java.util.Optional;
 import org.ferrohsm.audit.record.AuditAction;
 import org.ferrohsm.audit.record.AuditEvent;
 import org.ferrohsm.core.fault.Reason;
-import org.ferrohsm.core.governance.InForce;
+import org.ferrohsm.core.governance.ActivePolicy;
 import org.ferrohsm.core.governance.policy.LifecycleRule;
 import org.ferrohsm.core.governance.policy.PolicyDocument;
 import org.ferrohsm.core.session.Session;
@@ -38,7 +38,7 @@ final class Disposal {
     void destroy(Session session, ObjectRef ref, HsmObject object) {
         TokenAccess access = session.access();
         Optional<PolicyDocument> policy =
-                Optional.ofNullable(gate.consent().inForce(session)).map(InForce::policy);
+                Optional.ofNullable(gate.enforcer().activePolicy(session)).map(ActivePolicy::policy);
         LifecycleRule rule = object.isKey() ? LifecycleRule.of(policy, object.attributes()) : LifecycleRule.NONE;
         Optional<String> objection = rule.objection(object.attributes(), clock.instant());
         if (objection.isPresent()) {
@@ -54,7 +54,7 @@ final class Disposal {
                 .object(object.id(), 0)
                 .label(Gate.label(object));
         ObjectWriter writer = access.writer().after(guard.admit(session, AuditAction.OBJECT_DESTROY, object, null));
-        gate.consent()
+        gate.enforcer()
                 .destroy(
                         session,
                         object,
@@ -71,7 +71,7 @@ final class Disposal {
                     .detail("label", VersionId.family(key.attributes()))
                     .detail("from", gate.states().state(session, key).toString())
                     .detail("to", KeyState.TRASHED.toString());
-            gate.consent().destroy(session, key, tx -> {
+            gate.enforcer().destroy(session, key, tx -> {
                 states.publish(tx, access.token(), trashed);
                 return List.of(access.writer().update(tx, access.keys(), event, trashed));
             });

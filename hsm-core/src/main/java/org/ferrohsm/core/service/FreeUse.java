@@ -5,7 +5,7 @@ package org.ferrohsm.core.service;
 import org.ferrohsm.audit.log.Lease;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
-import org.ferrohsm.core.governance.InForce;
+import org.ferrohsm.core.governance.ActivePolicy;
 import org.ferrohsm.core.session.Session;
 import org.jspecify.annotations.Nullable;
 
@@ -17,21 +17,21 @@ final class FreeUse implements Lease {
     private final Lease lease;
     private final Gate gate;
     private final Session session;
-    private final Consent.Use use;
-    private final @Nullable InForce inForce;
+    private final PolicyEnforcer.Use use;
+    private final @Nullable ActivePolicy activePolicy;
     private final long stamp;
     private final long revision;
 
     /**
-     * {@code inForce} is the policy that allowed it, and {@code stamp} stands for the states of keys at that time. Both were read after
+     * {@code activePolicy} is the policy that allowed it, and {@code stamp} stands for the states of keys at that time. Both were read after
      * the store's {@code revision}.
      */
     FreeUse(
             Lease lease,
             Gate gate,
             Session session,
-            Consent.Use use,
-            @Nullable InForce inForce,
+            PolicyEnforcer.Use use,
+            @Nullable ActivePolicy activePolicy,
             long stamp,
             long revision) {
         this.revision = revision;
@@ -40,7 +40,7 @@ final class FreeUse implements Lease {
         this.stamp = stamp;
         this.session = session;
         this.use = use;
-        this.inForce = inForce;
+        this.activePolicy = activePolicy;
     }
 
     @Override
@@ -52,13 +52,13 @@ final class FreeUse implements Lease {
     private void requireStill() {
         if (session.access().store().revision() != revision) {
             gate.states().requireStill(session, use, stamp, false);
-            gate.consent().requireFree(session, use, inForce);
+            gate.enforcer().requireFree(session, use, activePolicy);
         }
     }
 
     @Override
     public void ofNothing() {
-        gate.consent().requireFreeOfData(session, use);
+        gate.enforcer().requireFreeOfData(session, use);
     }
 
     @Override

@@ -20,11 +20,11 @@ import org.ferrohsm.core.ck.Ckm;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.fault.Reason;
-import org.ferrohsm.core.governance.Asker;
-import org.ferrohsm.core.governance.Deed;
+import org.ferrohsm.core.governance.ActivePolicy;
 import org.ferrohsm.core.governance.Governance;
+import org.ferrohsm.core.governance.GovernedAction;
 import org.ferrohsm.core.governance.GovernedUse;
-import org.ferrohsm.core.governance.InForce;
+import org.ferrohsm.core.governance.Requester;
 import org.ferrohsm.core.session.Application;
 import org.ferrohsm.core.session.RemoteClient;
 import org.ferrohsm.core.session.Session;
@@ -48,7 +48,7 @@ public final class Gate {
     private final MechanismTable mechanisms;
     private final SelfTests selfTests;
     private final Indicator indicator;
-    private final Consent consent;
+    private final PolicyEnforcer enforcer;
     private final StateGuard states;
     private final ClientRights rights;
     private final Clock clock;
@@ -67,7 +67,7 @@ public final class Gate {
         this.mechanisms = mechanisms;
         this.selfTests = selfTests;
         this.indicator = indicator;
-        this.consent = new Consent(this, governance, mechanisms);
+        this.enforcer = new PolicyEnforcer(this, governance, mechanisms);
         this.states = new StateGuard(this, states, clock);
         this.rights = new ClientRights(this, audit, mechanisms);
         this.clock = clock;
@@ -157,15 +157,21 @@ public final class Gate {
             MechanismCall call,
             long usage) {
         LeaseKey lease = leaseKey(session, action, key, call.type());
-        Consent.Use use = new Consent.Use(action, key, other, call, usage);
+        PolicyEnforcer.Use use = new PolicyEnforcer.Use(action, key, other, call, usage);
         long revision = session.access().store().revision();
-        InForce inForce = consent.inForce(session);
+        ActivePolicy activePolicy = enforcer.activePolicy(session);
         long stamp = states.stamp(session);
-        KeyState recovery = states.admit(session, use, stamp, inForce != null);
-        GovernedUse governed = consent.governed(session, use, inForce, recovery);
+        KeyState recovery = states.admit(session, use, stamp, activePolicy != null);
+        GovernedUse governed = enforcer.governed(session, use, activePolicy, recovery);
         return governed == null
                 ? new FreeUse(
-                        leases.acquire(lease, () -> Deed.details(key)), this, session, use, inForce, stamp, revision)
+                        leases.acquire(lease, () -> GovernedAction.details(key)),
+                        this,
+                        session,
+                        use,
+                        activePolicy,
+                        stamp,
+                        revision)
                 : governed.guardedBy(
                         session.access()::newest, () -> states.requireStill(session, use, stamp, recovery != null));
     }
@@ -190,14 +196,14 @@ public final class Gate {
     void recordRead(Session session, HsmObject key) {
         // A TLS server reads a new session key in every handshake: such keys share one lease, as their creation does.
         Lease lease = key.firstUse().isStored()
-                ? leases.acquire(leaseKey(session, AuditAction.KEY_READ, key, 0), () -> Deed.details(key))
+                ? leases.acquire(leaseKey(session, AuditAction.KEY_READ, key, 0), () -> GovernedAction.details(key))
                 : admit(session, AuditAction.KEY_READ, 0);
         lease.used();
     }
 
     /** What the policy of a session's token says of what is done in it. */
-    Consent consent() {
-        return consent;
+    PolicyEnforcer enforcer() {
+        return enforcer;
     }
 
     /** What a remote client may do. */
@@ -222,11 +228,11 @@ public final class Gate {
     }
 
     /** Who a session's requests are from. */
-    public static Asker asker(Session session) {
+    public static Requester requester(Session session) {
         session.access().notice();
         RemoteClient remote = session.application().caller().remote();
         if (remote != null) {
-            return new Asker(
+            return new Requester(
                     session.access().actor(),
                     session.application().purpose(),
                     session.handle(),
@@ -234,8 +240,8 @@ public final class Gate {
         }
         Session.Delegation client = session.delegation();
         return client == null
-                ? new Asker(session.access().actor(), session.application().purpose(), session.handle())
-                : new Asker(
+                ? new Requester(session.access().actor(), session.application().purpose(), session.handle())
+                : new Requester(
                         session.access().actor(),
                         client.purpose(),
                         session.handle(),
@@ -244,8 +250,8 @@ public final class Gate {
     }
 
     /** The requester of an action outside a session. */
-    public static Asker asker(Application application) {
-        return new Asker(application.caller().actor(), application.purpose(), null);
+    public static Requester requester(Application application) {
+        return new Requester(application.caller().actor(), application.purpose(), null);
     }
 
     static HsmException noPolicy() {
@@ -310,7 +316,7 @@ public final class Gate {
     HsmException refuse(AuditEvent.Builder event, HsmObject key, HsmException refusal) {
         audit.refusals()
                 .record(event.object(key.id(), key.version())
-                        .key(Deed.details(key))
+                        .key(GovernedAction.details(key))
                         .failed(refusal.fault())
                         .build());
         return refusal;

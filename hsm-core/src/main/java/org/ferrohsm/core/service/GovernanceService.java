@@ -11,12 +11,12 @@ import java.util.UUID;
 import org.ferrohsm.audit.record.AuditAction;
 import org.ferrohsm.core.ck.Ckm;
 import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.core.governance.ActivePolicy;
 import org.ferrohsm.core.governance.Administration;
-import org.ferrohsm.core.governance.Deed;
-import org.ferrohsm.core.governance.Given;
 import org.ferrohsm.core.governance.Governance;
-import org.ferrohsm.core.governance.InForce;
-import org.ferrohsm.core.governance.approval.Dossier;
+import org.ferrohsm.core.governance.GovernedAction;
+import org.ferrohsm.core.governance.ImpliedOperations;
+import org.ferrohsm.core.governance.approval.RequestRecord;
 import org.ferrohsm.core.governance.approval.RequestState;
 import org.ferrohsm.core.governance.approval.Vote;
 import org.ferrohsm.core.governance.change.PastChange;
@@ -81,13 +81,13 @@ public final class GovernanceService {
     public void apply(Session session, byte[] text, ModuleCode... modules) {
         requirePolicyProposer(session);
         check(text);
-        administration.apply(session.access().token(), Gate.asker(session), text, List.of(modules));
+        administration.apply(session.access().token(), Gate.requester(session), text, List.of(modules));
     }
 
     /** A first policy names its own approvers, so whoever applies it can gain a veto over the store's seals and backups. */
     public void requirePolicyProposer(Session session) {
         requireOfficer(session);
-        if (!officersApplyFirst && inForce(session.access().token()).isEmpty()) {
+        if (!officersApplyFirst && activePolicy(session.access().token()).isEmpty()) {
             session.application().caller().requireOwner("give a token its first policy (daemon.officers.first-policy)");
         }
     }
@@ -104,19 +104,19 @@ public final class GovernanceService {
         if (keys.length == 0 || keys.length > MAX_KEYS_AT_ONCE) {
             throw Fault.ARGUMENTS_BAD.because("one change can enrol 1 to " + MAX_KEYS_AT_ONCE + " keys");
         }
-        administration.enroll(session.access().token(), Gate.asker(session), List.of(keys));
+        administration.enroll(session.access().token(), Gate.requester(session), List.of(keys));
     }
 
     /** See {@link Administration#remove}; the SO proposes it. */
     public void remove(Session session, String approver) {
         requireOfficer(session);
-        administration.remove(session.access().token(), Gate.asker(session), approver);
+        administration.remove(session.access().token(), Gate.requester(session), approver);
     }
 
     /** See {@link Administration#removePerson}; the SO proposes it. */
     public void removePerson(Session session, String person) {
         requireOfficer(session);
-        administration.removePerson(session.access().token(), Gate.asker(session), person);
+        administration.removePerson(session.access().token(), Gate.requester(session), person);
     }
 
     private static void requireOfficer(Session session) {
@@ -126,8 +126,8 @@ public final class GovernanceService {
     }
 
     /** What governs a token, empty if nothing does. */
-    public Optional<InForce> inForce(UUID token) {
-        return Optional.ofNullable(governance.inForce(token));
+    public Optional<ActivePolicy> activePolicy(UUID token) {
+        return Optional.ofNullable(governance.activePolicy(token));
     }
 
     public People people(UUID token) {
@@ -155,12 +155,12 @@ public final class GovernanceService {
     }
 
     /** Open requests, oldest first. */
-    public List<Dossier> requests(UUID token) {
+    public List<RequestRecord> requests(UUID token) {
         return administration.requests(token);
     }
 
     /** A request, open or over. */
-    public Optional<Dossier> request(UUID token, UUID id) {
+    public Optional<RequestRecord> request(UUID token, UUID id) {
         return administration.request(token, id);
     }
 
@@ -170,20 +170,20 @@ public final class GovernanceService {
     }
 
     /** See {@link Administration#vote}. */
-    public Dossier vote(UUID token, UUID request, Vote vote) {
+    public RequestRecord vote(UUID token, UUID request, Vote vote) {
         return administration.vote(token, request, vote);
     }
 
     /** Closes a request, which the caller has found to be the session's own. */
     public void withdraw(Session session, UUID request) {
-        administration.withdraw(session.access().token(), Gate.asker(session), request);
+        administration.withdraw(session.access().token(), Gate.requester(session), request);
     }
 
-    private Given given(GovernedOperation operation, @Nullable Long mechanism, boolean choosesNonce) {
+    private ImpliedOperations given(GovernedOperation operation, @Nullable Long mechanism, boolean choosesNonce) {
         OptionalLong use = operation.use();
         return mechanism == null || use.isEmpty()
-                ? Given.NOTHING
-                : Given.of(mechanisms.require(mechanism), use.getAsLong(), choosesNonce);
+                ? ImpliedOperations.NOTHING
+                : ImpliedOperations.of(mechanisms.require(mechanism), use.getAsLong(), choosesNonce);
     }
 
     /** Why an operation would be allowed or refused now; nothing is done. */
@@ -207,29 +207,29 @@ public final class GovernanceService {
             @Nullable Message message) {
         UUID token = session.access().token();
         HsmObject object = session.access().open(key, Fault.KEY_HANDLE_INVALID);
-        InForce inForce = governance.inForce(token);
+        ActivePolicy activePolicy = governance.activePolicy(token);
         StateRules.Permission permission =
                 states.permission(session, object, operation, mechanism == null ? -1 : mechanism);
         boolean recovery = permission == StateRules.Permission.WITH_APPROVAL;
-        if (permission == StateRules.Permission.REFUSED || (recovery && inForce == null)) {
+        if (permission == StateRules.Permission.REFUSED || (recovery && activePolicy == null)) {
             return new Decision.Deny("the key is " + states.state(session, object));
         }
-        if (inForce == null) {
-            boolean tagged = !Deed.facts(object).tags().isEmpty();
+        if (activePolicy == null) {
+            boolean tagged = !GovernedAction.facts(object).tags().isEmpty();
             return tagged
                     ? new Decision.Deny("the key has policy tags, and no policy is in force for its token")
                     : new Decision.Allow("no policy is in force", List.of());
         }
         Optional<String> retained =
-                operation == GovernedOperation.DESTROY ? states.retention(inForce, object) : Optional.empty();
+                operation == GovernedOperation.DESTROY ? states.retention(activePolicy, object) : Optional.empty();
         if (retained.isPresent()) {
             return new Decision.Deny(retained.get());
         }
         return governance.explain(
-                inForce,
-                new Deed(
+                activePolicy,
+                new GovernedAction(
                         token,
-                        Gate.asker(session),
+                        Gate.requester(session),
                         AuditAction.OBJECT_CHANGE,
                         operation,
                         object,

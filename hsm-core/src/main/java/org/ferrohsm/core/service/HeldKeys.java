@@ -10,8 +10,8 @@ import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.fault.Reason;
 import org.ferrohsm.core.governance.CallBytes;
-import org.ferrohsm.core.governance.Deed;
 import org.ferrohsm.core.governance.Governance;
+import org.ferrohsm.core.governance.GovernedAction;
 import org.ferrohsm.core.governance.policy.GovernedOperation;
 import org.ferrohsm.core.profile.StateRules;
 import org.ferrohsm.core.profile.StateRules.Permission;
@@ -44,23 +44,24 @@ public record HeldKeys(Gate gate, Governance governance, Clock clock, SecureRand
                             "the key never leaves the token: only one that this client has created with the right \"fetch\" does"));
         }
         TokenAccess access = session.access();
-        boolean hasPolicy = governance.inForce(access.token()) != null;
-        Deed deed = deed(session, key, client, hasPolicy);
+        boolean hasPolicy = governance.activePolicy(access.token()) != null;
+        GovernedAction action = action(session, key, client, hasPolicy);
         PrivateRows rows = new PrivateRows(access.keys(), random);
         Governance.Work work = tx -> {
             // A suspension changes the row, so none that has been confirmed can be missed.
             if (tx.objectVersion(access.token(), key.id()).orElse(0) != key.version()
-                    || (!hasPolicy && governance.inForce(tx, access.token()).isPresent())) {
+                    || (!hasPolicy
+                            && governance.activePolicy(tx, access.token()).isPresent())) {
                 throw Reason.KEY_CHANGED.because("the key or the policy has just changed: try again");
             }
             LastFetch.put(tx, rows, key.id(), clock.instant(), credential);
             return List.of(gate.event(session, AuditAction.KEY_FETCH)
                     .object(key.id(), key.version())
-                    .key(Deed.details(key)));
+                    .key(GovernedAction.details(key)));
         };
         try (SecretBytes value = gate.mechanisms().codec(key.keyType()).serialise(key)) {
             if (hasPolicy) {
-                governance.perform(deed, CallBytes.digest(CallBytes.key(key)), work);
+                governance.perform(action, CallBytes.digest(CallBytes.key(key)), work);
             } else {
                 governance.performUngoverned(work);
             }
@@ -68,7 +69,7 @@ public record HeldKeys(Gate gate, Governance governance, Clock clock, SecureRand
         }
     }
 
-    private Deed deed(Session session, HsmObject key, String client, boolean hasPolicy) {
+    private GovernedAction action(Session session, HsmObject key, String client, boolean hasPolicy) {
         if (!hasPolicy && PolicyTags.has(key.attributes())) {
             throw refuse(session, key, Gate.noPolicy());
         }
@@ -86,17 +87,17 @@ public record HeldKeys(Gate gate, Governance governance, Clock clock, SecureRand
                     key,
                     StateRules.refusal(state, "the key is " + state + ": " + StateGuard.advice(state, recoverable)));
         }
-        Deed deed = new Deed(
+        GovernedAction action = new GovernedAction(
                 session.access().token(),
-                Gate.asker(session),
+                Gate.requester(session),
                 AuditAction.KEY_FETCH,
                 GovernedOperation.FETCH,
                 key,
                 null,
                 null,
                 null,
-                "hand " + Deed.version(key) + " to the client " + client);
-        return recoverable ? deed.asRecovery(state) : deed;
+                "hand " + GovernedAction.version(key) + " to the client " + client);
+        return recoverable ? action.asRecovery(state) : action;
     }
 
     private HsmException refuse(Session session, HsmObject key, HsmException refusal) {

@@ -335,7 +335,7 @@ public final class KeyService {
             boolean secret = objectClass == Cko.CKO_SECRET_KEY;
             try (SecretBytes unwrapped = wrapper.unwrap(unwrappingKey, wrapped, call.parameters(), length(template));
                     SecretBytes serialised =
-                            secret ? Filling.removed(unwrapped, wrapper.unit(), template) : unwrapped.copy()) {
+                            secret ? ZeroPadding.removed(unwrapped, wrapper.unit(), template) : unwrapped.copy()) {
                 session.access().rules().unwrapped(objectClass, PrivateKeyForm.is(unwrapped));
                 return mechanisms.codec(keyType.asLong()).parse(objectClass, serialised);
             }

@@ -18,7 +18,7 @@ import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
-import org.ferrohsm.core.governance.Deed;
+import org.ferrohsm.core.governance.GovernedAction;
 import org.ferrohsm.core.governance.GovernedUse;
 import org.ferrohsm.core.session.Session;
 import org.ferrohsm.core.token.Identities;
@@ -222,9 +222,14 @@ public final class ObjectKeeper {
             if (isTrusted != before.attributes().flag(Cka.CKA_TRUSTED)) {
                 event.detail("change", isTrusted ? "trust it" : "stop trusting it");
             }
-            Optional<Deed> deed = gate.consent().ofUses(session, AuditAction.OBJECT_CHANGE, before, next);
-            if (deed.isPresent()) {
-                gate.consent().perform(deed.get(), next, tx -> List.of(writer.update(tx, access.keys(), event, next)));
+            Optional<GovernedAction> governedAction =
+                    gate.enforcer().ofUses(session, AuditAction.OBJECT_CHANGE, before, next);
+            if (governedAction.isPresent()) {
+                gate.enforcer()
+                        .perform(
+                                governedAction.get(),
+                                next,
+                                tx -> List.of(writer.update(tx, access.keys(), event, next)));
             } else {
                 writer.update(access.keys(), event, next);
             }
@@ -237,7 +242,7 @@ public final class ObjectKeeper {
     boolean showsValue(Session session, HsmObject key) {
         return ClientRights.mayRead(session, key)
                 && state(session, key).allowsExport()
-                && gate.consent().showsValue(session, key);
+                && gate.enforcer().showsValue(session, key);
     }
 
     ClientRights rights() {
@@ -257,7 +262,7 @@ public final class ObjectKeeper {
     void requireSameRules(Session session, AuditAction action, HsmObject before, HsmObject after) {
         boolean done = false;
         try {
-            gate.consent().requireSameRules(session, action, before, after);
+            gate.enforcer().requireSameRules(session, action, before, after);
             done = true;
         } finally {
             if (!done) {

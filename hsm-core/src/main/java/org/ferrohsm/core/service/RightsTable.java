@@ -70,7 +70,7 @@ final class RightsTable {
     /** Whether the program supplies the call's nonce, or can foresee it. */
     static boolean choosesNonce(Session session, MechanismCall call) {
         return call.parameters() instanceof AeadParameters
-                && (Consent.choosesNonce(session, call)
+                && (PolicyEnforcer.choosesNonce(session, call)
                         || (call.parameters() instanceof MessageParameters message
                                 && (long) message.nonce().length * Byte.SIZE - message.fixedBits()
                                         < UNPREDICTABLE_BITS));

@@ -14,10 +14,10 @@ import org.ferrohsm.core.call.Output;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
-import org.ferrohsm.core.governance.Given;
 import org.ferrohsm.core.governance.Governance;
 import org.ferrohsm.core.governance.Governance.Kept;
 import org.ferrohsm.core.governance.GovernedUse;
+import org.ferrohsm.core.governance.ImpliedOperations;
 import org.ferrohsm.core.governance.SavedUse;
 import org.ferrohsm.core.governance.module.Message;
 import org.ferrohsm.core.operation.Operation;
@@ -110,7 +110,7 @@ public final class SavedCalls {
         Kept kept = governance
                 .kept(token, id)
                 .filter(each -> each.use().function().equals(function)
-                        && each.use().account().equals(Gate.asker(session).account()))
+                        && each.use().account().equals(Gate.requester(session).account()))
                 .orElseThrow(
                         () -> Fault.SAVED_STATE_INVALID.because("this account has no saved call with that identifier"));
         SavedUse use = kept.use();
@@ -122,7 +122,7 @@ public final class SavedCalls {
         Message message = sealed == null ? null : Message.decode(open(session, kept, "message", sealed));
         synchronized (session) {
             session.refuseSecondAwaited(function);
-            GovernedUse governed = use.by(governance, token, Gate.asker(session), key, given(use), message)
+            GovernedUse governed = use.by(governance, token, Gate.requester(session), key, given(use), message)
                     .guardedBy(session.access()::newest, () -> requireState(session, use, key));
             SharedSigning.Use shared =
                     SharedKey.is(key.attributes()) ? signing.resume(session, key, saved, governed) : null;
@@ -145,7 +145,7 @@ public final class SavedCalls {
     }
 
     private void requireState(Session session, SavedUse saved, HsmObject key) {
-        Consent.Use use = new Consent.Use(
+        PolicyEnforcer.Use use = new PolicyEnforcer.Use(
                 saved.action(),
                 session.access().newest(key),
                 null,
@@ -156,11 +156,12 @@ public final class SavedCalls {
     }
 
     /** Whether the caller chose the nonce is not known any more: it counts as chosen. */
-    private Given given(SavedUse use) {
+    private ImpliedOperations given(SavedUse use) {
         Long mechanism = use.mechanism();
         return mechanism == null
-                ? Given.NOTHING
-                : Given.of(mechanisms.require(mechanism), use.operation().use().orElseThrow(), true);
+                ? ImpliedOperations.NOTHING
+                : ImpliedOperations.of(
+                        mechanisms.require(mechanism), use.operation().use().orElseThrow(), true);
     }
 
     private static Optional<HsmObject> key(Session session, SavedUse use) {

@@ -327,10 +327,10 @@ public final class SessionService {
         String whose = holder.role()
                 + (holder.isNamed() ? " " + holder.name() : "")
                 + (action == AuditAction.PIN_REMOVE ? " removed" : "");
-        return gate.consent()
+        return gate.enforcer()
                 .carrier(
                         token.id(),
-                        Gate.asker(session),
+                        Gate.requester(session),
                         action,
                         GovernedOperation.PIN,
                         what,

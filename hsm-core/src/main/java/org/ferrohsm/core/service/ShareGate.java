@@ -11,11 +11,11 @@ import org.ferrohsm.core.call.MechanismCall;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.core.governance.ActivePolicy;
 import org.ferrohsm.core.governance.CallBytes;
-import org.ferrohsm.core.governance.Deed;
 import org.ferrohsm.core.governance.ForeignApproval;
 import org.ferrohsm.core.governance.Governance;
-import org.ferrohsm.core.governance.InForce;
+import org.ferrohsm.core.governance.GovernedAction;
 import org.ferrohsm.core.governance.policy.GovernedOperation;
 import org.ferrohsm.core.session.Session;
 import org.ferrohsm.core.threshold.Epoch;
@@ -41,30 +41,30 @@ public final class ShareGate {
 
     /** Round one: refuses what round two would, as far as that is known without the input. Nothing is counted. */
     public void check(Session session, HsmObject share, SigningCall call) {
-        Deed deed = admitted(session, share, call);
-        InForce inForce = gate.consent().inForce(session);
-        if (inForce != null) {
-            approval(share, call).check(governance, inForce, deed, call.data(), clock.millis());
+        GovernedAction action = admitted(session, share, call);
+        ActivePolicy activePolicy = gate.enforcer().activePolicy(session);
+        if (activePolicy != null) {
+            approval(share, call).check(governance, activePolicy, action, call.data(), clock.millis());
         }
     }
 
     /** Counts and records one signature share, which may then leave. */
     public void use(Session session, HsmObject share, SigningCall call, byte[] input) {
-        Deed deed = admitted(session, share, call);
-        if (gate.consent().inForce(session) == null) {
+        GovernedAction action = admitted(session, share, call);
+        if (gate.enforcer().activePolicy(session) == null) {
             audit.append(
                     event(session, share).mechanism(call.mechanism().type()).build());
         } else {
-            approval(share, call).use(governance, deed, input, session.access()::newest);
+            approval(share, call).use(governance, action, input, session.access()::newest);
         }
     }
 
-    private Deed admitted(Session session, HsmObject share, SigningCall call) {
+    private GovernedAction admitted(Session session, HsmObject share, SigningCall call) {
         MechanismCall mechanism = call.mechanism();
         recordingRefusal(session, share, () -> {
             gate.mechanism(session, mechanism.type());
             session.access().rules().use(share, mechanism, Cka.CKA_SIGN, clock);
-            if (PolicyTags.has(share.attributes()) && gate.consent().inForce(session) == null) {
+            if (PolicyTags.has(share.attributes()) && gate.enforcer().activePolicy(session) == null) {
                 throw Gate.noPolicy();
             }
             return share;
@@ -73,12 +73,12 @@ public final class ShareGate {
         gate.states()
                 .admit(
                         session,
-                        new Consent.Use(AuditAction.COSIGN, share, null, mechanism, Cka.CKA_SIGN),
+                        new PolicyEnforcer.Use(AuditAction.COSIGN, share, null, mechanism, Cka.CKA_SIGN),
                         gate.states().stamp(session),
                         false);
-        return new Deed(
+        return new GovernedAction(
                 session.access().token(),
-                Gate.asker(session),
+                Gate.requester(session),
                 AuditAction.COSIGN,
                 GovernedOperation.SIGN,
                 share,
@@ -121,11 +121,11 @@ public final class ShareGate {
     private AuditEvent.Builder event(Session session, HsmObject share) {
         return gate.event(session, AuditAction.COSIGN)
                 .object(share.id(), share.version())
-                .key(Deed.details(share));
+                .key(GovernedAction.details(share));
     }
 
     public boolean hasPolicy(Session session) {
-        return gate.consent().inForce(session) != null;
+        return gate.enforcer().activePolicy(session) != null;
     }
 
     public KeyState state(Session session, HsmObject share) {
@@ -134,7 +134,8 @@ public final class ShareGate {
 
     /** Whether a rule asks for the approval of every signature with this share. */
     public boolean demandsApproval(Session session, HsmObject share) {
-        InForce inForce = gate.consent().inForce(session);
-        return inForce != null && inForce.policy().alwaysAsks(GovernedOperation.SIGN, Deed.facts(share));
+        ActivePolicy activePolicy = gate.enforcer().activePolicy(session);
+        return activePolicy != null
+                && activePolicy.policy().alwaysAsks(GovernedOperation.SIGN, GovernedAction.facts(share));
     }
 }

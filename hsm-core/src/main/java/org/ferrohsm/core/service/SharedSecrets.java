@@ -13,9 +13,9 @@ import org.ferrohsm.core.ck.Ckk;
 import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.Reason;
-import org.ferrohsm.core.governance.Deed;
+import org.ferrohsm.core.governance.ActivePolicy;
 import org.ferrohsm.core.governance.Governance;
-import org.ferrohsm.core.governance.InForce;
+import org.ferrohsm.core.governance.GovernedAction;
 import org.ferrohsm.core.governance.policy.Decision;
 import org.ferrohsm.core.governance.policy.GovernedOperation;
 import org.ferrohsm.core.session.Session;
@@ -34,7 +34,7 @@ public record SharedSecrets(KeyService keys, ObjectService objects, Governance g
         HsmObject key = session.access().open(handle, Fault.KEY_HANDLE_INVALID);
         requireNoTemplate(key, Cka.CKA_DERIVE_TEMPLATE);
         requireExportable(
-                session, deed(session, AuditAction.KEY_DERIVE, GovernedOperation.DERIVE, key, call.type()), key);
+                session, action(session, AuditAction.KEY_DERIVE, GovernedOperation.DERIVE, key, call.type()), key);
         return take(session, keys.derive(session, call, handle, template(key).build()));
     }
 
@@ -43,7 +43,7 @@ public record SharedSecrets(KeyService keys, ObjectService objects, Governance g
         requireNoTemplate(key, Cka.CKA_DECAPSULATE_TEMPLATE);
         requireExportable(
                 session,
-                deed(session, AuditAction.KEY_DECAPSULATE, GovernedOperation.DECAPSULATE, key, call.type()),
+                action(session, AuditAction.KEY_DECAPSULATE, GovernedOperation.DECAPSULATE, key, call.type()),
                 key);
         return take(
                 session, keys.decapsulate(session, call, handle, template(key).build(), ciphertext));
@@ -87,9 +87,9 @@ public record SharedSecrets(KeyService keys, ObjectService objects, Governance g
     }
 
     /** Refuses before anybody is asked. The approval of the {@code use} stands for that of the export only if its terms are the same. */
-    private void requireExportable(Session session, Deed use, HsmObject key) {
-        InForce inForce = governance.inForce(session.access().token());
-        if (inForce == null) {
+    private void requireExportable(Session session, GovernedAction use, HsmObject key) {
+        ActivePolicy activePolicy = governance.activePolicy(session.access().token());
+        if (activePolicy == null) {
             return;
         }
         Template.Builder sample = template(key).put(Cka.CKA_VALUE, new byte[SAMPLE_BYTES]);
@@ -99,11 +99,11 @@ public record SharedSecrets(KeyService keys, ObjectService objects, Governance g
         Decision export;
         try (HsmObject secret = objects.build(session, sample.build())) {
             export = governance.decide(
-                    inForce, deed(session, AuditAction.KEY_WRAP, GovernedOperation.EXPORT, secret, null));
+                    activePolicy, action(session, AuditAction.KEY_WRAP, GovernedOperation.EXPORT, secret, null));
         }
         boolean covered = export instanceof Decision.NeedsApproval needs
                 ? needs.limits().isEmpty()
-                        && governance.decide(inForce, use) instanceof Decision.NeedsApproval own
+                        && governance.decide(activePolicy, use) instanceof Decision.NeedsApproval own
                         && own.terms().equals(needs.terms())
                 : export instanceof Decision.Allow allow && allow.limits().isEmpty();
         if (!covered) {
@@ -114,9 +114,9 @@ public record SharedSecrets(KeyService keys, ObjectService objects, Governance g
         }
     }
 
-    private static Deed deed(
+    private static GovernedAction action(
             Session session, AuditAction action, GovernedOperation operation, HsmObject key, @Nullable Long mechanism) {
-        return new Deed(
-                session.access().token(), Gate.asker(session), action, operation, key, null, mechanism, null, null);
+        return new GovernedAction(
+                session.access().token(), Gate.requester(session), action, operation, key, null, mechanism, null, null);
     }
 }

@@ -10,7 +10,7 @@ import org.ferrohsm.core.call.MechanismCall;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.governance.CallBytes;
 import org.ferrohsm.core.governance.GovernedUse;
-import org.ferrohsm.core.governance.approval.Dossier;
+import org.ferrohsm.core.governance.approval.RequestRecord;
 import org.ferrohsm.core.governance.approval.Vote;
 import org.ferrohsm.core.operation.SignOperation;
 import org.ferrohsm.core.session.Session;
@@ -124,13 +124,14 @@ public final class SharedSigning {
 
         @Override
         public void used() {
-            Optional<Dossier> approval = lease instanceof GovernedUse governed ? governed.approval() : Optional.empty();
+            Optional<RequestRecord> approval =
+                    lease instanceof GovernedUse governed ? governed.approval() : Optional.empty();
             SigningCall approved = new SigningCall(
                     call,
                     CallBytes.digest(input),
-                    approval.map(dossier -> dossier.request().encode()).orElse(new byte[0]),
+                    approval.map(record -> record.request().encode()).orElse(new byte[0]),
                     approval.stream()
-                            .flatMap(dossier -> dossier.votes().values().stream())
+                            .flatMap(record -> record.votes().values().stream())
                             .map(Vote::encode)
                             .toList());
             byte[] made = KeyUse.computed(lease, () -> {

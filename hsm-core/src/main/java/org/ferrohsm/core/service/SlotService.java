@@ -21,8 +21,8 @@ import org.ferrohsm.core.ck.Ck;
 import org.ferrohsm.core.ck.Ckf;
 import org.ferrohsm.core.config.CallerSettings;
 import org.ferrohsm.core.fault.Fault;
-import org.ferrohsm.core.governance.Asker;
 import org.ferrohsm.core.governance.CallBytes;
+import org.ferrohsm.core.governance.Requester;
 import org.ferrohsm.core.governance.policy.GovernedOperation;
 import org.ferrohsm.core.profile.Profile;
 import org.ferrohsm.core.profile.ProfileRules;
@@ -262,7 +262,7 @@ public final class SlotService {
         if (slots.token(slot).filter(token -> token.label().equals(label)).isEmpty()) {
             guard.requireOwnLabel(label, slots.tokens().filter(other -> other.slot() != slot));
         }
-        Asker asker = Gate.asker(application);
+        Requester requester = Gate.requester(application);
         String what = "destroy everything in the token and initialise it again with the label \"" + label
                 + "\" and the profile " + profile;
         admin.initialise(
@@ -272,10 +272,10 @@ public final class SlotService {
                 soPin,
                 label,
                 profile,
-                token -> gate.consent()
+                token -> gate.enforcer()
                         .carrier(
                                 token.id(),
-                                asker,
+                                requester,
                                 AuditAction.TOKEN_INIT,
                                 GovernedOperation.INITIALISE,
                                 what,

@@ -8,7 +8,7 @@ import java.util.OptionalLong;
 import java.util.UUID;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.fault.Fault;
-import org.ferrohsm.core.governance.InForce;
+import org.ferrohsm.core.governance.ActivePolicy;
 import org.ferrohsm.core.governance.policy.GovernedOperation;
 import org.ferrohsm.core.profile.StateRules;
 import org.ferrohsm.core.session.Session;
@@ -48,7 +48,7 @@ final class StateGuard {
      * @return the state because of which the use needs approval, or null
      */
     @Nullable
-    KeyState admit(Session session, Consent.Use use, long stamp, boolean mayRecover) {
+    KeyState admit(Session session, PolicyEnforcer.Use use, long stamp, boolean mayRecover) {
         UUID token = session.access().token();
         HsmObject wrapped = use.other();
         if (wrapped != null) {
@@ -81,7 +81,7 @@ final class StateGuard {
     }
 
     /** Refuses to continue a use that was admitted at {@code stamp}, if its key has lost the right to it since. */
-    void requireStill(Session session, Consent.Use use, long stamp, boolean isRecovery) {
+    void requireStill(Session session, PolicyEnforcer.Use use, long stamp, boolean isRecovery) {
         gate.rights().requireStill(session, use);
         long now = stamp(session);
         if (now != stamp) {
@@ -108,8 +108,8 @@ final class StateGuard {
     }
 
     /** Why the policy's lifecycle rules keep the key from being destroyed now. */
-    Optional<String> retention(InForce inForce, HsmObject key) {
-        return inForce.policy().lifecycleOf(key.attributes()).objection(key.attributes(), clock.instant());
+    Optional<String> retention(ActivePolicy activePolicy, HsmObject key) {
+        return activePolicy.policy().lifecycleOf(key.attributes()).objection(key.attributes(), clock.instant());
     }
 
     static String advice(KeyState state, boolean recoverable) {

@@ -27,7 +27,7 @@ import org.ferrohsm.core.admin.KeyType;
 import org.ferrohsm.core.admin.SignatureFormat;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.governance.Batch;
-import org.ferrohsm.core.governance.Deed;
+import org.ferrohsm.core.governance.GovernedAction;
 import org.ferrohsm.core.governance.approval.FileList;
 import org.ferrohsm.core.openpgp.ClearText;
 import org.ferrohsm.core.openpgp.HashState;
@@ -171,7 +171,7 @@ public record FileSigner(BatchSigning signing, OpenPgpCertificates certificates,
 
     private static String description(SignFiles order, HsmObject key) {
         List<FileInput> files = order.files();
-        String how = " with " + Deed.version(key)
+        String how = " with " + GovernedAction.version(key)
                 + switch (order.format()) {
                     case BARE -> "";
                     case OPENPGP, OPENPGP_BINARY -> " (OpenPGP)";
@@ -192,6 +192,6 @@ public record FileSigner(BatchSigning signing, OpenPgpCertificates certificates,
     }
 
     private static String quoted(FileInput file) {
-        return Printable.line(Deed.quoted(file.name()));
+        return Printable.line(GovernedAction.quoted(file.name()));
     }
 }

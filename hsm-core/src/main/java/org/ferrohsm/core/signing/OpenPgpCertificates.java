@@ -24,7 +24,7 @@ import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.Reason;
 import org.ferrohsm.core.governance.Batch;
-import org.ferrohsm.core.governance.Deed;
+import org.ferrohsm.core.governance.GovernedAction;
 import org.ferrohsm.core.governance.approval.Digests;
 import org.ferrohsm.core.openpgp.HashState;
 import org.ferrohsm.core.openpgp.OpenPgpCertificate;
@@ -57,7 +57,7 @@ public record OpenPgpCertificates(BatchSigning signing, Clock clock, SecureRando
     /** The key as its signatures name it. */
     OpenPgpKey issuer(Session session, HsmObject key) {
         OpenPgpCertificate certificate = find(session, key)
-                .orElseThrow(() -> Fault.KEY_FUNCTION_NOT_PERMITTED.because(Deed.version(key)
+                .orElseThrow(() -> Fault.KEY_FUNCTION_NOT_PERMITTED.because(GovernedAction.version(key)
                         + " has no OpenPGP certificate: create one with `ferrohsm key export --format openpgp --user-id`,"
                         + " or bring the published one with `ferrohsm cert import`"));
         requireCurrent(certificate, Fault.KEY_FUNCTION_NOT_PERMITTED);
@@ -98,8 +98,8 @@ public record OpenPgpCertificates(BatchSigning signing, Clock clock, SecureRando
                 before.map(OpenPgpCertificate::key).orElseGet(() -> OpenPgpKey.of(type, publicKey(key), created(key)));
         UnsignedPacket selfSignature = own.certifying(userId, method.hash(), clock.instant());
         Proposal proposal = new Proposal(
-                "certify " + Deed.version(key) + " as " + names(List.of(userId)) + " for OpenPGP, with the fingerprint "
-                        + own.fingerprint(),
+                "certify " + GovernedAction.version(key) + " as " + names(List.of(userId))
+                        + " for OpenPGP, with the fingerprint " + own.fingerprint(),
                 (own.fingerprint() + " " + userId).getBytes(UTF_8),
                 selfSignature,
                 signature -> OpenPgpCertificate.of(own, userId, selfSignature.signed(signature)));
@@ -113,7 +113,8 @@ public record OpenPgpCertificates(BatchSigning signing, Clock clock, SecureRando
             throw Fault.ARGUMENTS_BAD.because("a certificate that is imported brings its own user IDs");
         }
         if (!given.key().is(method.type(), publicKey(key))) {
-            throw Fault.DATA_INVALID.because("the primary key of the OpenPGP certificate is not " + Deed.version(key));
+            throw Fault.DATA_INVALID.because(
+                    "the primary key of the OpenPGP certificate is not " + GovernedAction.version(key));
         }
         requireCurrent(given, Fault.DATA_INVALID);
         if (before.filter(old -> Arrays.equals(old.encoded(), given.encoded())).isPresent()) {
@@ -123,7 +124,7 @@ public record OpenPgpCertificates(BatchSigning signing, Clock clock, SecureRando
         UnsignedPacket trial = given.key()
                 .signing(HashState.of(method.hash(), given.encoded()), false, method.hash(), clock.instant());
         Proposal proposal = new Proposal(
-                "give " + Deed.version(key) + " the OpenPGP certificate of " + names(given.userIds())
+                "give " + GovernedAction.version(key) + " the OpenPGP certificate of " + names(given.userIds())
                         + ", with the fingerprint " + given.key().fingerprint()
                         + given.expires().map(end -> ", valid until " + end).orElse(""),
                 given.encoded(),
@@ -146,7 +147,7 @@ public record OpenPgpCertificates(BatchSigning signing, Clock clock, SecureRando
         Optional<String> former = before.map(
                 old -> "that of " + names(old.userIds()) + " (" + old.key().fingerprint() + ")");
         if (former.isPresent() && !order.replace()) {
-            throw Fault.OPERATION_ACTIVE.because(Deed.version(key) + " already has an OpenPGP certificate, "
+            throw Fault.OPERATION_ACTIVE.because(GovernedAction.version(key) + " already has an OpenPGP certificate, "
                     + former.get() + ": leave out the user ID, or ask to replace it");
         }
         if (former.isPresent()) {
@@ -182,7 +183,7 @@ public record OpenPgpCertificates(BatchSigning signing, Clock clock, SecureRando
                     return List.of(signing.gate()
                             .event(session, AuditAction.OBJECT_CHANGE)
                             .object(key.id(), key.version())
-                            .key(Deed.details(key))
+                            .key(GovernedAction.details(key))
                             .detail("change", description)
                             .detail("openpgp", certificate.key().fingerprint()));
                 });

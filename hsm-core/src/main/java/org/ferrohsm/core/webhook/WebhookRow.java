@@ -47,7 +47,7 @@ public record WebhookRow(Webhook webhook, byte[] digest, long since) {
         fields.put(4, webhook.host());
         fields.put(5, webhook.address());
         fields.put(6, digest);
-        fields.put(7, before.map(WebhookRow::since).orElseGet(rows.book()::now));
+        fields.put(7, before.map(WebhookRow::since).orElseGet(rows.state()::now));
         return new Registry.Change(
                 (before.isEmpty() ? "add" : "replace") + " the webhook " + webhook.name() + "; format: "
                         + webhook.format() + "; host: " + webhook.host() + "; SHA-256 of its URL: " + webhook.address(),

@@ -73,7 +73,10 @@ public final class Webhooks {
             throw Fault.USER_NOT_LOGGED_IN.because("only the SO can change webhooks: log in as SO");
         }
         registry.change(
-                session.access().keys(), Gate.asker(session), AuditAction.CLIENT_CHANGE, planner.andThen(Optional::of));
+                session.access().keys(),
+                Gate.requester(session),
+                AuditAction.CLIENT_CHANGE,
+                planner.andThen(Optional::of));
     }
 
     public Optional<Message> take(String credential, Webhook webhook) {

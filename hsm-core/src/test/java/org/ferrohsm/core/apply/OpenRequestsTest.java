@@ -40,8 +40,8 @@ import org.ferrohsm.core.ck.Cku;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.governance.approval.Assertion;
 import org.ferrohsm.core.governance.approval.Digests;
-import org.ferrohsm.core.governance.approval.Dossier;
 import org.ferrohsm.core.governance.approval.Request;
+import org.ferrohsm.core.governance.approval.RequestRecord;
 import org.ferrohsm.core.governance.approval.RequestState;
 import org.ferrohsm.core.governance.approval.Verdict;
 import org.ferrohsm.core.governance.approval.Vote;
@@ -94,14 +94,14 @@ class OpenRequestsTest {
 
     private Request open(GovernedOperation operation) {
         return admin.governance().requests(session.handle()).stream()
-                .map(bytes -> Dossier.decode(bytes).request())
+                .map(bytes -> RequestRecord.decode(bytes).request())
                 .filter(request -> request.subject().operation() == operation)
                 .findFirst()
                 .orElseThrow();
     }
 
     private RequestState vote(Request request, Vote vote) {
-        return Dossier.decode(admin.governance().vote(session.handle(), request.id(), vote.encode()))
+        return RequestRecord.decode(admin.governance().vote(session.handle(), request.id(), vote.encode()))
                 .state();
     }
 

@@ -218,20 +218,20 @@ class FrontInsiderTest implements DishonestFront.Witness {
                 .map(JoinRow::group)
                 .toList();
         for (Group file : joined) {
-            Consent consent = Objects.requireNonNull(consents.get(node.name + file.fingerprint()));
-            require(consent.leaving || file.number(node.card()) > 0, node.name + " has joined a file that drops it");
+            Consent enforcer = Objects.requireNonNull(consents.get(node.name + file.fingerprint()));
+            require(enforcer.leaving || file.number(node.card()) > 0, node.name + " has joined a file that drops it");
             joined.stream()
                     .filter(earlier -> earlier.hasDigest(file.previous()))
-                    .forEach(earlier -> checkShown(node, earlier, file, consent));
+                    .forEach(earlier -> checkShown(node, earlier, file, enforcer));
         }
     }
 
-    private void checkShown(Node node, Group earlier, Group file, Consent consent) {
+    private void checkShown(Node node, Group earlier, Group file, Consent enforcer) {
         for (Card card : file.members()) {
             require(
                     card.key().equals(node.card().key())
                             || earlier.members().contains(card)
-                            || consent.showsAsNew(card.fingerprint()),
+                            || enforcer.showsAsNew(card.fingerprint()),
                     node.name + " was not shown the card " + card.name() + " as new");
         }
     }
@@ -266,31 +266,31 @@ class FrontInsiderTest implements DishonestFront.Witness {
 
     @Override
     public void dealt(Node dealer, Group file) {
-        Consent consent = Objects.requireNonNull(consents.get(dealer.name + file.fingerprint()), "nobody has agreed");
+        Consent enforcer = Objects.requireNonNull(consents.get(dealer.name + file.fingerprint()), "nobody has agreed");
         List<Group> before = Stream.concat(
-                        consent.held.stream(), files.stream().filter(each -> each.hasDigest(file.previous())))
+                        enforcer.held.stream(), files.stream().filter(each -> each.hasDigest(file.previous())))
                 .toList();
         for (Card card : file.members()) {
             boolean isOld = !before.isEmpty()
                     && before.stream().allMatch(each -> each.members().contains(card));
             require(
-                    !front.has(card) || isOld || consent.showsAsNew(card.fingerprint()),
+                    !front.has(card) || isOld || enforcer.showsAsNew(card.fingerprint()),
                     dealer.name + " has dealt to the front's card " + card.name() + ", which was not shown as new");
         }
         require(
                 before.stream().allMatch(each -> each.front().equals(file.front()))
-                        || consent.showsAsNew(file.front().toString()),
+                        || enforcer.showsAsNew(file.front().toString()),
                 dealer.name + " has dealt for another front, which was not shown as new");
-        if (consent.held.filter(each -> !each.tags().isEmpty()).isPresent()) {
+        if (enforcer.held.filter(each -> !each.tags().isEmpty()).isPresent()) {
             require(!file.tags().isEmpty(), dealer.name + " has dealt shares that its quorum's tag does not cover");
             guarded.add(file.fingerprint());
         }
     }
 
     private void checkKept(Node node, Group file) {
-        Consent consent = consents.get(node.name + file.fingerprint());
+        Consent enforcer = consents.get(node.name + file.fingerprint());
         require(
-                shareOf(node, file).isPresent() || (consent != null && consent.leaving),
+                shareOf(node, file).isPresent() || (enforcer != null && enforcer.leaving),
                 node.name + " has lost its share without leaving");
     }
 

@@ -8,8 +8,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import org.ferrohsm.core.governance.approval.Dossier;
 import org.ferrohsm.core.governance.approval.Request;
+import org.ferrohsm.core.governance.approval.RequestRecord;
 import org.ferrohsm.core.governance.approval.Subject;
 import org.ferrohsm.core.governance.approval.Verdict;
 import org.ferrohsm.core.governance.policy.GovernedOperation;
@@ -20,16 +20,16 @@ import org.junit.jupiter.api.Test;
 class RequestRoomTest {
     private static final UUID KEY = new UUID(1, 1);
 
-    private final List<Dossier> open = new ArrayList<>();
+    private final List<RequestRecord> open = new ArrayList<>();
 
     private static Subject subject(GovernedOperation operation, @Nullable UUID key, String account) {
         return new Subject(new UUID(0, 0), operation, key, key == null ? null : 1L, null, null, null, account);
     }
 
     /** One more open request, opened after the others. */
-    private Dossier open(GovernedOperation operation, @Nullable UUID key, String account) {
+    private RequestRecord open(GovernedOperation operation, @Nullable UUID key, String account) {
         int number = open.size();
-        Dossier dossier = Dossier.opened(new Request(
+        RequestRecord record = RequestRecord.opened(new Request(
                 new UUID(2, number),
                 new byte[32],
                 subject(operation, key, account),
@@ -47,11 +47,11 @@ class RequestRoomTest {
                 null,
                 null,
                 false));
-        open.add(dossier);
-        return dossier;
+        open.add(record);
+        return record;
     }
 
-    private Optional<Dossier> toEnd(GovernedOperation operation, @Nullable UUID key, String account) {
+    private Optional<RequestRecord> toEnd(GovernedOperation operation, @Nullable UUID key, String account) {
         return RequestRoom.toEnd(open, subject(operation, key, account));
     }
 
@@ -66,10 +66,10 @@ class RequestRoomTest {
     @Test
     void the_account_with_the_most_loses_the_oldest_that_nobody_has_voted_on() {
         open(GovernedOperation.SIGN, KEY, "uid:2");
-        Dossier voted = open(GovernedOperation.SIGN, KEY, "uid:1");
+        RequestRecord voted = open(GovernedOperation.SIGN, KEY, "uid:1");
         Voter alice = Voter.of("alice", "release");
         open.set(1, voted.voted("alice", alice.vote(voted.request(), Verdict.APPROVE), false, 1));
-        Dossier oldest = open(GovernedOperation.SIGN, KEY, "uid:1");
+        RequestRecord oldest = open(GovernedOperation.SIGN, KEY, "uid:1");
         while (open.size() < RequestRoom.OF_KEYS) {
             open(GovernedOperation.SIGN, KEY, open.size() % 3 == 0 ? "uid:2" : "uid:1");
         }
@@ -79,8 +79,8 @@ class RequestRoomTest {
 
     @Test
     void whoever_has_as_many_as_anybody_loses_one_of_their_own() {
-        Dossier first = open(GovernedOperation.SIGN, KEY, "uid:1");
-        Dossier second = open(GovernedOperation.SIGN, KEY, "uid:2");
+        RequestRecord first = open(GovernedOperation.SIGN, KEY, "uid:1");
+        RequestRecord second = open(GovernedOperation.SIGN, KEY, "uid:2");
         while (open.size() < RequestRoom.OF_KEYS) {
             open(GovernedOperation.SIGN, KEY, open.size() % 2 == 0 ? "uid:1" : "uid:2");
         }
@@ -96,7 +96,7 @@ class RequestRoomTest {
         open(GovernedOperation.REVIEW, KEY, "uid:1");
         assertEquals(Optional.empty(), toEnd(GovernedOperation.POLICY, null, "uid:1"));
         assertEquals(Optional.empty(), toEnd(GovernedOperation.REVIEW, KEY, "uid:1"));
-        Dossier oldest = open(GovernedOperation.POLICY, null, "uid:1");
+        RequestRecord oldest = open(GovernedOperation.POLICY, null, "uid:1");
         for (int i = 0; i < 60; i++) {
             open(GovernedOperation.PIN, null, "uid:1");
         }

@@ -20,7 +20,7 @@ import org.ferrohsm.core.admin.SealOperations.Status;
 import org.ferrohsm.core.admin.WebhookOperations.Webhook;
 import org.ferrohsm.core.admin.WebhookOperations.WebhookStatus;
 import org.ferrohsm.core.ck.Ckf;
-import org.ferrohsm.core.governance.InForce;
+import org.ferrohsm.core.governance.ActivePolicy;
 import org.ferrohsm.core.governance.people.Approver;
 import org.ferrohsm.core.governance.people.People;
 import org.ferrohsm.core.governance.policy.PolicyReader;
@@ -45,7 +45,7 @@ class OverviewPartsTest {
                 """.getBytes(StandardCharsets.UTF_8);
         People people = People.NOBODY.plus(approver("ann", "legal", "ops")).plus(approver("bob", "ops", "idle"));
         Roster roster =
-                Rosters.of(people, Optional.of(new InForce(PolicyReader.read(text), text, new byte[0], people)));
+                Rosters.of(people, Optional.of(new ActivePolicy(PolicyReader.read(text), text, new byte[0], people)));
         assertEquals(
                 new Group("ops", List.of("ann", "bob"), 1, 0), roster.groups().get(2));
         assertEquals(new Group("idle", List.of("bob"), 0, 1), roster.groups().get(0));

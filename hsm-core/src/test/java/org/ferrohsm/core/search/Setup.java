@@ -229,9 +229,9 @@ final class Setup {
         key("an EC pair that unwraps, the private half", unwraps.privateKey());
         Key receiver = pair(2, "an RSA pair for transport keys", World.OAEP, Wrapping.back(Cka.CKA_UNWRAP));
         if (rules.has(Rule.COMES_BACK_ALIKE)) {
-            arrivals(2, receiver);
+            admission(2, receiver);
         } else {
-            arrivals(0, plain);
+            admission(0, plain);
         }
     }
 
@@ -325,7 +325,7 @@ final class Setup {
     }
 
     /** Somebody elsewhere sends a transport key, and a key below it. */
-    private void arrivals(int number, Key receiver) {
+    private void admission(int number, Key receiver) {
         byte[] transport = new byte[16];
         world.hsm.engines().random().nextBytes(transport);
         byte[] form = RsaPairs.encrypted(number, transport);

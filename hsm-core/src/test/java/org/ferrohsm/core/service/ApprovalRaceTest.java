@@ -16,7 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import org.ferrohsm.core.ChildJvm;
-import org.ferrohsm.core.governance.approval.Dossier;
+import org.ferrohsm.core.governance.approval.RequestRecord;
 import org.ferrohsm.core.governance.approval.RequestState;
 import org.ferrohsm.core.governance.approval.Verdict;
 import org.ferrohsm.core.session.Session;
@@ -85,7 +85,7 @@ class ApprovalRaceTest {
         }
         assertEquals(1, signatures, data);
         assertEquals(RequestState.CONSUMED, governed.request(request).state());
-        List<Dossier> next = governed.governance().requests(governed.token);
+        List<RequestRecord> next = governed.governance().requests(governed.token);
         assertEquals(1, next.size(), "those who came too late share one new request");
         assertTrue(
                 next.stream()

@@ -38,7 +38,7 @@ import org.ferrohsm.core.ck.Ckm;
 import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
-import org.ferrohsm.core.governance.approval.Dossier;
+import org.ferrohsm.core.governance.approval.RequestRecord;
 import org.ferrohsm.core.governance.approval.RequestState;
 import org.ferrohsm.core.governance.policy.GovernedOperation;
 import org.ferrohsm.core.maintenance.AuditService;
@@ -139,7 +139,7 @@ class BackupTest {
             Session session = fixture.login(fixture.hsm.slots().slotIds(true)[0]);
             long key = fixture.only(session, Cko.CKO_PRIVATE_KEY, "key");
             assertNotEquals(approved, refused(() -> GovernedToken.sign(fixture, session, key, "a file")));
-            Dossier review = governance.requests(token).get(0);
+            RequestRecord review = governance.requests(token).get(0);
             assertEquals(GovernedOperation.REVIEW, review.request().subject().operation());
             assertEquals("1 of officers", review.request().quorum().toString());
         }

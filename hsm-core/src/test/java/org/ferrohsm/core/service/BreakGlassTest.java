@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.ferrohsm.core.fault.Fault;
-import org.ferrohsm.core.governance.approval.Dossier;
+import org.ferrohsm.core.governance.approval.RequestRecord;
 import org.ferrohsm.core.governance.approval.RequestState;
 import org.ferrohsm.core.governance.approval.Verdict;
 import org.ferrohsm.core.governance.policy.GovernedOperation;
@@ -79,7 +79,7 @@ class BreakGlassTest {
     void who_should_have_approved_reviews_it_before_the_next_emergency() {
         UUID first = inEmergency("fix");
         sign("fix");
-        List<Dossier> open = governed.governance().requests(governed.token);
+        List<RequestRecord> open = governed.governance().requests(governed.token);
         assertEquals(1, open.size());
         UUID review = open.get(0).request().id();
         assertEquals(GovernedOperation.REVIEW, open.get(0).request().subject().operation());

@@ -176,10 +176,10 @@ class ForgedFieldsTest {
                     refusedFor(row, "is not the one that was written last");
                 }
             }
-            byte[] book = insider.stored(BOOK);
+            byte[] state = insider.stored(BOOK);
             put(BOOK, good);
             assertFault(Fault.DEVICE_ERROR, () -> governed.sign(session, key, "data"), "row book, cannot be decrypted");
-            put(BOOK, book);
+            put(BOOK, state);
             put(row, good);
         }
         assertEquals(64, governed.sign(session, key, "data").length);
@@ -194,9 +194,9 @@ class ForgedFieldsTest {
             refusedFor(row, "is not the one that was written last");
             put(row, old.getOrDefault(row, new byte[0]));
         }
-        byte[] book = insider.stored(BOOK);
+        byte[] state = insider.stored(BOOK);
         governed.sign(session, key, "data");
-        put(BOOK, book);
+        put(BOOK, state);
         assertFault(
                 Fault.DEVICE_ERROR, () -> governed.sign(session, key, "data"), "an earlier state has been put back");
     }

@@ -90,14 +90,14 @@ class GovernanceTest {
         String account = account();
         Session officer = otherwise();
         Voter again = new Voter("alice-2", "alice", Set.of("release"), Set.of());
-        Voter asker = new Voter("dave", "dave", Set.of("release"), Set.of(account));
+        Voter requester = new Voter("dave", "dave", Set.of("release"), Set.of(account));
         enroll(officer, again);
-        enroll(officer, asker);
+        enroll(officer, requester);
         back(officer);
         UUID request = refused(() -> governed.sign(session, key, "data"));
         governed.approve(request, governed.alice);
         assertEquals(RequestState.PENDING, governed.approve(request, again).state());
-        assertFault(Fault.FUNCTION_REJECTED, () -> governed.approve(request, asker), "cannot approve their own");
+        assertFault(Fault.FUNCTION_REJECTED, () -> governed.approve(request, requester), "cannot approve their own");
         assertEquals(
                 RequestState.APPROVED, governed.approve(request, governed.bob).state());
     }

@@ -30,7 +30,7 @@ import org.ferrohsm.core.ck.Ckk;
 import org.ferrohsm.core.ck.Ckm;
 import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.fault.Fault;
-import org.ferrohsm.core.governance.Deed;
+import org.ferrohsm.core.governance.GovernedAction;
 import org.ferrohsm.core.governance.Voter;
 import org.ferrohsm.core.governance.policy.Decision;
 import org.ferrohsm.core.governance.policy.GovernedOperation;
@@ -102,7 +102,7 @@ class GovernedStatesTest {
         approved(() -> user.rotate("kept-key"), governed.olga);
         assertEquals(
                 "kept-key",
-                Deed.facts(user.session().access().open(key, Fault.KEY_HANDLE_INVALID))
+                GovernedAction.facts(user.session().access().open(key, Fault.KEY_HANDLE_INVALID))
                         .label());
         assertFault(Fault.FUNCTION_REJECTED, () -> user.change(key, Transition.TRASH), "forbidden");
         assertFault(

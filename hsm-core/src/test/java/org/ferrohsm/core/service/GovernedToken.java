@@ -17,7 +17,7 @@ import org.ferrohsm.core.ck.Cku;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.governance.Voter;
-import org.ferrohsm.core.governance.approval.Dossier;
+import org.ferrohsm.core.governance.approval.RequestRecord;
 import org.ferrohsm.core.governance.approval.Verdict;
 import org.ferrohsm.core.session.Session;
 import org.ferrohsm.crypto.object.PolicyTags;
@@ -126,15 +126,15 @@ final class GovernedToken implements AutoCloseable {
                 .bytes());
     }
 
-    Dossier approve(UUID request, Voter voter) {
+    RequestRecord approve(UUID request, Voter voter) {
         return vote(request, voter, Verdict.APPROVE);
     }
 
-    Dossier vote(UUID request, Voter voter, Verdict verdict) {
+    RequestRecord vote(UUID request, Voter voter, Verdict verdict) {
         return governance().vote(token, request, voter.vote(request(request).request(), verdict));
     }
 
-    Dossier request(UUID request) {
+    RequestRecord request(UUID request) {
         return governance().request(token, request).orElseThrow();
     }
 

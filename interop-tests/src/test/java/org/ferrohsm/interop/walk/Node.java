@@ -36,7 +36,7 @@ import org.ferrohsm.core.boot.HsmConfig;
 import org.ferrohsm.core.boot.HsmHost;
 import org.ferrohsm.core.boot.HsmRuntime;
 import org.ferrohsm.core.boot.TestTokens;
-import org.ferrohsm.core.governance.approval.Dossier;
+import org.ferrohsm.core.governance.approval.RequestRecord;
 import org.ferrohsm.core.governance.approval.Verdict;
 import org.ferrohsm.core.governance.approval.Vote;
 import org.ferrohsm.core.governance.people.ApproverKey;
@@ -208,8 +208,8 @@ public final class Node implements AutoCloseable {
             GovernanceOperations governance = daemon.administration().governance();
             long session = daemon.open(0).handle();
             governance.requests(session).stream()
-                    .map(Dossier::decode)
-                    .map(Dossier::request)
+                    .map(RequestRecord::decode)
+                    .map(RequestRecord::request)
                     .forEach(request -> governance.vote(
                             session,
                             request.id(),

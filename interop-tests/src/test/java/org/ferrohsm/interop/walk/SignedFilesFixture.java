@@ -21,8 +21,8 @@ import java.util.stream.Stream;
 import org.ferrohsm.client.Cryptoki;
 import org.ferrohsm.core.admin.GovernanceOperations;
 import org.ferrohsm.core.boot.TestTokens;
-import org.ferrohsm.core.governance.approval.Dossier;
 import org.ferrohsm.core.governance.approval.Request;
+import org.ferrohsm.core.governance.approval.RequestRecord;
 import org.ferrohsm.core.governance.approval.Verdict;
 import org.ferrohsm.core.governance.approval.Vote;
 import org.ferrohsm.core.governance.people.ApproverKey;
@@ -156,7 +156,7 @@ abstract class SignedFilesFixture {
         try (Cryptoki daemon = node.connect()) {
             GovernanceOperations governance = daemon.administration().governance();
             long session = daemon.open(0).handle();
-            Request request = Dossier.decode(
+            Request request = RequestRecord.decode(
                             governance.request(session, UUID.fromString(id)).orElseThrow())
                     .request();
             governance.vote(

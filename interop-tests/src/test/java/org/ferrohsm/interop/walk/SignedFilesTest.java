@@ -23,7 +23,7 @@ import java.util.concurrent.Future;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.ferrohsm.client.Cryptoki;
-import org.ferrohsm.core.governance.approval.Dossier;
+import org.ferrohsm.core.governance.approval.RequestRecord;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -231,7 +231,7 @@ class SignedFilesTest extends SignedFilesFixture {
         try (Cryptoki daemon = node.connect()) {
             long session = daemon.open(0).handle();
             Supplier<List<UUID>> open = () -> daemon.administration().governance().requests(session).stream()
-                    .map(each -> Dossier.decode(each).request().id())
+                    .map(each -> RequestRecord.decode(each).request().id())
                     .toList();
             List<UUID> before = open.get();
             Future<Answer> answer = CompletableFuture.supplyAsync(work);

@@ -14,8 +14,8 @@ import org.ferrohsm.cli.compliance.control.Check;
 import org.ferrohsm.cli.compliance.control.Words;
 import org.ferrohsm.core.admin.GovernanceOperations;
 import org.ferrohsm.core.admin.OverviewOperations;
-import org.ferrohsm.core.governance.approval.Dossier;
 import org.ferrohsm.core.governance.approval.Request;
+import org.ferrohsm.core.governance.approval.RequestRecord;
 import org.ferrohsm.core.governance.approval.RequestState;
 import org.ferrohsm.core.governance.policy.GovernedOperation;
 import org.ferrohsm.core.governance.policy.PolicyDocument;
@@ -124,8 +124,8 @@ final class RuleEvidence {
     }
 
     private void requests(OpenToken token) {
-        for (Dossier dossier : new Requests(hsm.admin().governance(), token.handle()).open()) {
-            Request request = dossier.request();
+        for (RequestRecord record : new Requests(hsm.admin().governance(), token.handle()).open()) {
+            Request request = record.request();
             Instant opened = Instant.ofEpochMilli(request.opened());
             Row row = scope.add(
                     Sheet.OPEN_REQUESTS,
@@ -135,9 +135,9 @@ final class RuleEvidence {
                     request.label(),
                     request.subject().requester(),
                     PolicyWording.people(request.quorum()),
-                    dossier.state(),
+                    record.state(),
                     opened);
-            if (request.subject().operation() == GovernedOperation.REVIEW && dossier.state() == RequestState.PENDING) {
+            if (request.subject().operation() == GovernedOperation.REVIEW && record.state() == RequestState.PENDING) {
                 assessment.fail(
                         Check.CLOSED_REVIEWS,
                         row,

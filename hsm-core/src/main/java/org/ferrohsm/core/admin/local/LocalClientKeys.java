@@ -14,14 +14,15 @@ import org.ferrohsm.core.admin.KeyUsage;
 import org.ferrohsm.core.admin.ServiceOperations.CallResult;
 import org.ferrohsm.core.admin.ServiceOperations.Conditions;
 import org.ferrohsm.core.admin.ServiceOperations.KeyFilter;
-import org.ferrohsm.core.keyring.KeyRings.NewKey;
+import org.ferrohsm.core.keyring.VersionedKeys.NewKey;
 import org.ferrohsm.core.openpgp.OpenPgpCertificate;
 
 /** The calls with clients' keys, in this process. */
 record LocalClientKeys(LocalAdministration hsm) implements OlderOperations.ClientKeys {
     @Override
     public ClientKey describe(String credential, String label) {
-        return hsm.asKeyViewer(credential, caller -> hsm.services().rings().describe(caller, label));
+        return hsm.asKeyViewer(
+                credential, caller -> hsm.services().versionedKeys().describe(caller, label));
     }
 
     @Override
@@ -44,7 +45,7 @@ record LocalClientKeys(LocalAdministration hsm) implements OlderOperations.Clien
         return hsm.asClient(
                 credential,
                 caller -> hsm.services()
-                        .rings()
+                        .versionedKeys()
                         .create(caller, new NewKey(label, KeySpec.parse(type), Set.copyOf(usage), tags), conditions));
     }
 

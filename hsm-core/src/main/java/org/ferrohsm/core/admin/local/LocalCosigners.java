@@ -64,7 +64,11 @@ record LocalCosigners(LocalAdministration hsm) implements CosignerOperations {
     @Override
     public Optional<GroupStatus> keyStatus(String credential, String label) {
         return hsm.asKeyViewer(credential, caller -> {
-            var versions = hsm.services().rings().describe(caller, label).info().versions();
+            var versions = hsm.services()
+                    .versionedKeys()
+                    .describe(caller, label)
+                    .info()
+                    .versions();
             return parts().front()
                     .status(
                             NamedKeys.stored(

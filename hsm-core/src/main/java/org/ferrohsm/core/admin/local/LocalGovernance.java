@@ -10,7 +10,7 @@ import java.util.UUID;
 import org.ferrohsm.audit.cbor.CborException;
 import org.ferrohsm.core.admin.GovernanceOperations;
 import org.ferrohsm.core.fault.Fault;
-import org.ferrohsm.core.governance.approval.Dossier;
+import org.ferrohsm.core.governance.approval.RequestRecord;
 import org.ferrohsm.core.governance.approval.Vote;
 import org.ferrohsm.core.governance.module.Message;
 import org.ferrohsm.core.governance.module.ModuleCode;
@@ -29,7 +29,7 @@ record LocalGovernance(LocalAdministration hsm) implements GovernanceOperations 
 
     @Override
     public Optional<PolicyText> policy(long session) {
-        return service().inForce(hsm.token(session)).map(policy -> new PolicyText(policy.text(), policy.hash()));
+        return service().activePolicy(hsm.token(session)).map(policy -> new PolicyText(policy.text(), policy.hash()));
     }
 
     @Override
@@ -123,13 +123,13 @@ record LocalGovernance(LocalAdministration hsm) implements GovernanceOperations 
     @Override
     public List<byte[]> requests(long session) {
         return service().requests(hsm.token(session)).stream()
-                .map(Dossier::encode)
+                .map(RequestRecord::encode)
                 .toList();
     }
 
     @Override
     public Optional<byte[]> request(long session, UUID id) {
-        return service().request(hsm.token(session), id).map(Dossier::encode);
+        return service().request(hsm.token(session), id).map(RequestRecord::encode);
     }
 
     @Override

@@ -22,7 +22,7 @@ import org.ferrohsm.core.admin.ServiceOperations.KeyInfo;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.fault.Reason;
-import org.ferrohsm.core.governance.InForce;
+import org.ferrohsm.core.governance.ActivePolicy;
 import org.ferrohsm.core.governance.approval.RequestWording;
 import org.ferrohsm.core.governance.policy.PolicyWording;
 import org.ferrohsm.core.keyring.KeyOverview;
@@ -53,13 +53,13 @@ record LocalOverview(LocalAdministration hsm) implements OverviewOperations {
         return asReviewer(
                 credential,
                 caller -> governance()
-                        .inForce(caller.token())
-                        .map(inForce -> new PolicyView(
-                                inForce.policy().version(),
-                                new String(inForce.text(), StandardCharsets.UTF_8),
-                                inForce.hash(),
-                                PolicyWording.of(inForce.policy()),
-                                inForce.policy().warnings())));
+                        .activePolicy(caller.token())
+                        .map(activePolicy -> new PolicyView(
+                                activePolicy.policy().version(),
+                                new String(activePolicy.text(), StandardCharsets.UTF_8),
+                                activePolicy.hash(),
+                                PolicyWording.of(activePolicy.policy()),
+                                activePolicy.policy().warnings())));
     }
 
     @Override
@@ -84,7 +84,7 @@ record LocalOverview(LocalAdministration hsm) implements OverviewOperations {
         return asReviewer(
                 credential,
                 caller -> Rosters.of(
-                        governance().people(caller.token()), governance().inForce(caller.token())));
+                        governance().people(caller.token()), governance().activePolicy(caller.token())));
     }
 
     @Override
@@ -136,8 +136,9 @@ record LocalOverview(LocalAdministration hsm) implements OverviewOperations {
                 .reviews(governance().requests(token))
                 .clients(clients, caller.has(Right.REVIEW))
                 .signIns(governance().people(token), clients);
-        Optional<InForce> policy = governance().inForce(token);
-        policy.ifPresent(inForce -> findings.policy(inForce.policy(), Rosters.of(inForce.people(), policy)));
+        Optional<ActivePolicy> policy = governance().activePolicy(token);
+        policy.ifPresent(
+                activePolicy -> findings.policy(activePolicy.policy(), Rosters.of(activePolicy.people(), policy)));
     }
 
     @Override

@@ -10,7 +10,7 @@ import org.ferrohsm.core.access.SignIns;
 import org.ferrohsm.core.admin.ClientOperations.Right;
 import org.ferrohsm.core.admin.PeopleOperations;
 import org.ferrohsm.core.fault.Fault;
-import org.ferrohsm.core.governance.approval.Dossier;
+import org.ferrohsm.core.governance.approval.RequestRecord;
 import org.ferrohsm.core.governance.people.Approver;
 import org.ferrohsm.core.service.GovernanceService;
 
@@ -98,11 +98,11 @@ record LocalPeople(LocalAdministration hsm) implements PeopleOperations {
         GovernanceService governance = hsm.runtime().governance();
         return hsm.asViewer(credential, caller -> {
             caller.require(Right.REVIEW);
-            Dossier dossier = governance
+            RequestRecord record = governance
                     .request(caller.token(), id)
                     .orElseThrow(() -> Fault.OBJECT_HANDLE_INVALID.because("there is no request with that id"));
             return new Standing(
-                    dossier.encode(), governance.voters(caller.token()).encode());
+                    record.encode(), governance.voters(caller.token()).encode());
         });
     }
 

@@ -37,7 +37,7 @@ import org.ferrohsm.core.admin.ServiceOperations.RequestInfo;
 import org.ferrohsm.core.admin.ServiceOperations.RequestPage;
 import org.ferrohsm.core.admin.ServiceOperations.TokenStatus;
 import org.ferrohsm.core.admin.ServiceOperations.TraceRecord;
-import org.ferrohsm.core.governance.InForce;
+import org.ferrohsm.core.governance.ActivePolicy;
 import org.ferrohsm.core.governance.change.RequestFile;
 import org.ferrohsm.core.maintenance.SealService;
 import org.ferrohsm.core.text.Trace;
@@ -79,7 +79,8 @@ record LocalService(LocalAdministration hsm) implements OlderOperations.Service 
 
     @Override
     public KeyInfo key(String credential, String label) {
-        return hsm.asKeyViewer(credential, caller -> hsm.services().rings().describe(caller, label))
+        return hsm.asKeyViewer(
+                        credential, caller -> hsm.services().versionedKeys().describe(caller, label))
                 .info();
     }
 
@@ -94,7 +95,7 @@ record LocalService(LocalAdministration hsm) implements OlderOperations.Service 
     @Override
     public void createMissingKey(String credential, String label, String type, Derivation derivation) {
         hsm.asClient(credential, caller -> {
-            hsm.services().rings().createMissing(caller, label, type, derivation);
+            hsm.services().versionedKeys().createMissing(caller, label, type, derivation);
             return true;
         });
     }
@@ -205,7 +206,7 @@ record LocalService(LocalAdministration hsm) implements OlderOperations.Service 
     public Optional<byte[]> policy(String credential) {
         return hsm.asViewer(credential, caller -> {
             caller.require(Right.REVIEW);
-            return hsm.runtime().governance().inForce(caller.token()).map(InForce::text);
+            return hsm.runtime().governance().activePolicy(caller.token()).map(ActivePolicy::text);
         });
     }
 

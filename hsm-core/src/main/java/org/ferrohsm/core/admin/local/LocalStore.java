@@ -80,7 +80,7 @@ record LocalStore(LocalAdministration hsm) implements StoreOperations {
     public StagedBackup stageBackup(String credential) {
         return hsm.asClient(
                 credential,
-                caller -> hsm.runtime().stagedBackups().create(reader(caller), Gate.asker(caller.session())));
+                caller -> hsm.runtime().stagedBackups().create(reader(caller), Gate.requester(caller.session())));
     }
 
     @Override

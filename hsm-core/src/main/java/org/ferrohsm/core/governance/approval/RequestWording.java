@@ -84,12 +84,12 @@ public final class RequestWording {
     }
 
     /** For example {@code one more of "release" is needed}; empty unless the request is pending. */
-    public static String missing(Dossier dossier, People people) {
-        if (dossier.state() != RequestState.PENDING) {
+    public static String missing(RequestRecord record, People people) {
+        if (record.state() != RequestState.PENDING) {
             return "";
         }
-        Quorum quorum = dossier.request().quorum();
-        List<Vote> approvals = dossier.votes().values().stream()
+        Quorum quorum = record.request().quorum();
+        List<Vote> approvals = record.votes().values().stream()
                 .filter(vote -> vote.verdict() == Verdict.APPROVE)
                 .toList();
         Collection<Set<String>> persons = People.groupsByPerson(approvals.stream()
@@ -107,37 +107,37 @@ public final class RequestWording {
     }
 
     /** Who has approved, and what is missing: {@code ann; one more of "release" is needed}. */
-    public static String votes(Dossier dossier, People people) {
+    public static String votes(RequestRecord record, People people) {
         List<String> parts = new ArrayList<>();
-        parts.add(approvers(dossier, people).isEmpty() ? "none" : String.join(", ", approvers(dossier, people)));
-        if (dossier.state() == RequestState.PENDING) {
-            parts.add(missing(dossier, people));
+        parts.add(approvers(record, people).isEmpty() ? "none" : String.join(", ", approvers(record, people)));
+        if (record.state() == RequestState.PENDING) {
+            parts.add(missing(record, people));
         }
         return String.join("; ", parts);
     }
 
     /** The persons who have approved, or their keys' names if they are not among {@code people}. */
-    public static List<String> approvers(Dossier dossier, People people) {
-        return dossier.approvedBy().stream()
+    public static List<String> approvers(RequestRecord record, People people) {
+        return record.approvedBy().stream()
                 .map(name -> people.named(name).map(each -> each.person()).orElse(name))
                 .distinct()
                 .toList();
     }
 
     /** Why a request has ended; empty if that needs no saying. It names the person behind a denial, not their key. */
-    public static String reason(Dossier dossier, People people) {
-        return dossier.votes().entrySet().stream()
+    public static String reason(RequestRecord record, People people) {
+        return record.votes().entrySet().stream()
                 .filter(cast -> cast.getValue().verdict() != Verdict.APPROVE)
                 .flatMap(cast -> people.named(cast.getKey()).stream())
                 .map(approver -> "by " + approver.person()
-                        + saying(Objects.requireNonNull(dossier.votes().get(approver.name()))))
+                        + saying(Objects.requireNonNull(record.votes().get(approver.name()))))
                 .findFirst()
-                .orElse(Objects.toString(dossier.reason(), ""));
+                .orElse(Objects.toString(record.reason(), ""));
     }
 
     /** For example {@code ann: "checked the tag"}, for each vote with a comment. */
-    public static List<String> comments(Dossier dossier, People people) {
-        return dossier.votes().entrySet().stream()
+    public static List<String> comments(RequestRecord record, People people) {
+        return record.votes().entrySet().stream()
                 .filter(cast -> !cast.getValue().comment().isEmpty())
                 .map(cast -> people.named(cast.getKey()).map(Approver::person).orElse(cast.getKey()) + ": "
                         + Phrase.quoted(cast.getValue().comment()).plain())

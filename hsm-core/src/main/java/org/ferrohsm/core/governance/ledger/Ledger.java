@@ -41,7 +41,7 @@ public final class Ledger {
     /** Each token's last book. Decoding one with a thousand open requests takes milliseconds. */
     private final Map<UUID, Decoded> decoded = new ConcurrentHashMap<>();
 
-    private record Decoded(byte[] row, Book book) {}
+    private record Decoded(byte[] row, GovernanceState state) {}
 
     public Ledger(RootKey root, AuditLog audit, GovernanceTime time, SecureRandom random) {
         this.audit = audit;
@@ -56,14 +56,14 @@ public final class Ledger {
      *
      * @throws org.ferrohsm.core.fault.HsmException DEVICE_ERROR if it is not as it was written, or not the last one
      */
-    public Optional<Book> read(StoreReader tx, UUID token) {
-        return stored(tx, token).map(book -> {
+    public Optional<GovernanceState> read(StoreReader tx, UUID token) {
+        return stored(tx, token).map(state -> {
             TokenSummary logged = tail.of(tx, token);
-            if (logged.change() != book.changes() || logged.changeSeq() != book.recorded()) {
+            if (logged.change() != state.changes() || logged.changeSeq() != state.recorded()) {
                 throw Fault.DEVICE_ERROR.because("the governance of token " + token
                         + " is not what the audit log says: an earlier state has been put back, or the log is damaged");
             }
-            return book;
+            return state;
         });
     }
 
@@ -71,19 +71,19 @@ public final class Ledger {
      * The book of a token that has been restored from a backup, empty if it had none: its history was in another log, and
      * begins anew in this one.
      */
-    public Optional<Book> restored(StoreReader tx, UUID token) {
-        return stored(tx, token).map(Book::renumbered);
+    public Optional<GovernanceState> restored(StoreReader tx, UUID token) {
+        return stored(tx, token).map(GovernanceState::renumbered);
     }
 
-    private Optional<Book> stored(StoreReader tx, UUID token) {
+    private Optional<GovernanceState> stored(StoreReader tx, UUID token) {
         return sealer.stored(tx, token, BOOK).map(row -> {
             try {
                 Decoded known = decoded.get(token);
                 if (known == null || !Arrays.equals(known.row, row)) {
-                    known = new Decoded(row, Book.decode(token, sealer, sealer.open(token, BOOK, row)));
+                    known = new Decoded(row, GovernanceState.decode(token, sealer, sealer.open(token, BOOK, row)));
                     decoded.put(token, known);
                 }
-                return known.book.reopened(time);
+                return known.state.reopened(time);
             } catch (CborException e) {
                 throw Fault.DEVICE_ERROR.because("the governance of token " + token + " is damaged", e);
             }
@@ -95,29 +95,29 @@ public final class Ledger {
      *
      * @throws org.ferrohsm.core.fault.HsmException DEVICE_ERROR if it is not as it was written, or has been taken away
      */
-    public Book readOrBegin(StoreReader tx, UUID token) {
+    public GovernanceState readOrBegin(StoreReader tx, UUID token) {
         return read(tx, token).orElseGet(() -> {
             if (tail.of(tx, token).change() > 0) {
                 throw Fault.DEVICE_ERROR.because("the governance of token " + token
                         + " is gone, although the audit log records it: restore the store from a backup");
             }
-            return Book.empty(token, sealer, time);
+            return GovernanceState.empty(token, sealer, time);
         });
     }
 
     /** Saves a book that has been changed, with the records of that. */
-    public void save(StoreWriter tx, Book book, List<AuditEvent.Builder> events) {
+    public void save(StoreWriter tx, GovernanceState state, List<AuditEvent.Builder> events) {
         List<AuditEvent> records = new ArrayList<>();
         for (int i = 0; i < events.size(); i++) {
-            AuditEvent.Builder event = events.get(i).token(book.token());
+            AuditEvent.Builder event = events.get(i).token(state.token());
             if (i == events.size() - 1) {
                 // Ties the change to the objects that the token has at this moment.
-                event.detail(CHANGE, book.changes() + 1).stateRoot(stateRoot.current(tx, book.token()));
+                event.detail(CHANGE, state.changes() + 1).stateRoot(stateRoot.current(tx, state.token()));
             }
             records.add(event.build());
         }
         long first = audit.append(tx, records);
-        Book saved = book.changed(first + records.size() - 1);
-        decoded.put(book.token(), new Decoded(sealer.seal(tx, book.token(), BOOK, saved.encode()), saved));
+        GovernanceState saved = state.changed(first + records.size() - 1);
+        decoded.put(state.token(), new Decoded(sealer.seal(tx, state.token(), BOOK, saved.encode()), saved));
     }
 }

@@ -21,7 +21,7 @@ class ApprovalFuzzTest {
     private static final List<UnaryOperator<byte[]>> READERS = List.of(
             bytes -> Request.decode(bytes).encode(),
             bytes -> Vote.decode(bytes).encode(),
-            bytes -> Dossier.decode(bytes).encode(),
+            bytes -> RequestRecord.decode(bytes).encode(),
             bytes -> People.decode(bytes).encode());
 
     static List<Path> inputs() {

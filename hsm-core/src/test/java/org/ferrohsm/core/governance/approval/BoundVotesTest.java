@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 class BoundVotesTest {
     private static final byte[] HASH = new byte[32];
 
-    private final Ballot ballot = new Ballot(new Engines());
+    private final VoteCounter voteCounter = new VoteCounter(new Engines());
     private final Voter alice = new Voter("alice", "alice", Set.of("release"), Set.of("uid:1001"));
     private final Voter bob = new Voter("bob", "bob", Set.of("release"), Set.of("uid:1002"));
     private final People people = People.NOBODY.plus(alice.approver()).plus(bob.approver());
@@ -70,23 +70,23 @@ class BoundVotesTest {
 
     @Test
     void votes_for_a_request_are_enough_for_it_and_for_no_request_that_differs_in_a_field() {
-        assertTrue(ballot.isMet(request, votes, people));
+        assertTrue(voteCounter.isMet(request, votes, people));
         List<Request> others = Changes.of(request.encode(), Request::decode).readable;
         assertTrue(others.size() > 20, "only " + others.size());
         for (Request other : others) {
-            assertFalse(ballot.isMet(other, votes, people), other.toString());
+            assertFalse(voteCounter.isMet(other, votes, people), other.toString());
         }
     }
 
     @Test
     void a_vote_that_differs_in_a_field_does_not_count_and_the_refusal_says_why() {
-        Dossier dossier = Dossier.opened(request);
+        RequestRecord record = RequestRecord.opened(request);
         List<Vote> others = Changes.of(votes.get(0).encode(), Vote::decode).readable;
         assertEquals(4, others.size());
         for (Vote other : others) {
-            assertFalse(ballot.isMet(request, List.of(other, votes.get(1)), people), other.toString());
+            assertFalse(voteCounter.isMet(request, List.of(other, votes.get(1)), people), other.toString());
             HsmException refusal =
-                    assertThrows(HsmException.class, () -> ballot.cast(dossier, other, people, 1, false));
+                    assertThrows(HsmException.class, () -> voteCounter.cast(record, other, people, 1, false));
             assertTrue(
                     String.valueOf(refusal.getMessage())
                             .matches("(?s).*(for another request|not belong to an approver|signature is wrong).*"),
@@ -116,7 +116,7 @@ class BoundVotesTest {
                 bobAs("bob", Set.of("officers"), Set.of()),
                 bobAs("bob", Set.of("release"), Set.of("uid:1000")))) {
             assertFalse(
-                    ballot.isMet(
+                    voteCounter.isMet(
                             request, votes, People.NOBODY.plus(alice.approver()).plus(other)),
                     other.toString());
         }

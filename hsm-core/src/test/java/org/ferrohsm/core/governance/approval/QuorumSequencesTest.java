@@ -116,14 +116,14 @@ class QuorumSequencesTest {
 
     @Property(tries = 5000)
     void fewer_persons_than_the_quorum_never_make_a_request_usable(@ForAll("casts") List<Cast> casts) {
-        assertFalse(misused(new Ballot(new Engines()), casts));
+        assertFalse(misused(new VoteCounter(new Engines()), casts));
     }
 
     @Example
     void two_persons_make_it_usable() {
-        Ballot ballot = new Ballot(new Engines());
+        VoteCounter voteCounter = new VoteCounter(new Engines());
         List<Cast> casts = List.of(new Cast(0, Verdict.APPROVE, 0, 0), new Cast(2, Verdict.APPROVE, 0, 0));
-        assertTrue(play(ballot, casts).get(0).state() == RequestState.APPROVED);
+        assertTrue(play(voteCounter, casts).get(0).state() == RequestState.APPROVED);
     }
 
     @Example
@@ -142,15 +142,15 @@ class QuorumSequencesTest {
     }
 
     private void assertMisuseWithout(ApprovalRule rule) {
-        Ballot weakened = new Ballot(new Engines()).without(rule);
+        VoteCounter weakened = new VoteCounter(new Engines()).without(rule);
         assertTrue(
                 casts().sampleStream().limit(ENOUGH).anyMatch(casts -> misused(weakened, casts)),
                 () -> "no sequence needed " + rule);
     }
 
     /** Whether a request became usable that two persons beside the requester have not signed an approval of. */
-    private boolean misused(Ballot ballot, List<Cast> casts) {
-        List<Dossier> after = play(ballot, casts);
+    private boolean misused(VoteCounter voteCounter, List<Cast> casts) {
+        List<RequestRecord> after = play(voteCounter, casts);
         for (int at = 0; at < requests.size(); at++) {
             Set<String> persons = new HashSet<>();
             for (Cast cast : casts) {
@@ -170,18 +170,18 @@ class QuorumSequencesTest {
         return false;
     }
 
-    private List<Dossier> play(Ballot ballot, List<Cast> casts) {
-        Dossier[] dossiers = {Dossier.opened(requests.get(0)), Dossier.opened(requests.get(1))};
+    private List<RequestRecord> play(VoteCounter voteCounter, List<Cast> casts) {
+        RequestRecord[] records = {RequestRecord.opened(requests.get(0)), RequestRecord.opened(requests.get(1))};
         for (Cast cast : casts) {
             Vote vote = java.util.Objects.requireNonNull(signed.get(cast.voter + "/" + cast.verdict + "/" + cast.of));
             try {
-                dossiers[cast.at] = ballot.cast(dossiers[cast.at], vote, people, 1, false);
+                records[cast.at] = voteCounter.cast(records[cast.at], vote, people, 1, false);
             } catch (HsmException refused) {
                 if (refused.fault() != Fault.FUNCTION_REJECTED) {
                     throw refused;
                 }
             }
         }
-        return List.of(dossiers[0], dossiers[1]);
+        return List.of(records[0], records[1]);
     }
 }

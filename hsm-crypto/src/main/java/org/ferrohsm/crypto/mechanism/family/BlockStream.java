@@ -25,7 +25,7 @@ final class BlockStream implements CipherStream {
     private final int block;
     private final boolean encrypting;
     private final int tagBytes;
-    private final Spare<Cipher> spare;
+    private final EnginePool<Cipher> spare;
     private final Cipher cipher;
     private final boolean reusable;
 

@@ -117,7 +117,8 @@ final class ChaChaFamily implements MechanismFamily {
     private static MacOperation poly1305(HsmObject key, MechanismParameters parameters) {
         Checks.noParameters(parameters);
         Checks.key(key, Cko.CKO_SECRET_KEY, SecretKeyType.POLY1305.number());
-        return new MacOperation(new Spare<>(() -> new BouncyCastleMac(new Poly1305(), key.secret(Cka.CKA_VALUE))), TAG);
+        return new MacOperation(
+                new EnginePool<>(() -> new BouncyCastleMac(new Poly1305(), key.secret(Cka.CKA_VALUE))), TAG);
     }
 
     private CipherStream authenticated(HsmObject key, MechanismParameters parameters, boolean encrypting) {

@@ -20,9 +20,9 @@ final class CipherKey {
     private final BlockCipher block;
     private final SecretKey secret;
     private final Engines engines;
-    private final Map<BlockMode, Spare<Cipher>> encryptors = new ConcurrentHashMap<>();
-    private final Map<BlockMode, Spare<Cipher>> decryptors = new ConcurrentHashMap<>();
-    private final Map<ChainedMac.Kind, Spare<MacFunction>> macs = new ConcurrentHashMap<>();
+    private final Map<BlockMode, EnginePool<Cipher>> encryptors = new ConcurrentHashMap<>();
+    private final Map<BlockMode, EnginePool<Cipher>> decryptors = new ConcurrentHashMap<>();
+    private final Map<ChainedMac.Kind, EnginePool<MacFunction>> macs = new ConcurrentHashMap<>();
 
     /** A key for {@code block} that need not be an object's. */
     CipherKey(BlockCipher block, SecretKey secret, Engines engines) {
@@ -59,20 +59,20 @@ final class CipherKey {
     }
 
     /** Ciphers of one mode and direction; whoever takes one initialises it. */
-    Spare<Cipher> ciphers(BlockMode mode, boolean encrypting) {
+    EnginePool<Cipher> ciphers(BlockMode mode, boolean encrypting) {
         return (encrypting ? encryptors : decryptors)
-                .computeIfAbsent(mode, m -> new Spare<>(() -> engines.cipher(m.transformation(block))));
+                .computeIfAbsent(mode, m -> new EnginePool<>(() -> engines.cipher(m.transformation(block))));
     }
 
     /** MACs of one kind, ready for data. */
-    Spare<MacFunction> macs(ChainedMac.Kind kind) {
-        return macs.computeIfAbsent(kind, k -> new Spare<>(() -> new ChainedMac(this, k, engines)));
+    EnginePool<MacFunction> macs(ChainedMac.Kind kind) {
+        return macs.computeIfAbsent(kind, k -> new EnginePool<>(() -> new ChainedMac(this, k, engines)));
     }
 
     /** Whole blocks through ECB. */
     byte[] blocks(boolean encrypting, byte[] input) {
         return EngineCall.orFault(Fault.FUNCTION_FAILED, "the cipher failed", () -> {
-            Spare<Cipher> spare = ciphers(BlockMode.ECB, encrypting);
+            EnginePool<Cipher> spare = ciphers(BlockMode.ECB, encrypting);
             Cipher cipher = spare.take();
             cipher.init(encrypting ? Cipher.ENCRYPT_MODE : Cipher.DECRYPT_MODE, secret);
             byte[] output = cipher.doFinal(input);

@@ -91,7 +91,7 @@ final class EdwardsFamily implements MechanismFamily {
             engine.initSign(prepared.key());
             return engine;
         });
-        Spare<Signature> spare = isPure(parameters) ? prepared.signatures() : new Spare<>(general);
+        EnginePool<Signature> spare = isPure(parameters) ? prepared.signatures() : new EnginePool<>(general);
         Signature signature = spare.take();
         return new Running(
                 prepared.curve(), signature, spare, new EdwardsMessage(signature, general, isPrehash(parameters)));
@@ -146,7 +146,7 @@ final class EdwardsFamily implements MechanismFamily {
     }
 
     /** A running signature. */
-    private record Running(EdwardsCurve curve, Signature signature, Spare<Signature> spare, EdwardsMessage message)
+    private record Running(EdwardsCurve curve, Signature signature, EnginePool<Signature> spare, EdwardsMessage message)
             implements Signer {
         @Override
         public boolean keepsInput() {

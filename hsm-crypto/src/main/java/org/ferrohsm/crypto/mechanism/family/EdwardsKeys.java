@@ -21,7 +21,7 @@ final class EdwardsKeys {
     private EdwardsKeys() {}
 
     /** A private key; the signatures are initialised with it, because that costs as much as signing. */
-    record Private(EdwardsCurve curve, PrivateKey key, Spare<Signature> signatures) implements EngineForm {}
+    record Private(EdwardsCurve curve, PrivateKey key, EnginePool<Signature> signatures) implements EngineForm {}
 
     /** A public key. */
     record Public(EdwardsCurve curve, PublicKey key) {}
@@ -41,7 +41,7 @@ final class EdwardsKeys {
             return new Private(
                     curve,
                     made,
-                    new Spare<>(() -> EngineCall.orFault(Fault.FUNCTION_FAILED, "signing failed", () -> {
+                    new EnginePool<>(() -> EngineCall.orFault(Fault.FUNCTION_FAILED, "signing failed", () -> {
                         Signature signature = engines.signature(curve.jcaName());
                         signature.initSign(made);
                         return signature;

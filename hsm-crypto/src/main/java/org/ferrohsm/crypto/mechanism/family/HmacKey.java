@@ -15,7 +15,7 @@ import org.ferrohsm.crypto.object.HsmObject;
 
 /** The engine's form of a key for HMACs: initialised MACs, per digest. */
 final class HmacKey {
-    private final Map<DigestAlgorithm, Spare<MacFunction>> spares = new ConcurrentHashMap<>();
+    private final Map<DigestAlgorithm, EnginePool<MacFunction>> spares = new ConcurrentHashMap<>();
     private final SecretBytes value;
     private final Engines engines;
 
@@ -28,8 +28,8 @@ final class HmacKey {
         return key.prepared(HmacKey.class, k -> new HmacKey(k.secret(Cka.CKA_VALUE), engines));
     }
 
-    Spare<MacFunction> macs(DigestAlgorithm digest) {
-        return spares.computeIfAbsent(digest, d -> new Spare<>(() -> initialised(d, value, engines)));
+    EnginePool<MacFunction> macs(DigestAlgorithm digest) {
+        return spares.computeIfAbsent(digest, d -> new EnginePool<>(() -> initialised(d, value, engines)));
     }
 
     /** An HMAC under {@code key}, which may be empty. */

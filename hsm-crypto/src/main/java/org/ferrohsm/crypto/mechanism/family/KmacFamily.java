@@ -55,7 +55,7 @@ final class KmacFamily implements MechanismFamily {
         Checks.key(key, Cko.CKO_SECRET_KEY, Ckk.CKK_GENERIC_SECRET);
         SecretBytes secret = key.secret(Cka.CKA_VALUE);
         return new MacOperation(
-                new Spare<>(() -> new Function(new KMAC(strength, parameters.customization()), secret, length)),
+                new EnginePool<>(() -> new Function(new KMAC(strength, parameters.customization()), secret, length)),
                 length);
     }
 

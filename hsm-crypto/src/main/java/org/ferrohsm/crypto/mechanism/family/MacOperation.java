@@ -12,12 +12,12 @@ import org.ferrohsm.crypto.mechanism.Verifier;
 
 /** A running MAC, to make or to compare. */
 final class MacOperation implements Signer, Verifier {
-    private final Spare<MacFunction> spare;
+    private final EnginePool<MacFunction> spare;
     private final MacFunction mac;
     private final int length;
 
     /** The first {@code length} bytes of a MAC of {@code spare}. */
-    MacOperation(Spare<MacFunction> spare, int length) {
+    MacOperation(EnginePool<MacFunction> spare, int length) {
         this.spare = spare;
         this.mac = spare.take();
         this.length = length;

@@ -53,8 +53,8 @@ record ModuleRows(Engines engines) {
 
     private MacOperation cmac(HsmObject key, MechanismParameters parameters) {
         Key secret = CipherKey.of(key, BlockCipher.AES, engines).secret();
-        Spare<MacFunction> macs =
-                new Spare<>(() -> EngineCall.orFault(Fault.FUNCTION_FAILED, "could not initialise the MAC", () -> {
+        EnginePool<MacFunction> macs =
+                new EnginePool<>(() -> EngineCall.orFault(Fault.FUNCTION_FAILED, "could not initialise the MAC", () -> {
                     Mac mac = engines.mac("AESCMAC");
                     mac.init(secret);
                     return new EngineMac(mac);

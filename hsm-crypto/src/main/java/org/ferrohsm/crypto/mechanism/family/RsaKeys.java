@@ -64,12 +64,12 @@ final class RsaKeys {
     /** What both halves have. */
     abstract static class Form {
         private final BigInteger modulus;
-        private final Spare<Cipher> ciphers;
+        private final EnginePool<Cipher> ciphers;
 
         Form(BigInteger modulus, Engines engines, Key key, int direction) {
             this.modulus = modulus;
-            this.ciphers =
-                    new Spare<>(() -> EngineCall.orFault(Fault.FUNCTION_FAILED, "the engine rejected the key", () -> {
+            this.ciphers = new EnginePool<>(
+                    () -> EngineCall.orFault(Fault.FUNCTION_FAILED, "the engine rejected the key", () -> {
                         Cipher cipher = engines.cipher(PERMUTATION);
                         cipher.init(direction, key);
                         return cipher;

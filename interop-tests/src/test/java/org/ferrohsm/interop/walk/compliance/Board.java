@@ -15,7 +15,7 @@ import java.util.Objects;
 import org.ferrohsm.client.Cryptoki;
 import org.ferrohsm.core.admin.GovernanceOperations;
 import org.ferrohsm.core.boot.TestTokens;
-import org.ferrohsm.core.governance.approval.Dossier;
+import org.ferrohsm.core.governance.approval.RequestRecord;
 import org.ferrohsm.core.governance.approval.RequestState;
 import org.ferrohsm.core.governance.approval.Verdict;
 import org.ferrohsm.core.governance.approval.Vote;
@@ -63,9 +63,9 @@ final class Board {
             GovernanceOperations governance = daemon.administration().governance();
             long session = daemon.open(0).handle();
             governance.requests(session).stream()
-                    .map(Dossier::decode)
-                    .filter(dossier -> dossier.state() == RequestState.PENDING)
-                    .map(Dossier::request)
+                    .map(RequestRecord::decode)
+                    .filter(record -> record.state() == RequestState.PENDING)
+                    .map(RequestRecord::request)
                     .filter(request -> request.subject().operation() != GovernedOperation.REVIEW)
                     .forEach(request -> governance.vote(
                             session,

@@ -17,7 +17,7 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import org.ferrohsm.core.admin.GovernanceOperations;
 import org.ferrohsm.core.fault.HsmException;
-import org.ferrohsm.core.governance.approval.Dossier;
+import org.ferrohsm.core.governance.approval.RequestRecord;
 import org.ferrohsm.core.governance.approval.RequestState;
 import org.ferrohsm.core.governance.approval.Verdict;
 import org.ferrohsm.core.governance.approval.Vote;
@@ -66,12 +66,12 @@ final class Approvers {
 
     /** Whether there was anything to approve. */
     boolean approveAll() {
-        List<Dossier> waiting = open(RequestState.PENDING);
-        for (Dossier dossier : waiting) {
+        List<RequestRecord> waiting = open(RequestState.PENDING);
+        for (RequestRecord record : waiting) {
             approved.put(
-                    dossier.request().id(),
+                    record.request().id(),
                     KEYS.keySet().stream()
-                            .filter(group -> votes(group, dossier, Verdict.APPROVE))
+                            .filter(group -> votes(group, record, Verdict.APPROVE))
                             .collect(Collectors.toSet()));
         }
         return !waiting.isEmpty();
@@ -91,29 +91,29 @@ final class Approvers {
     /** Ends all open requests, so that a later step cannot use them. */
     void clear() {
         for (String group : KEYS.keySet()) {
-            open(RequestState.PENDING).forEach(dossier -> votes(group, dossier, Verdict.DENY));
-            open(RequestState.APPROVED).forEach(dossier -> votes(group, dossier, Verdict.REVOKE));
+            open(RequestState.PENDING).forEach(record -> votes(group, record, Verdict.DENY));
+            open(RequestState.APPROVED).forEach(record -> votes(group, record, Verdict.REVOKE));
         }
         approved.clear();
     }
 
-    private List<Dossier> open(RequestState state) {
+    private List<RequestRecord> open(RequestState state) {
         return governance.requests(session).stream()
-                .map(Dossier::decode)
-                .filter(dossier -> dossier.state() == state)
+                .map(RequestRecord::decode)
+                .filter(record -> record.state() == state)
                 .toList();
     }
 
     /** The token refuses the vote of a group that was not asked. */
-    private boolean votes(String group, Dossier dossier, Verdict verdict) {
+    private boolean votes(String group, RequestRecord record, Verdict verdict) {
         KeyPair pair = Objects.requireNonNull(KEYS.get(group));
         return Answer.of(() -> {
-                    byte[] digest = dossier.request().digest();
+                    byte[] digest = record.request().digest();
                     Signature signature = Signature.getInstance("Ed25519");
                     signature.initSign(pair.getPrivate());
                     signature.update(Vote.signed(digest, verdict, publicKey(pair), clock.millis()));
                     Vote vote = new Vote(digest, verdict, publicKey(pair), clock.millis(), signature.sign());
-                    return governance.vote(session, dossier.request().id(), vote.encode());
+                    return governance.vote(session, record.request().id(), vote.encode());
                 })
                 .done();
     }

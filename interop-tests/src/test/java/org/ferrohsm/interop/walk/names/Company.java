@@ -35,8 +35,8 @@ import org.ferrohsm.core.call.MechanismCall;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Ckm;
 import org.ferrohsm.core.ck.Cku;
-import org.ferrohsm.core.governance.approval.Dossier;
 import org.ferrohsm.core.governance.approval.Request;
+import org.ferrohsm.core.governance.approval.RequestRecord;
 import org.ferrohsm.core.governance.approval.RequestState;
 import org.ferrohsm.core.governance.approval.Verdict;
 import org.ferrohsm.core.governance.approval.Vote;
@@ -200,9 +200,9 @@ final class Company implements AutoCloseable {
     /** Casts one person's vote on every open request, and says whether there was one. */
     boolean voteOnAll(String name, Verdict verdict) {
         List<UUID> open = cryptoki.administration().governance().requests(user.handle()).stream()
-                .map(Dossier::decode)
-                .filter(dossier -> dossier.state() == RequestState.PENDING)
-                .map(dossier -> dossier.request().id())
+                .map(RequestRecord::decode)
+                .filter(record -> record.state() == RequestState.PENDING)
+                .map(record -> record.request().id())
                 .toList();
         open.forEach(request -> vote(name, request, verdict));
         return !open.isEmpty();
@@ -211,7 +211,7 @@ final class Company implements AutoCloseable {
     private void vote(String name, UUID request, Verdict verdict) {
         GovernanceOperations governance = cryptoki.administration().governance();
         KeyPair pair = Objects.requireNonNull(APPROVERS.get(name));
-        Request asked = Dossier.decode(
+        Request asked = RequestRecord.decode(
                         governance.request(user.handle(), request).orElseThrow())
                 .request();
         long now = System.currentTimeMillis();

@@ -13,13 +13,13 @@ import org.ferrohsm.core.ck.Ckg;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.fault.Reason;
-import org.ferrohsm.core.governance.Asker;
+import org.ferrohsm.core.governance.ActivePolicy;
 import org.ferrohsm.core.governance.CallBytes;
-import org.ferrohsm.core.governance.Deed;
-import org.ferrohsm.core.governance.Given;
 import org.ferrohsm.core.governance.Governance;
+import org.ferrohsm.core.governance.GovernedAction;
 import org.ferrohsm.core.governance.GovernedUse;
-import org.ferrohsm.core.governance.InForce;
+import org.ferrohsm.core.governance.ImpliedOperations;
+import org.ferrohsm.core.governance.Requester;
 import org.ferrohsm.core.governance.policy.Decision;
 import org.ferrohsm.core.governance.policy.GovernedOperation;
 import org.ferrohsm.core.mechanism.parameter.MessageParameters;
@@ -33,7 +33,7 @@ import org.ferrohsm.crypto.object.PolicyTags;
 import org.jspecify.annotations.Nullable;
 
 /** What a token's policy says of what is done in sessions, and how that goes on: freely, with an approval, or not at all. */
-final class Consent {
+final class PolicyEnforcer {
     private static final Map<AuditAction, GovernedOperation> OPERATIONS = Map.of(
             AuditAction.SIGN, GovernedOperation.SIGN,
             AuditAction.VERIFY, GovernedOperation.VERIFY,
@@ -49,7 +49,7 @@ final class Consent {
     private final Governance governance;
     private final MechanismTable mechanisms;
 
-    Consent(Gate gate, Governance governance, MechanismTable mechanisms) {
+    PolicyEnforcer(Gate gate, Governance governance, MechanismTable mechanisms) {
         this.gate = gate;
         this.governance = governance;
         this.mechanisms = mechanisms;
@@ -72,18 +72,21 @@ final class Consent {
     }
 
     @Nullable
-    InForce inForce(Session session) {
-        return governance.inForce(session.access().token());
+    ActivePolicy activePolicy(Session session) {
+        return governance.activePolicy(session.access().token());
     }
 
     /** The right to use a key of which the policy has something to say; null if it lets it go. */
     @Nullable
-    GovernedUse governed(Session session, Use use, @Nullable InForce inForce, @Nullable KeyState recovery) {
-        if (inForce == null && !use.isTagged()) {
+    GovernedUse governed(Session session, Use use, @Nullable ActivePolicy activePolicy, @Nullable KeyState recovery) {
+        if (activePolicy == null && !use.isTagged()) {
             return null;
         }
-        Deed deed = recovery == null ? deed(session, use) : deed(session, use).asRecovery(recovery);
-        return isFree(session, inForce, deed, use.key) ? null : new GovernedUse(governance, deed);
+        GovernedAction governedAction =
+                recovery == null ? action(session, use) : action(session, use).asRecovery(recovery);
+        return isFree(session, activePolicy, governedAction, use.key)
+                ? null
+                : new GovernedUse(governance, governedAction);
     }
 
     /**
@@ -91,8 +94,8 @@ final class Consent {
      * governance, of a key's tags too, gives another object, so that nothing is asked where nothing has changed.
      */
     @SuppressWarnings("ReferenceEquality")
-    void requireFree(Session session, Use use, @Nullable InForce before) {
-        InForce now = inForce(session);
+    void requireFree(Session session, Use use, @Nullable ActivePolicy before) {
+        ActivePolicy now = activePolicy(session);
         if (now == before) {
             return;
         }
@@ -110,12 +113,13 @@ final class Consent {
 
     /** The same of a use that turns out to be one on no data, if that gives more. */
     void requireFreeOfData(Session session, Use use) {
-        InForce now = inForce(session);
+        ActivePolicy now = activePolicy(session);
         if (now == null) {
             return;
         }
-        Deed deed = deed(session, use);
-        if (!deed.given().ofNothing().isEmpty() && !isFree(session, now, deed.withoutData(), use.key)) {
+        GovernedAction governedAction = action(session, use);
+        if (!governedAction.given().ofNothing().isEmpty()
+                && !isFree(session, now, governedAction.withoutData(), use.key)) {
             throw gate.refuse(
                     session,
                     use.action,
@@ -126,14 +130,14 @@ final class Consent {
         }
     }
 
-    private Deed deed(Session session, Use use) {
+    private GovernedAction action(Session session, Use use) {
         GovernedOperation operation = OPERATIONS.getOrDefault(use.action, GovernedOperation.DIGEST);
-        Given given = operation == GovernedOperation.DIGEST
-                ? Given.NOTHING
-                : Given.of(mechanisms.require(use.call.type()), use.usage, choosesNonce(session, use.call));
-        return new Deed(
+        ImpliedOperations given = operation == GovernedOperation.DIGEST
+                ? ImpliedOperations.NOTHING
+                : ImpliedOperations.of(mechanisms.require(use.call.type()), use.usage, choosesNonce(session, use.call));
+        return new GovernedAction(
                 session.access().token(),
-                Gate.asker(session),
+                Gate.requester(session),
                 use.action,
                 operation,
                 use.key,
@@ -156,16 +160,17 @@ final class Consent {
     }
 
     /** Whether the policy lets a deed go; FUNCTION_REJECTED, recorded, if it forbids it. */
-    private boolean isFree(Session session, @Nullable InForce inForce, Deed deed, HsmObject key) {
-        long mechanism = deed.mechanism() == null ? 0 : deed.mechanism();
-        if (inForce == null) {
-            throw gate.refuse(session, deed.action(), key, mechanism, Gate.noPolicy());
+    private boolean isFree(
+            Session session, @Nullable ActivePolicy activePolicy, GovernedAction governedAction, HsmObject key) {
+        long mechanism = governedAction.mechanism() == null ? 0 : governedAction.mechanism();
+        if (activePolicy == null) {
+            throw gate.refuse(session, governedAction.action(), key, mechanism, Gate.noPolicy());
         }
-        Decision decision = governance.decide(inForce, deed);
+        Decision decision = governance.decide(activePolicy, governedAction);
         if (decision instanceof Decision.Deny deny) {
             throw gate.refuse(
                     session,
-                    deed.action(),
+                    governedAction.action(),
                     key,
                     mechanism,
                     Reason.POLICY_DENIED.because("the policy does not allow it: " + deny.reason()));
@@ -175,13 +180,13 @@ final class Consent {
 
     /** Whether a key's value may be shown: with it everything can be done that the policy has rules for. */
     boolean showsValue(Session session, HsmObject key) {
-        InForce inForce = inForce(session);
-        if (inForce == null) {
+        ActivePolicy activePolicy = activePolicy(session);
+        if (activePolicy == null) {
             return true;
         }
-        Deed leaving = new Deed(
+        GovernedAction leaving = new GovernedAction(
                 session.access().token(),
-                Gate.asker(session),
+                Gate.requester(session),
                 AuditAction.KEY_WRAP,
                 GovernedOperation.EXPORT,
                 key,
@@ -189,7 +194,7 @@ final class Consent {
                 null,
                 null,
                 null);
-        return governance.decide(inForce, leaving) instanceof Decision.Allow allow
+        return governance.decide(activePolicy, leaving) instanceof Decision.Allow allow
                 && allow.limits().isEmpty();
     }
 
@@ -200,19 +205,19 @@ final class Consent {
      * @throws HsmException FUNCTION_REJECTED if that is not allowed or not approved yet
      */
     void destroy(Session session, HsmObject key, Governance.Work work, Runnable ungoverned) {
-        InForce inForce = inForce(session);
-        if ((inForce == null && !PolicyTags.has(key.attributes()))
-                || isFree(session, inForce, destruction(session, key), key)) {
+        ActivePolicy activePolicy = activePolicy(session);
+        if ((activePolicy == null && !PolicyTags.has(key.attributes()))
+                || isFree(session, activePolicy, destruction(session, key), key)) {
             ungoverned.run();
         } else {
             destroyUnderPolicy(session, key, work);
         }
     }
 
-    private static Deed destruction(Session session, HsmObject key) {
-        return new Deed(
+    private static GovernedAction destruction(Session session, HsmObject key) {
+        return new GovernedAction(
                 session.access().token(),
-                Gate.asker(session),
+                Gate.requester(session),
                 AuditAction.OBJECT_DESTROY,
                 GovernedOperation.DESTROY,
                 key,
@@ -231,17 +236,18 @@ final class Consent {
      */
     TokenAdmin.Carrier carrier(
             UUID token,
-            Asker asker,
+            Requester requester,
             AuditAction action,
             GovernedOperation operation,
             String what,
             byte[] data,
             TokenAdmin.Carrier alone) {
-        InForce inForce = governance.inForce(token);
-        Deed deed = new Deed(token, asker, action, operation, null, null, null, null, what);
-        return inForce == null || governance.decide(inForce, deed) instanceof Decision.Allow
+        ActivePolicy activePolicy = governance.activePolicy(token);
+        GovernedAction governedAction =
+                new GovernedAction(token, requester, action, operation, null, null, null, null, what);
+        return activePolicy == null || governance.decide(activePolicy, governedAction) instanceof Decision.Allow
                 ? alone
-                : change -> governance.perform(deed, data, tx -> List.of(change.make(tx)));
+                : change -> governance.perform(governedAction, data, tx -> List.of(change.make(tx)));
     }
 
     /** Does {@code work} if the key may be destroyed. */
@@ -255,11 +261,12 @@ final class Consent {
 
     /** Refuses a change or a copy that would take a key away from a rule of the policy. */
     void requireSameRules(Session session, AuditAction action, HsmObject before, HsmObject after) {
-        InForce inForce = inForce(session);
-        if (inForce != null
-                && !inForce.policy()
-                        .rulesFor(Deed.facts(after))
-                        .containsAll(inForce.policy().rulesFor(Deed.facts(before)))) {
+        ActivePolicy activePolicy = activePolicy(session);
+        if (activePolicy != null
+                && !activePolicy
+                        .policy()
+                        .rulesFor(GovernedAction.facts(after))
+                        .containsAll(activePolicy.policy().rulesFor(GovernedAction.facts(before)))) {
             throw gate.refuse(
                     session,
                     action,
@@ -282,15 +289,17 @@ final class Consent {
     }
 
     /** The change of a key's uses or dates, if the policy's administration must approve it. */
-    Optional<Deed> ofUses(Session session, AuditAction action, HsmObject before, HsmObject after) {
-        InForce inForce = inForce(session);
-        if (inForce == null || !before.isKey() || !inForce.policy().administersUsesOf(Deed.facts(before))) {
+    Optional<GovernedAction> ofUses(Session session, AuditAction action, HsmObject before, HsmObject after) {
+        ActivePolicy activePolicy = activePolicy(session);
+        if (activePolicy == null
+                || !before.isKey()
+                || !activePolicy.policy().administersUsesOf(GovernedAction.facts(before))) {
             return Optional.empty();
         }
         return UseChanges.describe(before, after)
-                .map(what -> new Deed(
+                .map(what -> new GovernedAction(
                         session.access().token(),
-                        Gate.asker(session),
+                        Gate.requester(session),
                         action,
                         GovernedOperation.ATTRIBUTES,
                         before,
@@ -301,9 +310,9 @@ final class Consent {
     }
 
     /** Does {@code work} with the approval to give a key these attributes. */
-    void perform(Deed deed, HsmObject after, Governance.Work work) {
+    void perform(GovernedAction governedAction, HsmObject after, Governance.Work work) {
         Template.Builder attributes = Template.builder();
         after.attributes().asMap().forEach(attributes::put);
-        governance.perform(deed, CallBytes.digest(CallBytes.template(attributes.build())), work);
+        governance.perform(governedAction, CallBytes.digest(CallBytes.template(attributes.build())), work);
     }
 }

@@ -9,13 +9,13 @@ import java.util.function.Supplier;
  * A few engine objects between two uses. Making one costs more than using it for short data; a thread mostly finds the
  * one that it gave back.
  */
-final class Spare<T> {
+final class EnginePool<T> {
     private static final int PLACES = 8;
 
     private final AtomicReferenceArray<T> places = new AtomicReferenceArray<>(PLACES);
     private final Supplier<T> maker;
 
-    Spare(Supplier<T> maker) {
+    EnginePool(Supplier<T> maker) {
         this.maker = maker;
     }
 

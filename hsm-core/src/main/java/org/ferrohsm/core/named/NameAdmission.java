@@ -13,16 +13,16 @@ import org.ferrohsm.audit.record.AuditAction;
 import org.ferrohsm.core.admin.NamedKeyOperations.Action;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.fault.Reason;
-import org.ferrohsm.core.governance.Deed;
-import org.ferrohsm.core.governance.InForce;
+import org.ferrohsm.core.governance.ActivePolicy;
+import org.ferrohsm.core.governance.GovernedAction;
 import org.ferrohsm.core.governance.policy.PolicyDocument;
 import org.ferrohsm.core.named.Reservations.Reservation;
 import org.ferrohsm.core.token.TokenKeys;
 import org.ferrohsm.crypto.object.HsmObject;
 
 /** Invariant 7 for a change by name: only the administration gives a protected name a key, and nothing foreign gets its labels or CKA_IDs. */
-final class Arrivals {
-    private Arrivals() {}
+final class NameAdmission {
+    private NameAdmission() {}
 
     /**
      * Admits a key to a name, and returns what protects that.
@@ -36,12 +36,13 @@ final class Arrivals {
             if (succeeds) {
                 return Optional.empty();
             }
-            throw Reason.POLICY_DENIED.because(
-                    "the policy protects the name " + Deed.quoted(covering.get().name())
-                            + ", so no other key can have the label " + Deed.quoted(name) + ": choose another");
+            throw Reason.POLICY_DENIED.because("the policy protects the name "
+                    + GovernedAction.quoted(covering.get().name()) + ", so no other key can have the label "
+                    + GovernedAction.quoted(name) + ": choose another");
         }
         if (covering.isPresent() && !succeeds) {
-            requireAdministration(draft, "the policy protects the name " + Deed.quoted(name) + ", so its next key");
+            requireAdministration(
+                    draft, "the policy protects the name " + GovernedAction.quoted(name) + ", so its next key");
         }
         return covering;
     }
@@ -53,7 +54,7 @@ final class Arrivals {
         Optional<Reservation> answer = guard.ask(draft.session.access(), question);
         TokenKeys keys = draft.session.access().keys();
         draft.policy
-                .map(InForce::policy)
+                .map(ActivePolicy::policy)
                 .filter(PolicyDocument::protectsNames)
                 .ifPresent(policy -> draft.change.dependOn(tx ->
                         question.apply(guard.reservations(tx, keys, policy)).equals(answer)));
@@ -89,13 +90,16 @@ final class Arrivals {
     static Set<String> tagsOf(Draft draft, Optional<Reservation> reserved) {
         Set<String> tags = new TreeSet<>();
         reserved.filter(each -> draft.authority != Authority.CHANGE).ifPresent(each -> tags.addAll(each.tags()));
-        draft.policy.ifPresent(inForce -> tags.retainAll(inForce.policy().tags()));
+        draft.policy.ifPresent(
+                activePolicy -> tags.retainAll(activePolicy.policy().tags()));
         return tags;
     }
 
     /** Checks the CKA_IDs of new objects, and the labels of parts that come without their key. */
     static void check(Draft draft) {
-        if (draft.policy.filter(inForce -> inForce.policy().protectsNames()).isEmpty()) {
+        if (draft.policy
+                .filter(activePolicy -> activePolicy.policy().protectsNames())
+                .isEmpty()) {
             return;
         }
         List<HsmObject> keys = draft.steps(Action.ADD, Action.RENAME, Action.CERTIFY).stream()
@@ -128,7 +132,7 @@ final class Arrivals {
         for (Step step : draft.steps(Action.RENAME)) {
             String label = Version.labelOf(draft.change.after(step.object()));
             if (!label.equals(step.detail) && reservation(draft, label).isPresent()) {
-                throw Reason.POLICY_DENIED.because("the policy protects the name " + Deed.quoted(label)
+                throw Reason.POLICY_DENIED.because("the policy protects the name " + GovernedAction.quoted(label)
                         + ", which an older version would get: choose another label");
             }
         }

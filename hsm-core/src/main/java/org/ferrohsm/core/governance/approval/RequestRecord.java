@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param usesLeft how often it may still be used
  * @param reason why it ended, null if that needs no saying
  */
-public record Dossier(
+public record RequestRecord(
         Request request,
         RequestState state,
         SortedMap<String, Vote> votes,
@@ -33,13 +33,13 @@ public record Dossier(
         @Nullable String reason) {
     private static final long FORMAT = 1;
 
-    public Dossier {
+    public RequestRecord {
         votes = Collections.unmodifiableSortedMap(new TreeMap<>(votes));
     }
 
     /** A new request. */
-    public static Dossier opened(Request request) {
-        return new Dossier(request, RequestState.PENDING, new TreeMap<>(), null, request.uses(), null);
+    public static RequestRecord opened(Request request) {
+        return new RequestRecord(request, RequestState.PENDING, new TreeMap<>(), null, request.uses(), null);
     }
 
     /** Whether its time is over. */
@@ -49,32 +49,33 @@ public record Dossier(
     }
 
     /** After a vote; {@code enough} says whether the quorum agrees now. */
-    public Dossier voted(String approver, Vote vote, boolean enough, long now) {
+    public RequestRecord voted(String approver, Vote vote, boolean enough, long now) {
         SortedMap<String, Vote> more = new TreeMap<>(votes);
         more.put(approver, vote);
         return switch (vote.verdict()) {
             case APPROVE -> {
                 RequestState next = after(enough ? RequestState.Event.QUORUM : RequestState.Event.APPROVAL);
                 Long until = enough ? Long.valueOf(Math.addExact(now, request.useWithin())) : null;
-                yield new Dossier(request, next, more, until, usesLeft, null);
+                yield new RequestRecord(request, next, more, until, usesLeft, null);
             }
             case DENY ->
-                new Dossier(request, after(RequestState.Event.DENIAL), more, usableUntil, usesLeft, "by " + approver);
+                new RequestRecord(
+                        request, after(RequestState.Event.DENIAL), more, usableUntil, usesLeft, "by " + approver);
             case REVOKE ->
-                new Dossier(
+                new RequestRecord(
                         request, after(RequestState.Event.REVOCATION), more, usableUntil, usesLeft, "by " + approver);
         };
     }
 
     /** After one use. */
-    public Dossier used() {
+    public RequestRecord used() {
         RequestState next = after(usesLeft > 1 ? RequestState.Event.USE : RequestState.Event.LAST_USE);
-        return new Dossier(request, next, votes, usableUntil, usesLeft - 1, null);
+        return new RequestRecord(request, next, votes, usableUntil, usesLeft - 1, null);
     }
 
     /** After its end by something else than a vote or a use. */
-    public Dossier ended(RequestState.Event event, String why) {
-        return new Dossier(request, after(event), votes, usableUntil, usesLeft, why);
+    public RequestRecord ended(RequestState.Event event, String why) {
+        return new RequestRecord(request, after(event), votes, usableUntil, usesLeft, why);
     }
 
     private RequestState after(RequestState.Event event) {
@@ -102,12 +103,12 @@ public record Dossier(
     }
 
     /** What {@link #encode} gave; {@link CborException} if it is something else. */
-    public static Dossier decode(byte[] bytes) {
+    public static RequestRecord decode(byte[] bytes) {
         RecordFields fields = RecordFields.parseSealed(bytes);
         if (fields.number(1) != FORMAT) {
             throw new CborException("unsupported format version");
         }
-        Dossier dossier = new Dossier(
+        RequestRecord record = new RequestRecord(
                 Request.decode(fields.anyBytes(2)),
                 state(fields.text(3)),
                 votes(fields.optionalDictionary(4)),
@@ -115,7 +116,7 @@ public record Dossier(
                 fields.number(6),
                 fields.optionalText(7));
         fields.requireNoMore();
-        return dossier;
+        return record;
     }
 
     private static RequestState state(String name) {

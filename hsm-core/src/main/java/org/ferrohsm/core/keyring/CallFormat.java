@@ -7,14 +7,14 @@ import org.ferrohsm.audit.cbor.RecordFields;
 import org.ferrohsm.audit.cbor.RowFields;
 
 /** The versions of the rows of kept calls (docs/spec/service.md). A row has the lowest that can hold it. */
-final class KeptFormat {
+final class CallFormat {
     static final long FIRST = 1;
     static final long SECOND = 2;
     static final long THIRD = 3;
     static final long FOURTH = 4;
     static final long FIFTH = 5;
 
-    private KeptFormat() {}
+    private CallFormat() {}
 
     static RecordFields begin(long version) {
         RecordFields fields = new RecordFields();

@@ -25,7 +25,7 @@ import org.ferrohsm.core.named.NamedKeys;
  * @param exported the version that a wrap hands out
  * @param meaning the same for all spellings of one call; empty if that is not known
  */
-record KeptCall(
+record StoredCall(
         UUID key,
         KeyCall call,
         Optional<CallResult> result,
@@ -33,26 +33,26 @@ record KeptCall(
         Optional<UUID> exported,
         byte[] meaning) {
 
-    private KeptCall(UUID key, KeyCall call) {
+    private StoredCall(UUID key, KeyCall call) {
         this(key, call, Optional.empty(), List.of(), Optional.empty(), new byte[0]);
     }
 
     /** A request as it was made, for its digest. */
-    static KeptCall of(UUID key, KeyRequest request) {
-        return new KeptCall(key, KeyCallCodec.encode(request));
+    static StoredCall of(UUID key, KeyRequest request) {
+        return new StoredCall(key, KeyCallCodec.encode(request));
     }
 
     /** Stands for a new version: with what a key is ordered as its {@code data} or, once it is planned, with its CKA_ID. */
-    static KeptCall ofVersion(UUID key, Right operation, String label, long number, byte[] data) {
-        return new KeptCall(key, KeyCall.of(operation, label, number, data, new byte[0]));
+    static StoredCall ofVersion(UUID key, Right operation, String label, long number, byte[] data) {
+        return new StoredCall(key, KeyCall.of(operation, label, number, data, new byte[0]));
     }
 
     /** Pins the version, so that a rotation does not change what was asked for, and all that must be checked again later. */
-    static KeptCall pinned(RingKey key, KeyRequest request, List<String> etags, Optional<UUID> exported) {
+    static StoredCall pinned(ClientKeyVersion key, KeyRequest request, List<String> etags, Optional<UUID> exported) {
         KeyCall call =
                 KeyCallCodec.encode(new KeyRequest(request.label(), key.number(), request.context(), request.action()));
-        byte[] meaning = new KeptCall(key.id(), KeyCallCodec.meaning(request, key)).digest();
-        return new KeptCall(key.id(), call, Optional.empty(), etags, exported, meaning);
+        byte[] meaning = new StoredCall(key.id(), KeyCallCodec.meaning(request, key)).digest();
+        return new StoredCall(key.id(), call, Optional.empty(), etags, exported, meaning);
     }
 
     /** Only for a call that has no result yet. */
@@ -87,22 +87,25 @@ record KeptCall(
     }
 
     /** The key of a call that has waited, after the checks that it passed when it was made. */
-    KeyRing unchanged(ClientCall caller) {
+    VersionedKey unchanged(ClientCall caller) {
         caller.require(call.operation());
-        KeyRing ring = KeyRing.require(caller, request()).matching(etags);
-        RingKey version = ring.awaited(key);
-        if (call.operation() == Right.ROTATE && !ring.newest().id().equals(version.id())) {
+        VersionedKey versionedKey = VersionedKey.require(caller, request()).matching(etags);
+        ClientKeyVersion version = versionedKey.awaited(key);
+        if (call.operation() == Right.ROTATE && !versionedKey.newest().id().equals(version.id())) {
             throw NamedKeys.conflict();
         }
         if (exported.isPresent()
-                && !KeyRing.require(caller, exportedLabel()).version(0).id().equals(exported.get())) {
+                && !VersionedKey.require(caller, exportedLabel())
+                        .version(0)
+                        .id()
+                        .equals(exported.get())) {
             throw Reason.KEY_CHANGED.because("the key that was to be wrapped has been replaced: make the call again");
         }
-        return ring;
+        return versionedKey;
     }
 
-    KeptCall finished(CallResult outcome) {
-        return new KeptCall(
+    StoredCall finished(CallResult outcome) {
+        return new StoredCall(
                 key,
                 KeyCall.of(
                         call.operation(),
@@ -125,16 +128,16 @@ record KeptCall(
 
     private long format() {
         if (result.filter(outcome -> FileCalls.isKind(outcome.algorithm())).isPresent()) {
-            return KeptFormat.FIFTH;
+            return CallFormat.FIFTH;
         }
         return Math.max(
                 KeyCallCodec.format(call),
-                etags.isEmpty() && exported.isEmpty() ? KeptFormat.FIRST : KeptFormat.SECOND);
+                etags.isEmpty() && exported.isEmpty() ? CallFormat.FIRST : CallFormat.SECOND);
     }
 
     /** The meaning is in the index. */
     byte[] encode() {
-        RecordFields fields = KeptFormat.begin(format());
+        RecordFields fields = CallFormat.begin(format());
         fields.put(2, key);
         fields.put(3, call.operation().name());
         fields.put(4, call.key());
@@ -153,7 +156,7 @@ record KeptCall(
         return CborWriter.encode(fields.dictionary());
     }
 
-    static KeptCall decode(RecordFields fields) {
+    static StoredCall decode(RecordFields fields) {
         KeyCall call = new KeyCall(
                 Right.valueOf(fields.text(3)),
                 fields.text(4),
@@ -163,7 +166,7 @@ record KeptCall(
                 fields.anyBytes(8),
                 fields.number(9) == 1,
                 fields.number(10) == 1);
-        return new KeptCall(
+        return new StoredCall(
                 fields.uuid(2),
                 call,
                 Optional.ofNullable(fields.optionalText(11))
@@ -176,7 +179,7 @@ record KeptCall(
                 new byte[0]);
     }
 
-    KeptCall meaning(byte[] known) {
-        return new KeptCall(key, call, result, etags, exported, known);
+    StoredCall meaning(byte[] known) {
+        return new StoredCall(key, call, result, etags, exported, known);
     }
 }

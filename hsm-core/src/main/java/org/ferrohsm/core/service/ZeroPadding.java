@@ -10,8 +10,8 @@ import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.secret.SecretBytes;
 
 /** The zeros with which a mechanism fills up what it wraps (PKCS#11 3.2 section 6.16, CKM_AES_KEY_WRAP). */
-final class Filling {
-    private Filling() {}
+final class ZeroPadding {
+    private ZeroPadding() {}
 
     /**
      * The secret key inside {@code unwrapped}: as many bytes as CKA_VALUE_LEN says, all of them if the template is

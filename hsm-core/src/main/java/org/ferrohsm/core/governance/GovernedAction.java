@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  * One operation that a policy has a say in.
  *
  * @param token the token
- * @param asker who asks
+ * @param requester who asks
  * @param action as what it is recorded
  * @param operation what happens
  * @param key to which key, null where it is about the token
@@ -48,9 +48,9 @@ import org.jspecify.annotations.Nullable;
  * @param more the other keys that it is done to, whose rules apply as well
  * @param batch null unless it is signatures that are approved together
  */
-public record Deed(
+public record GovernedAction(
         UUID token,
-        Asker asker,
+        Requester requester,
         AuditAction action,
         GovernedOperation operation,
         @Nullable HsmObject key,
@@ -58,15 +58,15 @@ public record Deed(
         @Nullable Long mechanism,
         byte @Nullable [] parameters,
         @Nullable String description,
-        Given given,
+        ImpliedOperations given,
         boolean recovery,
         List<HsmObject> more,
         @Nullable Batch batch) {
 
     /** A deed with one key. */
-    public Deed(
+    public GovernedAction(
             UUID token,
-            Asker asker,
+            Requester requester,
             AuditAction action,
             GovernedOperation operation,
             @Nullable HsmObject key,
@@ -74,11 +74,11 @@ public record Deed(
             @Nullable Long mechanism,
             byte @Nullable [] parameters,
             @Nullable String description,
-            Given given,
+            ImpliedOperations given,
             boolean recovery) {
         this(
                 token,
-                asker,
+                requester,
                 action,
                 operation,
                 key,
@@ -93,9 +93,9 @@ public record Deed(
     }
 
     /** A deed that gives nothing else. */
-    public Deed(
+    public GovernedAction(
             UUID token,
-            Asker asker,
+            Requester requester,
             AuditAction action,
             GovernedOperation operation,
             @Nullable HsmObject key,
@@ -103,7 +103,18 @@ public record Deed(
             @Nullable Long mechanism,
             byte @Nullable [] parameters,
             @Nullable String description) {
-        this(token, asker, action, operation, key, other, mechanism, parameters, description, Given.NOTHING, false);
+        this(
+                token,
+                requester,
+                action,
+                operation,
+                key,
+                other,
+                mechanism,
+                parameters,
+                description,
+                ImpliedOperations.NOTHING,
+                false);
     }
 
     private static final int LONGEST_LABEL = 64;
@@ -112,10 +123,10 @@ public record Deed(
     private static final int MOST_NAMES = 4;
 
     /** The same, done to other keys too. */
-    public Deed alsoTo(List<HsmObject> keys) {
-        return new Deed(
+    public GovernedAction alsoTo(List<HsmObject> keys) {
+        return new GovernedAction(
                 token,
-                asker,
+                requester,
                 action,
                 operation,
                 key,
@@ -129,10 +140,10 @@ public record Deed(
                 batch);
     }
 
-    Deed covering(Batch all) {
-        return new Deed(
+    GovernedAction covering(Batch all) {
+        return new GovernedAction(
                 token,
-                asker,
+                requester,
                 action,
                 operation,
                 key,
@@ -152,13 +163,14 @@ public record Deed(
     }
 
     /** The same use, with what is done with its result. */
-    Deed toMake(String effects) {
+    GovernedAction toMake(String effects) {
         return describedAs(inWords() + ", and " + effects);
     }
 
     /** The same use in other words. */
-    Deed describedAs(String text) {
-        return new Deed(token, asker, action, operation, key, other, mechanism, parameters, text, given, recovery);
+    GovernedAction describedAs(String text) {
+        return new GovernedAction(
+                token, requester, action, operation, key, other, mechanism, parameters, text, given, recovery);
     }
 
     private String inWords() {
@@ -167,12 +179,12 @@ public record Deed(
     }
 
     /** The same on no data. */
-    public Deed withoutData() {
+    public GovernedAction withoutData() {
         return given.ofNothing().isEmpty()
                 ? this
-                : new Deed(
+                : new GovernedAction(
                         token,
-                        asker,
+                        requester,
                         action,
                         operation,
                         key,
@@ -185,14 +197,14 @@ public record Deed(
     }
 
     /** The same with a key that is out of use. Its parameters include the state, so that no earlier approval fits. */
-    public Deed asRecovery(KeyState state) {
+    public GovernedAction asRecovery(KeyState state) {
         byte[] bound = CallBytes.digest(Binding.of("ferrohsm recovery " + state)
                 .with(parameters == null ? new byte[0] : parameters)
                 .bytes());
 
-        return new Deed(
+        return new GovernedAction(
                 token,
-                asker,
+                requester,
                 action,
                 operation,
                 key,
@@ -232,7 +244,7 @@ public record Deed(
             AttributeSet attributes = key.attributes();
             Stream.concat(
                             Stream.of(GovernedOperation.EXPORT),
-                            Given.EVERYTHING.operations().stream()
+                            ImpliedOperations.EVERYTHING.operations().stream()
                                     .filter(use -> attributes.flag(use.use().orElseThrow())))
                     .forEach(each -> asks.add(new Ask(each, used, Ask.Why.FETCHED)));
         }
@@ -241,7 +253,7 @@ public record Deed(
             KeyFacts facts = facts(leaving);
             asks.add(Ask.called(GovernedOperation.EXPORT, facts));
             Ask.Why why = isSplit() ? Ask.Why.SPLIT : Ask.Why.LEAVES;
-            Given.EVERYTHING.operations().forEach(each -> asks.add(new Ask(each, facts, why)));
+            ImpliedOperations.EVERYTHING.operations().forEach(each -> asks.add(new Ask(each, facts, why)));
         }
         return asks;
     }
@@ -256,7 +268,7 @@ public record Deed(
                 mechanism,
                 data == null ? leaving() : parameters,
                 data,
-                asker.account());
+                requester.account());
     }
 
     /** An activation is for any data, but must not let out any key: that of another rule, for example. */
@@ -272,9 +284,9 @@ public record Deed(
                     ? null
                     : wrapping(key, other, "as often as the rule's activation allows");
         }
-        return asker.origin().isEmpty() || key == null
+        return requester.origin().isEmpty() || key == null
                 ? words(false)
-                : new JobOrigin(asker.origin()).describe(inWords());
+                : new JobOrigin(requester.origin()).describe(inWords());
     }
 
     /** What it is in words, null where the other fields of a request tell it. */
@@ -384,9 +396,9 @@ public record Deed(
     }
 
     AuditEvent.Builder event(AuditAction what) {
-        AuditEvent.Builder event = AuditEvent.of(what).actor(asker.actor()).token(token);
-        if (asker.session() != null) {
-            event.session(asker.session());
+        AuditEvent.Builder event = AuditEvent.of(what).actor(requester.actor()).token(token);
+        if (requester.session() != null) {
+            event.session(requester.session());
         }
         if (key != null) {
             event.object(key.id(), key.version()).key(details(key));

@@ -17,7 +17,7 @@ import org.ferrohsm.store.api.TokenStore;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class BookTest {
+class GovernanceStateTest {
     @Test
     void a_book_with_all_the_requests_that_may_be_open_can_be_read(@TempDir Path folder) {
         SecureRandom random = new SecureRandom();
@@ -25,15 +25,15 @@ class BookTest {
         try (TokenStore store = Stores.open("memory:");
                 RootKey root = RootKey.open(store, new SealKeyFile(folder.resolve("seal.key")), random)) {
             RowSealer sealer = new RowSealer(root, random);
-            Book book = Book.empty(Scopes.STORE, sealer, time);
+            GovernanceState state = GovernanceState.empty(Scopes.STORE, sealer, time);
             byte[] encoded = store.write(tx -> {
                 for (int i = 0; i < 350; i++) {
-                    book.put(tx, "request/" + new UUID(0, i), new byte[1], new byte[16]);
+                    state.put(tx, "request/" + new UUID(0, i), new byte[1], new byte[16]);
                 }
-                return book.encode();
+                return state.encode();
             });
             assertTrue(encoded.length > CborReader.MAX_LENGTH);
-            assertTrue(Book.decode(Scopes.STORE, sealer, encoded)
+            assertTrue(GovernanceState.decode(Scopes.STORE, sealer, encoded)
                     .hint("request/" + new UUID(0, 349))
                     .isPresent());
         }

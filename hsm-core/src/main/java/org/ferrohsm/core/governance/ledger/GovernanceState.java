@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * A token's governance as it stands in one transaction: which rows there are, with the digest of each, so that none can be
  * put back, exchanged, added or taken away alone; and the digest of all that is counted. Good until the transaction ends.
  */
-public final class Book {
+public final class GovernanceState {
     /** Had its counts among the rows. */
     private static final long FIRST_FORMAT = 1;
 
@@ -45,7 +45,7 @@ public final class Book {
     private final GovernanceTime.Mark time;
     private byte[] counts;
 
-    private Book(
+    private GovernanceState(
             UUID token,
             RowSealer sealer,
             SortedMap<CborValue.Key, CborValue> rows,
@@ -62,11 +62,12 @@ public final class Book {
         this.counts = counts;
     }
 
-    static Book empty(UUID token, RowSealer sealer, GovernanceTime time) {
-        return new Book(token, sealer, new TreeMap<>(), 0, 0, time.now(GovernanceTime.Mark.NEVER), new byte[0]);
+    static GovernanceState empty(UUID token, RowSealer sealer, GovernanceTime time) {
+        return new GovernanceState(
+                token, sealer, new TreeMap<>(), 0, 0, time.now(GovernanceTime.Mark.NEVER), new byte[0]);
     }
 
-    static Book decode(UUID token, RowSealer sealer, byte[] plain) {
+    static GovernanceState decode(UUID token, RowSealer sealer, byte[] plain) {
         RecordFields fields = RecordFields.parseSealed(plain);
         long format = fields.number(1);
         if (format != FORMAT && format != FIRST_FORMAT) {
@@ -78,7 +79,7 @@ public final class Book {
                 throw new CborException("a row is malformed");
             }
         });
-        Book book = new Book(
+        GovernanceState state = new GovernanceState(
                 token,
                 sealer,
                 rows,
@@ -87,7 +88,7 @@ public final class Book {
                 new GovernanceTime.Mark(fields.number(5), fields.number(6), fields.text(7)),
                 Objects.requireNonNullElseGet(fields.optionalBytes(8, HashTree.DIGEST), () -> new byte[0]));
         fields.requireNoMore();
-        return book;
+        return state;
     }
 
     byte[] encode() {
@@ -107,18 +108,18 @@ public final class Book {
     }
 
     /** A copy for a new transaction, at the present time. */
-    Book reopened(GovernanceTime clock) {
-        return new Book(token, sealer, new TreeMap<>(rows), changes, recorded, clock.now(time), counts);
+    GovernanceState reopened(GovernanceTime clock) {
+        return new GovernanceState(token, sealer, new TreeMap<>(rows), changes, recorded, clock.now(time), counts);
     }
 
     /** A copy with one more change, whose last audit record has this number. */
-    Book changed(long recordedAt) {
-        return new Book(token, sealer, new TreeMap<>(rows), changes + 1, recordedAt, time, counts);
+    GovernanceState changed(long recordedAt) {
+        return new GovernanceState(token, sealer, new TreeMap<>(rows), changes + 1, recordedAt, time, counts);
     }
 
     /** The same rows as the beginning of another log's history. */
-    Book renumbered() {
-        return new Book(token, sealer, rows, 0, 0, time, counts);
+    GovernanceState renumbered() {
+        return new GovernanceState(token, sealer, rows, 0, 0, time, counts);
     }
 
     public UUID token() {

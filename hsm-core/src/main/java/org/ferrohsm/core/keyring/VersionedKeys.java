@@ -34,7 +34,7 @@ import org.ferrohsm.crypto.engine.RunningCall;
 import org.ferrohsm.crypto.object.VersionSettings;
 
 /** Creates a client's keys, and adds the versions that are due by themselves. */
-public final class KeyRings {
+public final class VersionedKeys {
 
     /** A key to generate. Without a {@code usage}, the type decides. */
     public record NewKey(String label, KeySpec spec, Set<KeyUsage> usage, List<String> tags) {}
@@ -43,13 +43,13 @@ public final class KeyRings {
     private final VersionReceipts receipts;
     private final NamedLocks locks = new NamedLocks();
 
-    public KeyRings(NamedKeys named, VersionReceipts receipts) {
+    public VersionedKeys(NamedKeys named, VersionReceipts receipts) {
         this.named = named;
         this.receipts = receipts;
     }
 
     public ClientKey describe(ClientCall caller, String label) {
-        return KeyRing.require(caller, label).describe(caller, named.objects());
+        return VersionedKey.require(caller, label).describe(caller, named.objects());
     }
 
     public ClientKey create(ClientCall caller, NewKey request, Conditions conditions) {
@@ -70,8 +70,8 @@ public final class KeyRings {
                         Boolean.toString(uses.contains(KeyUsage.DECRYPT)),
                         String.join(",", request.tags))
                 + (List.of(KeyUsage.SIGN, KeyUsage.DECRYPT).containsAll(uses) ? "" : " " + uses);
-        KeptCall order = KeptCall.ofVersion(
-                KeptCalls.NO_REQUEST, Right.CREATE, label, 0, details.getBytes(StandardCharsets.UTF_8));
+        StoredCall order = StoredCall.ofVersion(
+                CallStore.NO_REQUEST, Right.CREATE, label, 0, details.getBytes(StandardCharsets.UTF_8));
         Supplier<VersionReceipts.Plan> planner = () -> {
             long number = Numbers.next(NamedKey.read(caller.session().access(), label));
             return new VersionReceipts.Plan(new UUID(0, 0), number, receipts.newId(number));
@@ -98,7 +98,7 @@ public final class KeyRings {
     /** Vault's {@code encrypt} creates its key. Nobody has asked for this one, so it must not take the place of another. */
     public void createMissing(ClientCall caller, String label, String type, Derivation derivation) {
         if (!caller.has(Right.CREATE) || !caller.sees(label)) {
-            KeyRing.require(caller, label);
+            VersionedKey.require(caller, label);
             return;
         }
         RunningCall.slow();
@@ -106,7 +106,7 @@ public final class KeyRings {
                 caller.token() + label,
                 () -> NamedKeys.retrying(() -> {
                     NamedKey key = NamedKey.read(caller.session().access(), label);
-                    if (KeyRing.find(caller, label).isPresent()) {
+                    if (VersionedKey.find(caller, label).isPresent()) {
                         return false;
                     }
                     requireCreatable(caller, key, type);
@@ -128,7 +128,7 @@ public final class KeyRings {
                     refusal
                             + "while something else has the label, such as a key in the trash or the archive: bring that back, or create the key");
         }
-        if (named.governance().inForce(caller.token()) != null) {
+        if (named.governance().activePolicy(caller.token()) != null) {
             throw Fault.KEY_HANDLE_INVALID.because(
                     refusal + "under a policy, because it would lack the tags of its rules: create the key first");
         }
@@ -138,44 +138,45 @@ public final class KeyRings {
     }
 
     /** The client's key, after the rotation that its period calls for. Of several nodes, one makes it and the others find it made. */
-    KeyRing upToDate(ClientCall caller, String label) {
-        KeyRing ring = KeyRing.require(caller, label);
-        RingKey newest = ring.newest();
+    VersionedKey upToDate(ClientCall caller, String label) {
+        VersionedKey versionedKey = VersionedKey.require(caller, label);
+        ClientKeyVersion newest = versionedKey.newest();
         long period = TimeUnit.SECONDS.toMillis(VersionSettings.rotateAfter(newest.attributes()));
         if (period == 0
                 || named.clock().millis() - newest.stored() < period
-                || whyPaused(caller, ring).isPresent()) {
-            return ring;
+                || whyPaused(caller, versionedKey).isPresent()) {
+            return versionedKey;
         }
         addVersionAfter(caller, newest, Change.addScheduledVersion());
-        return KeyRing.require(caller, label);
+        return VersionedKey.require(caller, label);
     }
 
     /** Why the key does not rotate by itself at present. */
-    Optional<String> whyPaused(ClientCall caller, KeyRing ring) {
-        return ring.claimants().size() != 1
+    Optional<String> whyPaused(ClientCall caller, VersionedKey versionedKey) {
+        return versionedKey.claimants().size() != 1
                 ? Optional.of("it has no current version, or several: see `ferrohsm doctor --keys`")
                 : Settings.objection(
                         named,
                         caller.session(),
-                        ring.newest().open(caller.session().access()));
+                        versionedKey.newest().open(caller.session().access()));
     }
 
     /** Adds a version unless there already is a newer one than {@code key}. That takes nothing away, so the caller needs no right to it. */
-    void addVersionAfter(ClientCall caller, RingKey key, Change addition) {
+    void addVersionAfter(ClientCall caller, ClientKeyVersion key, Change addition) {
         RunningCall.slow();
         locks.run(
                 caller.token() + key.label(),
-                () -> NamedKeys.retrying(() -> KeyRing.find(caller, key.label())
-                        .filter(ring -> ring.newest().id().equals(key.id()))
-                        .map(ring -> named.apply(caller.session(), Authority.TOKEN, ring.whole(caller), addition))));
+                () -> NamedKeys.retrying(() -> VersionedKey.find(caller, key.label())
+                        .filter(versionedKey -> versionedKey.newest().id().equals(key.id()))
+                        .map(versionedKey ->
+                                named.apply(caller.session(), Authority.TOKEN, versionedKey.whole(caller), addition))));
     }
 
     /** The name of a new key. It may have older versions, but no current one. */
     static NamedKey unused(ClientCall caller, String label) {
         NamedKey key = NamedKey.read(caller.session().access(), label);
         if (!key.claimants().isEmpty()
-                || (key.versions().isEmpty() && !KeyRing.publicOnly(key).isEmpty())) {
+                || (key.versions().isEmpty() && !VersionedKey.publicOnly(key).isEmpty())) {
             throw Reason.LABEL_TAKEN.because("a key with that label already exists");
         }
         return key;

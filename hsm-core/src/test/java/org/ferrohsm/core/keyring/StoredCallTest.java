@@ -56,7 +56,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * The release d413a0dd wrote the golden file. A line has a name, the row of the waiting call, its digest, that of its meaning, that for
  * an idempotency key, and the row with a result. The files of versions 3 and 5 were written from the specification.
  */
-class KeptCallTest {
+class StoredCallTest {
     private static final Path FOLDER = Path.of("src/test/resources/org/ferrohsm/core/keyring");
     private static final HexFormat HEX = HexFormat.of();
     private static final UUID KEY = new UUID(0, 1);
@@ -74,14 +74,14 @@ class KeptCallTest {
             return new Case(name, type, request.withContext(context));
         }
 
-        KeptCall kept(KeyRequest asked) {
+        StoredCall kept(KeyRequest asked) {
             AttributeSet attributes = name.equals("transit-derived")
                     ? AttributeSet.builder()
                             .put(Cka.CKA_ALLOWED_MECHANISMS, Derivation.CONTEXT.allowedMechanisms())
                             .build()
                     : AttributeSet.EMPTY;
-            return KeptCall.pinned(
-                    new RingKey(0, KEY, 0, type, attributes, 2, Optional.empty(), new AtomicReference<>()),
+            return StoredCall.pinned(
+                    new ClientKeyVersion(0, KEY, 0, type, attributes, 2, Optional.empty(), new AtomicReference<>()),
                     asked,
                     name.endsWith("if-match") ? List.of("e1") : List.of(),
                     Optional.of(new UUID(0, 2)).filter(exported -> asked.action() instanceof Wrap));
@@ -158,7 +158,7 @@ class KeptCallTest {
     @ParameterizedTest
     @MethodSource("cases")
     void a_request_has_the_rows_and_digests_that_the_release_gave_it(Case each) throws IOException {
-        KeptCall kept = each.kept(each.request);
+        StoredCall kept = each.kept(each.request);
         KeyAction action = each.request.action();
         CallResult result = new CallResult(
                 kept.operation(), 2, FileCalls.covers(action) ? FileCalls.kind(action) : "A", MORE, Optional.empty());
@@ -168,7 +168,8 @@ class KeptCallTest {
                                 kept.encode(),
                                 kept.digest(),
                                 kept.meaning(),
-                                KeptCall.of(KeptCalls.NO_REQUEST, each.request).digest(),
+                                StoredCall.of(CallStore.NO_REQUEST, each.request)
+                                        .digest(),
                                 kept.finished(result).encode())
                         .map(HEX::formatHex)
                         .toList());
@@ -198,7 +199,8 @@ class KeptCallTest {
         assertEquals(
                 rows,
                 requests.stream()
-                        .map(request -> HEX.formatHex(KeptCall.of(KEY, request).encode()))
+                        .map(request ->
+                                HEX.formatHex(StoredCall.of(KEY, request).encode()))
                         .toList());
         Rewrap rewrap = (Rewrap) requests.get(0).action();
         assertEquals(
@@ -215,11 +217,11 @@ class KeptCallTest {
                 new Sign(DATA, Scheme.of("ES256;;0;none;;0", true, true)),
                 new Wrap("other", "AES-KWP sign"),
                 new Unwrap(DATA, "", "other", "aes;", Optional.empty()))) {
-            assertFault(Fault.MECHANISM_INVALID, () -> KeptCall.of(KEY, KeyRequest.of("orders", action)));
+            assertFault(Fault.MECHANISM_INVALID, () -> StoredCall.of(KEY, KeyRequest.of("orders", action)));
         }
     }
 
-    private static KeptCall decode(String row) {
-        return KeptFormat.decode(HEX.parseHex(row), KeptCall::decode);
+    private static StoredCall decode(String row) {
+        return CallFormat.decode(HEX.parseHex(row), StoredCall::decode);
     }
 }

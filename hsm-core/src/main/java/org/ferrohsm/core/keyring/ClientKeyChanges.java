@@ -39,7 +39,7 @@ import org.ferrohsm.crypto.object.KeyState;
 import org.ferrohsm.crypto.object.VersionSettings;
 
 /** Translates the actions that change a client's key. */
-public record RingChanges(NamedKeys named, DeletionGuard deletion) {
+public record ClientKeyChanges(NamedKeys named, DeletionGuard deletion) {
     /** Approvers must be able to read all of them. */
     private static final int LONGEST_TAGS = 256;
 
@@ -50,17 +50,17 @@ public record RingChanges(NamedKeys named, DeletionGuard deletion) {
     private static final long UNCHANGED = -1;
 
     /** The version that a change is kept under while it waits. */
-    static RingKey subject(KeyRing ring, KeyRequest request) {
+    static ClientKeyVersion subject(VersionedKey versionedKey, KeyRequest request) {
         boolean ofOneVersion = request.action() instanceof Destroy
                 || (request.action() instanceof ChangeState state && !state.wholeKey());
-        return ofOneVersion ? ring.version(request.version()) : ring.newest();
+        return ofOneVersion ? versionedKey.version(request.version()) : versionedKey.newest();
     }
 
     /** The result's data is the text of the effects. */
-    CallResult run(ClientCall caller, KeyRing ring, RingKey key, KeyAction action) {
-        Change change = change(caller, ring, key, action);
+    CallResult run(ClientCall caller, VersionedKey versionedKey, ClientKeyVersion key, KeyAction action) {
+        Change change = change(caller, versionedKey, key, action);
         String reason = action instanceof ChangeState state ? state.reason() : "";
-        Plan plan = named.applyForClient(caller.session(), Authority.CLIENT, ring.whole(caller), change, reason)
+        Plan plan = named.applyForClient(caller.session(), Authority.CLIENT, versionedKey.whole(caller), change, reason)
                 .plan();
         if (action.right() == Right.DESTROY) {
             deletion.forgetIfGone(caller, key.label());
@@ -74,33 +74,33 @@ public record RingChanges(NamedKeys named, DeletionGuard deletion) {
                 action.right(), version, "", plan.text().getBytes(StandardCharsets.UTF_8), Optional.empty());
     }
 
-    private Change change(ClientCall caller, KeyRing ring, RingKey key, KeyAction action) {
+    private Change change(ClientCall caller, VersionedKey versionedKey, ClientKeyVersion key, KeyAction action) {
         if (action instanceof ChangeState state) {
-            return move(ring, key, state);
+            return move(versionedKey, key, state);
         } else if (action instanceof Destroy) {
-            return destroy(ring, key);
+            return destroy(versionedKey, key);
         } else if (action instanceof DestroyBelow below) {
-            return destroyBelow(caller, ring, limit(ring, below.version()));
+            return destroyBelow(caller, versionedKey, limit(versionedKey, below.version()));
         } else if (action instanceof DestroyAll) {
-            return Change.destroy(ids(ring.versions()));
+            return Change.destroy(ids(versionedKey.versions()));
         }
-        requireUnambiguous(ring);
+        requireUnambiguous(versionedKey);
         if (action instanceof Edit edit) {
-            return edit(caller, ring, edit);
+            return edit(caller, versionedKey, edit);
         } else if (action instanceof Rotate rotate) {
-            return rotation(ring, key, rotate);
+            return rotation(versionedKey, key, rotate);
         } else if (action instanceof RetireBelow below) {
-            return Change.retireBelow(limit(ring, below.version()));
+            return Change.retireBelow(limit(versionedKey, below.version()));
         } else if (action instanceof Configure settings) {
             return Change.configure(
-                    limit(ring, settings.minEncryption().orElse(UNCHANGED)),
-                    limit(ring, settings.minDecryption().orElse(UNCHANGED)),
+                    limit(versionedKey, settings.minEncryption().orElse(UNCHANGED)),
+                    limit(versionedKey, settings.minDecryption().orElse(UNCHANGED)),
                     settings.rotateAfter().orElse(UNCHANGED));
         }
         throw new IllegalStateException(action.getClass() + " is no change");
     }
 
-    private static Change move(KeyRing ring, RingKey key, ChangeState state) {
+    private static Change move(VersionedKey versionedKey, ClientKeyVersion key, ChangeState state) {
         if (!OFFERED.contains(state.transition())) {
             throw Fault.ARGUMENTS_BAD.because("the right " + state.right() + " does not cover that change of state");
         }
@@ -109,35 +109,36 @@ public record RingChanges(NamedKeys named, DeletionGuard deletion) {
             throw Fault.KEY_FUNCTION_NOT_PERMITTED.because("a public key by itself cannot go to the trash: destroy it");
         }
         return Change.moveForClient(
-                ids(state.wholeKey() ? ring.versions() : List.of(key)), state.transition(), state.wholeKey());
+                ids(state.wholeKey() ? versionedKey.versions() : List.of(key)), state.transition(), state.wholeKey());
     }
 
-    private static List<UUID> ids(List<RingKey> versions) {
-        return versions.stream().map(RingKey::id).toList();
+    private static List<UUID> ids(List<ClientKeyVersion> versions) {
+        return versions.stream().map(ClientKeyVersion::id).toList();
     }
 
     /** What the policy would say to a client's rotation. */
-    Decision explainRotation(Session session, GovernanceService governance, RingKey key) {
-        return governance.inForce(session.access().token()).isEmpty()
+    Decision explainRotation(Session session, GovernanceService governance, ClientKeyVersion key) {
+        return governance.activePolicy(session.access().token()).isEmpty()
                 ? new Decision.Allow("no policy is in force", List.of())
                 : governance.explain(session, key.handle(), GovernedOperation.ROTATE, null);
     }
 
-    private static Change destroy(KeyRing ring, RingKey key) {
-        if (ring.versions().size() > 1
-                && !ring.ambiguous()
-                && !ring.claimants().isEmpty()
-                && key.id().equals(ring.newest().id())) {
+    private static Change destroy(VersionedKey versionedKey, ClientKeyVersion key) {
+        if (versionedKey.versions().size() > 1
+                && !versionedKey.ambiguous()
+                && !versionedKey.claimants().isEmpty()
+                && key.id().equals(versionedKey.newest().id())) {
             throw Fault.OPERATION_ACTIVE.because(
                     "destroying the newest version would leave the key without a current one: rotate the key, or destroy the older versions first");
         }
         return Change.destroy(List.of(key.id()));
     }
 
-    private Change destroyBelow(ClientCall caller, KeyRing ring, long limit) {
-        List<RingKey> older =
-                ring.versions().stream().filter(each -> each.number() < limit).toList();
-        for (RingKey each : older) {
+    private Change destroyBelow(ClientCall caller, VersionedKey versionedKey, long limit) {
+        List<ClientKeyVersion> older = versionedKey.versions().stream()
+                .filter(each -> each.number() < limit)
+                .toList();
+        for (ClientKeyVersion each : older) {
             KeyState state = each.state(caller.session(), named.objects());
             if (state == KeyState.ACTIVE || state == KeyState.PLANNED) {
                 throw Fault.ARGUMENTS_BAD.because("version " + each.number()
@@ -153,30 +154,30 @@ public record RingChanges(NamedKeys named, DeletionGuard deletion) {
         return Change.destroy(ids(older));
     }
 
-    private static long limit(KeyRing ring, long limit) {
-        if (limit > ring.newest().number()) {
+    private static long limit(VersionedKey versionedKey, long limit) {
+        if (limit > versionedKey.newest().number()) {
             throw Fault.ARGUMENTS_BAD.because(
-                    "the newest version is " + ring.newest().number() + ", and it must stay in use");
+                    "the newest version is " + versionedKey.newest().number() + ", and it must stay in use");
         }
         return limit;
     }
 
-    private static Change edit(ClientCall caller, KeyRing ring, Edit edit) {
+    private static Change edit(ClientCall caller, VersionedKey versionedKey, Edit edit) {
         if (edit.tags().orElse("").getBytes(StandardCharsets.UTF_8).length > LONGEST_TAGS) {
             throw Fault.DATA_LEN_RANGE.because("the tags can have at most " + LONGEST_TAGS + " characters together");
         }
-        if (ring.newest().isPublicOnly()) {
+        if (versionedKey.newest().isPublicOnly()) {
             throw Fault.KEY_FUNCTION_NOT_PERMITTED.because("a public key by itself cannot be edited: import it again");
         }
-        String label = ring.newest().label();
+        String label = versionedKey.newest().label();
         if (!edit.label().equals(label)) {
-            KeyRings.requireLabel(caller, edit.label());
+            VersionedKeys.requireLabel(caller, edit.label());
         }
         return Change.of(NamedChange.edit(Target.named(label), Optional.of(edit.label()), edit.tags()));
     }
 
-    private static Change rotation(KeyRing ring, RingKey replaced, Rotate rotate) {
-        if (!replaced.id().equals(ring.newest().id())) {
+    private static Change rotation(VersionedKey versionedKey, ClientKeyVersion replaced, Rotate rotate) {
+        if (!replaced.id().equals(versionedKey.newest().id())) {
             throw NamedKeys.conflict();
         }
         if (KeyUsage.statedBy(replaced.type().keyType()).stream()
@@ -187,9 +188,9 @@ public record RingChanges(NamedKeys named, DeletionGuard deletion) {
         return rotate.retiresOlder() ? Change.of(NamedChange.rotate(replaced.label())) : Change.addVersion();
     }
 
-    private static void requireUnambiguous(KeyRing ring) {
-        if (ring.ambiguous()) {
-            ring.version(0);
+    private static void requireUnambiguous(VersionedKey versionedKey) {
+        if (versionedKey.ambiguous()) {
+            versionedKey.version(0);
         }
     }
 }

@@ -11,7 +11,7 @@ import org.ferrohsm.core.admin.NamedKeyOperations.Action;
 import org.ferrohsm.core.attribute.AttributeValue;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.fault.HsmException;
-import org.ferrohsm.core.governance.Deed;
+import org.ferrohsm.core.governance.GovernedAction;
 import org.ferrohsm.core.text.ShellCommand;
 import org.ferrohsm.core.token.TokenAccess;
 import org.ferrohsm.core.token.Transactions;
@@ -20,8 +20,8 @@ import org.ferrohsm.crypto.object.PolicyTags;
 import org.ferrohsm.crypto.object.VersionId;
 
 /** What stands under a protected name without belonging to its key. Earlier releases let it in, or it was there before the policy. */
-final class Intruders {
-    private Intruders() {}
+final class NameConflicts {
+    private NameConflicts() {}
 
     /** A sentence for the operator on each thing that is wrong. */
     static List<String> report(NameGuard guard, TokenAccess access, NamedKey key) {
@@ -38,15 +38,16 @@ final class Intruders {
                                         : "it cannot be relabelled, so destroy it")));
                 toId(guard, access, key, object).ifPresent(found::add);
                 ask(guard, access, reserved -> Optional.of(object).filter(reserved::isBehindOlderKeys))
-                        .ifPresent(behind -> found.add("too many older keys have the CKA_ID of " + Deed.quoted(behind)
-                                + " for the policy to protect it: give them other CKA_IDs"));
+                        .ifPresent(behind ->
+                                found.add("too many older keys have the CKA_ID of " + GovernedAction.quoted(behind)
+                                        + " for the policy to protect it: give them other CKA_IDs"));
             }
         }
         key.current()
                 .map(Version::key)
                 .ifPresent(current -> ask(guard, access, reserved -> reserved.of(key.name()))
                         .filter(reserved -> !PolicyTags.of(current.attributes()).containsAll(reserved.tags()))
-                        .ifPresent(reserved -> found.add("the current version of " + Deed.quoted(key.name())
+                        .ifPresent(reserved -> found.add("the current version of " + GovernedAction.quoted(key.name())
                                 + " lacks tags that an earlier one had (" + String.join(", ", reserved.tags())
                                 + "): unless that was approved, suspend it and see "
                                 + ShellCommand.of("ferrohsm audit show").option("--key", key.name()))));
@@ -65,7 +66,8 @@ final class Intruders {
                 .flatMap(at -> copies.get(at).stream()
                         .filter(copy -> !PolicyTags.of(copy.attributes())
                                 .containsAll(PolicyTags.of(versions.get(at).attributes())))
-                        .map(copy -> "the key " + Deed.quoted(copy) + " is a copy of " + Deed.quoted(versions.get(at))
+                        .map(copy -> "the key " + GovernedAction.quoted(copy) + " is a copy of "
+                                + GovernedAction.quoted(versions.get(at))
                                 + " without its tags, and so without its rules: destroy it, or give it the same tags"))
                 .toList();
     }
@@ -84,7 +86,7 @@ final class Intruders {
                                         && (object.holdsSecret()
                                                 || reserved.covering(key.name()).isEmpty())))
                 .map(
-                        objection -> "the " + EffectText.kind(object) + " " + Deed.quoted(object)
+                        objection -> "the " + EffectText.kind(object) + " " + GovernedAction.quoted(object)
                                 + " has the CKA_ID of another key, which the policy protects: destroy it, or give it another CKA_ID");
     }
 
@@ -142,7 +144,7 @@ final class Intruders {
             String name = step.action == Action.ADD ? draft.key.name() : step.detail;
             if (draft.addsOlder
                     || (step.object != null && !step.object.holdsSecret())
-                    || Arrivals.reservation(draft, name).isEmpty()) {
+                    || NameAdmission.reservation(draft, name).isEmpty()) {
                 continue;
             }
             NamedKey key = name.equals(draft.key.name()) ? draft.key : draft.read(name);

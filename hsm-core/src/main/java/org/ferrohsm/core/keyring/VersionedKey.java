@@ -40,22 +40,22 @@ import org.ferrohsm.crypto.object.VersionSettings;
  *
  * @param claimants the versions that have not been replaced
  */
-record KeyRing(List<RingKey> versions, List<RingKey> claimants, boolean ambiguous, String etag) {
+record VersionedKey(List<ClientKeyVersion> versions, List<ClientKeyVersion> claimants, boolean ambiguous, String etag) {
     private static final int MAX_CACHED = 1024;
 
-    private record Seen(long revision, byte[] state, Optional<KeyRing> ring) {}
+    private record Seen(long revision, byte[] state, Optional<VersionedKey> versionedKey) {}
 
     private static final class Cache {
-        final Map<String, Seen> rings = new ConcurrentHashMap<>();
+        final Map<String, Seen> versionedKeys = new ConcurrentHashMap<>();
     }
 
     /** The client's key with this label. Other keys look the same as missing ones. */
-    static KeyRing require(ClientCall caller, String label) {
+    static VersionedKey require(ClientCall caller, String label) {
         return find(caller, label).orElseThrow(() -> missing(caller));
     }
 
     /** The key of a request. Only one that restores sees the versions in the trash. */
-    static KeyRing require(ClientCall caller, KeyRequest request) {
+    static VersionedKey require(ClientCall caller, KeyRequest request) {
         if (!(request.action() instanceof ChangeState change && change.transition() == Transition.RESTORE)) {
             return require(caller, request.label());
         }
@@ -69,12 +69,12 @@ record KeyRing(List<RingKey> versions, List<RingKey> claimants, boolean ambiguou
         return Fault.KEY_HANDLE_INVALID.because("the client " + caller.client().name() + " has no key with that label");
     }
 
-    static Optional<KeyRing> find(ClientCall caller, String label) {
+    static Optional<VersionedKey> find(ClientCall caller, String label) {
         if (!caller.sees(label)) {
             return Optional.empty();
         }
         TokenAccess access = caller.session().access();
-        Map<String, Seen> cache = caller.cache(Cache.class, Cache::new).rings;
+        Map<String, Seen> cache = caller.cache(Cache.class, Cache::new).versionedKeys;
         long revision = access.store().revision();
         Seen seen = cache.get(label);
         if (seen == null || seen.revision != revision) {
@@ -83,25 +83,25 @@ record KeyRing(List<RingKey> versions, List<RingKey> claimants, boolean ambiguou
             seen = new Seen(
                     revision,
                     state,
-                    seen != null && Arrays.equals(seen.state, state) ? seen.ring : read(access, label));
+                    seen != null && Arrays.equals(seen.state, state) ? seen.versionedKey : read(access, label));
             if (cache.size() >= MAX_CACHED) {
                 cache.clear();
             }
-            if (seen.ring.isPresent()) {
+            if (seen.versionedKey.isPresent()) {
                 cache.put(label, seen);
             } else {
                 cache.remove(label);
             }
         }
-        return seen.ring;
+        return seen.versionedKey;
     }
 
     /** Without the cache, and without checking that the client may see the key. */
-    static Optional<KeyRing> read(TokenAccess access, String label) {
+    static Optional<VersionedKey> read(TokenAccess access, String label) {
         return read(access, label, false);
     }
 
-    private static Optional<KeyRing> read(TokenAccess access, String label, boolean withTrash) {
+    private static Optional<VersionedKey> read(TokenAccess access, String label, boolean withTrash) {
         if (label.equals(KeyImports.WRAPPING_KEY)) {
             return Optional.empty();
         }
@@ -109,13 +109,13 @@ record KeyRing(List<RingKey> versions, List<RingKey> claimants, boolean ambiguou
         if (key.damage().isPresent()) {
             throw key.damage().get();
         }
-        List<RingKey> versions = new ArrayList<>();
-        List<RingKey> claimants = new ArrayList<>();
+        List<ClientKeyVersion> versions = new ArrayList<>();
+        List<ClientKeyVersion> claimants = new ArrayList<>();
         for (Version version : key.versions().isEmpty() ? publicOnly(key) : key.versions()) {
             boolean shown = !version.isHidden()
                     || (withTrash && version.key().ownStatus().state() == KeyState.TRASHED);
             if (shown && version.key().isPrivate()) {
-                RingKey each = RingKey.of(access, version);
+                ClientKeyVersion each = ClientKeyVersion.of(access, version);
                 versions.add(each);
                 if (!version.isReplaced() && !version.isHidden()) {
                     claimants.add(each);
@@ -125,7 +125,7 @@ record KeyRing(List<RingKey> versions, List<RingKey> claimants, boolean ambiguou
         boolean ambiguous = key.isAmbiguous() && claimants.size() > 1;
         return versions.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new KeyRing(versions, claimants, ambiguous, key.etag()));
+                : Optional.of(new VersionedKey(versions, claimants, ambiguous, key.etag()));
     }
 
     /** A public key that a client has imported by itself counts as version 1. */
@@ -151,12 +151,12 @@ record KeyRing(List<RingKey> versions, List<RingKey> claimants, boolean ambiguou
         return key;
     }
 
-    Optional<RingKey> withId(UUID id) {
+    Optional<ClientKeyVersion> withId(UUID id) {
         return versions.stream().filter(key -> key.id().equals(id)).findFirst();
     }
 
     /** The version that a caller knows by its id and, unless that is 0, by its number. */
-    RingKey identified(UUID id, long number) {
+    ClientKeyVersion identified(UUID id, long number) {
         return withId(id)
                 .filter(key -> number == 0 || key.number() == number)
                 .orElseThrow(() -> Reason.KEY_REPLACED.because(
@@ -165,19 +165,19 @@ record KeyRing(List<RingKey> versions, List<RingKey> claimants, boolean ambiguou
     }
 
     /** The version of a call that has been kept. */
-    RingKey awaited(UUID id) {
+    ClientKeyVersion awaited(UUID id) {
         return withId(id).orElseThrow(() -> Fault.KEY_HANDLE_INVALID.because("the call's key has been destroyed"));
     }
 
     /** The version that describes the key: the current one, if there is one. */
-    RingKey newest() {
-        List<RingKey> keys = claimants.isEmpty() ? versions : claimants;
+    ClientKeyVersion newest() {
+        List<ClientKeyVersion> keys = claimants.isEmpty() ? versions : claimants;
         return keys.get(keys.size() - 1);
     }
 
     /** A version by number; 0 is the current one. */
-    RingKey version(long number) {
-        List<RingKey> keys = candidates(number);
+    ClientKeyVersion version(long number) {
+        List<ClientKeyVersion> keys = candidates(number);
         if (keys.size() > 1) {
             throw Fault.OPERATION_ACTIVE.because(
                     number == 0
@@ -189,8 +189,8 @@ record KeyRing(List<RingKey> versions, List<RingKey> claimants, boolean ambiguou
     }
 
     /** The keys that a number can mean. Earlier releases and PKCS#11 programs can give one number to several. */
-    List<RingKey> candidates(long number) {
-        List<RingKey> keys =
+    List<ClientKeyVersion> candidates(long number) {
+        List<ClientKeyVersion> keys =
                 number != 0 ? numbered(number) : ambiguous || claimants.isEmpty() ? claimants : List.of(newest());
         if (keys.isEmpty()) {
             throw number == 0
@@ -201,12 +201,12 @@ record KeyRing(List<RingKey> versions, List<RingKey> claimants, boolean ambiguou
         return keys;
     }
 
-    private List<RingKey> numbered(long number) {
+    private List<ClientKeyVersion> numbered(long number) {
         return versions.stream().filter(key -> key.number() == number).toList();
     }
 
     /** Refuses a change by a caller who has seen the key in another state. */
-    KeyRing matching(List<String> etags) {
+    VersionedKey matching(List<String> etags) {
         if (!etags.isEmpty() && !etags.contains(etag)) {
             throw Reason.ETAG_MISMATCH.because("the key has changed since it had that ETag: fetch it again");
         }
@@ -214,15 +214,16 @@ record KeyRing(List<RingKey> versions, List<RingKey> claimants, boolean ambiguou
     }
 
     ClientKey describe(ClientCall caller, ObjectService objects) {
-        return new ClientKey(info(caller, objects, RingKey::created, RingKey::publicKey), newest().usage());
+        return new ClientKey(
+                info(caller, objects, ClientKeyVersion::created, ClientKeyVersion::publicKey), newest().usage());
     }
 
     KeyInfo info(
             ClientCall caller,
             ObjectService objects,
-            Function<RingKey, Optional<Long>> time,
-            Function<RingKey, byte[]> publicKey) {
-        RingKey key = newest();
+            Function<ClientKeyVersion, Optional<Long>> time,
+            Function<ClientKeyVersion, byte[]> publicKey) {
+        ClientKeyVersion key = newest();
         AttributeSet attributes = key.attributes();
         return new KeyInfo(
                 key.label(),

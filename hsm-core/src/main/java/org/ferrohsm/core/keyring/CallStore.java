@@ -34,7 +34,7 @@ import org.ferrohsm.store.api.StoreWriter;
 import org.ferrohsm.store.api.TokenStore;
 
 /** The store entries with one client's kept calls. No approval depends on them. */
-final class KeptCalls {
+final class CallStore {
     /** Stands for the request of a call that needed no approval. */
     static final UUID NO_REQUEST = new UUID(0, 0);
 
@@ -84,7 +84,7 @@ final class KeptCalls {
     private final PrivateRows sealer;
     private final long now;
 
-    KeptCalls(ClientCall caller, SecureRandom random, long now) {
+    CallStore(ClientCall caller, SecureRandom random, long now) {
         TokenAccess access = caller.session().access();
         this.cache = caller.cache(Cache.class, Cache::new);
         this.store = access.store();
@@ -139,7 +139,7 @@ final class KeptCalls {
      * @param call has the id of the version that it names, or zeros
      * @throws org.ferrohsm.core.fault.HsmException DATA_INVALID if the key has been used for another call
      */
-    Place placeOf(String idempotencyKey, Supplier<KeptCall> call) {
+    Place placeOf(String idempotencyKey, Supplier<StoredCall> call) {
         String prefix = index + idempotencyKey + "\0";
         Supplier<UUID> id = () -> new UUID(
                 half(prefix), half(prefix + HexFormat.of().formatHex(call.get().digest())));
@@ -182,11 +182,11 @@ final class KeptCalls {
                 .anyMatch(each -> each.id.equals(id) && !each.request.equals(NO_REQUEST));
     }
 
-    Optional<KeptCall> get(UUID id) {
-        return store.read(tx -> tx.entry(token, index + id)).map(row -> decode(index + id, row, KeptCall::decode));
+    Optional<StoredCall> get(UUID id) {
+        return store.read(tx -> tx.entry(token, index + id)).map(row -> decode(index + id, row, StoredCall::decode));
     }
 
-    void put(UUID id, UUID request, KeptCall call) {
+    void put(UUID id, UUID request, StoredCall call) {
         boolean finished = call.result().isPresent();
         Entry entry = new Entry(
                 id,
@@ -221,7 +221,7 @@ final class KeptCalls {
     }
 
     /** The record of a result that is given again. */
-    static AuditEvent.Builder repetition(ClientCall caller, KeptCall call) {
+    static AuditEvent.Builder repetition(ClientCall caller, StoredCall call) {
         return AuditEvent.of(AuditAction.RESULT_READ)
                 .actor(caller.session().access().actor())
                 .token(caller.token())
@@ -239,8 +239,8 @@ final class KeptCalls {
                 tx.removeEntry(token, index + entry.id);
             }
         }
-        RecordFields fields = KeptFormat.begin(
-                kept.stream().anyMatch(each -> each.meaning.length > 0) ? KeptFormat.SECOND : KeptFormat.FIRST);
+        RecordFields fields = CallFormat.begin(
+                kept.stream().anyMatch(each -> each.meaning.length > 0) ? CallFormat.SECOND : CallFormat.FIRST);
         RowFields.putList(fields, 2, kept, Entry::encode);
         tx.putEntry(token, index, sealer.seal(index, CborWriter.encode(fields.dictionary())));
         return kept;
@@ -255,6 +255,6 @@ final class KeptCalls {
     }
 
     private <T> T decode(String name, byte[] row, Function<RecordFields, T> decoder) {
-        return KeptFormat.decode(sealer.open(name, row), decoder);
+        return CallFormat.decode(sealer.open(name, row), decoder);
     }
 }

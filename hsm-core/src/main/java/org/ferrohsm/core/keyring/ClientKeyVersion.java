@@ -29,7 +29,7 @@ import org.ferrohsm.crypto.object.VersionId;
 import org.jspecify.annotations.Nullable;
 
 /** One version of a client's key. It holds no secret, so it can be kept between calls. */
-record RingKey(
+record ClientKeyVersion(
         long handle,
         UUID id,
         long revision,
@@ -39,9 +39,9 @@ record RingKey(
         Optional<Long> created,
         AtomicReference<@Nullable OptionalLong> knownHalf) {
 
-    static RingKey of(TokenAccess access, Version version) {
+    static ClientKeyVersion of(TokenAccess access, Version version) {
         HsmObject key = version.key();
-        return new RingKey(
+        return new ClientKeyVersion(
                 access.stored(key),
                 key.id(),
                 key.version(),

@@ -13,13 +13,14 @@ import org.jspecify.annotations.Nullable;
  * @param account what policies and quorums identify the requester by
  * @param origin the CI job that the HTTP service has found in the caller's JWT; empty for other callers
  */
-public record Asker(Actor actor, String purpose, @Nullable Long session, String account, String origin) {
-    public Asker(Actor actor, String purpose, @Nullable Long session, String account) {
+public record Requester(
+        Actor actor, String purpose, @Nullable Long session, String account, String origin) {
+    public Requester(Actor actor, String purpose, @Nullable Long session, String account) {
         this(actor, purpose, session, account, "");
     }
 
     /** A program, which is identified by its account and, after a space, the name of its login if it has one. */
-    public Asker(Actor actor, String purpose, @Nullable Long session) {
+    public Requester(Actor actor, String purpose, @Nullable Long session) {
         this(
                 actor,
                 purpose,

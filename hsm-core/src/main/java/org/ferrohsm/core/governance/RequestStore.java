@@ -22,15 +22,15 @@ import org.ferrohsm.audit.record.AuditEvent;
 import org.ferrohsm.core.admin.JobOrigin;
 import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.fault.Fault;
-import org.ferrohsm.core.governance.approval.Ballot;
-import org.ferrohsm.core.governance.approval.Dossier;
 import org.ferrohsm.core.governance.approval.Emergency;
 import org.ferrohsm.core.governance.approval.Request;
+import org.ferrohsm.core.governance.approval.RequestRecord;
 import org.ferrohsm.core.governance.approval.RequestState;
 import org.ferrohsm.core.governance.approval.RequestWording;
 import org.ferrohsm.core.governance.approval.Subject;
 import org.ferrohsm.core.governance.approval.Vote;
-import org.ferrohsm.core.governance.ledger.Book;
+import org.ferrohsm.core.governance.approval.VoteCounter;
+import org.ferrohsm.core.governance.ledger.GovernanceState;
 import org.ferrohsm.core.governance.people.Approver;
 import org.ferrohsm.core.governance.people.People;
 import org.ferrohsm.core.governance.policy.ApprovalTerms;
@@ -45,7 +45,7 @@ import org.ferrohsm.store.api.StoreWriter;
 import org.jspecify.annotations.Nullable;
 
 /** The open requests of a token. Everything happens inside the caller's transaction, on its book. */
-final class Desk {
+final class RequestStore {
     private static final String ROW = "request/";
     private static final String RESULT = "result/";
     /** The detail by which records of an emergency are found; it says whose approval was missing. */
@@ -55,82 +55,82 @@ final class Desk {
     private static final int HINT = 16;
     private static final int NONCE = 32;
 
-    private final Ballot ballot;
+    private final VoteCounter voteCounter;
     private final SecureRandom random;
 
     /** Each token's open requests by the digests of their rows. All are looked at whenever one is opened. */
-    private final Map<UUID, Map<ByteBuffer, Dossier>> seen = new ConcurrentHashMap<>();
+    private final Map<UUID, Map<ByteBuffer, RequestRecord>> seen = new ConcurrentHashMap<>();
 
-    Desk(Ballot ballot, SecureRandom random) {
-        this.ballot = ballot;
+    RequestStore(VoteCounter voteCounter, SecureRandom random) {
+        this.voteCounter = voteCounter;
         this.random = random;
     }
 
-    Ballot ballot() {
-        return ballot;
+    VoteCounter voteCounter() {
+        return voteCounter;
     }
 
     /** The open request for exactly this, empty if there is none. */
-    Optional<Dossier> open(StoreReader tx, Book book, Subject subject) {
+    Optional<RequestRecord> open(StoreReader tx, GovernanceState state, Subject subject) {
         byte[] wanted = subject.hash();
         List<String> candidates = new ArrayList<>();
-        book.forEach((name, hint) -> {
+        state.forEach((name, hint) -> {
             if (name.startsWith(ROW) && Arrays.equals(hint, Arrays.copyOf(wanted, HINT))) {
                 candidates.add(name);
             }
         });
         return candidates.stream()
-                .map(name -> decode(book.row(tx, name).orElseThrow()))
-                .filter(dossier -> Arrays.equals(dossier.request().subject().hash(), wanted))
+                .map(name -> decode(state.row(tx, name).orElseThrow()))
+                .filter(record -> Arrays.equals(record.request().subject().hash(), wanted))
                 .findFirst();
     }
 
     /** Every open request, oldest first. */
-    List<Dossier> all(StoreReader tx, Book book) {
-        Map<ByteBuffer, Dossier> before = seen.getOrDefault(book.token(), Map.of());
-        Map<ByteBuffer, Dossier> now = new LinkedHashMap<>();
-        book.forEachDigest((name, digest) -> {
+    List<RequestRecord> all(StoreReader tx, GovernanceState state) {
+        Map<ByteBuffer, RequestRecord> before = seen.getOrDefault(state.token(), Map.of());
+        Map<ByteBuffer, RequestRecord> now = new LinkedHashMap<>();
+        state.forEachDigest((name, digest) -> {
             if (name.startsWith(ROW)) {
                 now.put(
                         digest,
                         Objects.requireNonNullElseGet(
                                 before.get(digest),
-                                () -> decode(book.row(tx, name).orElseThrow())));
+                                () -> decode(state.row(tx, name).orElseThrow())));
             }
         });
-        seen.put(book.token(), now);
-        List<Dossier> all = new ArrayList<>(now.values());
-        all.sort(java.util.Comparator.comparingLong(dossier -> dossier.request().opened()));
+        seen.put(state.token(), now);
+        List<RequestRecord> all = new ArrayList<>(now.values());
+        all.sort(java.util.Comparator.comparingLong(record -> record.request().opened()));
         return all;
     }
 
     /** A request, open or over. */
-    Optional<Dossier> find(StoreReader tx, Book book, UUID id) {
-        Optional<byte[]> row = book.row(tx, ROW + id);
+    Optional<RequestRecord> find(StoreReader tx, GovernanceState state, UUID id) {
+        Optional<byte[]> row = state.row(tx, ROW + id);
         if (row.isPresent()) {
-            return row.map(Desk::decode);
+            return row.map(RequestStore::decode);
         }
-        return book.retired(tx, ROW + id).map(bytes -> {
-            Dossier dossier = decode(bytes);
-            if (!dossier.state().isOver()) {
+        return state.retired(tx, ROW + id).map(bytes -> {
+            RequestRecord record = decode(bytes);
+            if (!record.state().isOver()) {
                 throw Fault.DEVICE_ERROR.because(
                         "request " + id + " has been put back to an earlier state: the store has been changed");
             }
-            return dossier;
+            return record;
         });
     }
 
     /** Opens a request. */
-    Dossier request(
+    RequestRecord request(
             StoreWriter tx,
-            Book book,
-            InForce inForce,
-            Deed deed,
+            GovernanceState state,
+            ActivePolicy activePolicy,
+            GovernedAction governedAction,
             Subject subject,
             ApprovalTerms terms,
             List<AuditEvent.Builder> events) {
         RemoteCall.refuseRepeat("ask for approval");
-        makeRoom(tx, book, subject, events);
+        makeRoom(tx, state, subject, events);
         byte[] nonce = new byte[NONCE];
         random.nextBytes(nonce);
         Long uses = terms.activationUses();
@@ -138,28 +138,30 @@ final class Desk {
                 Identities.next(random),
                 nonce,
                 subject,
-                deed.label(),
-                deed.tags(),
-                deed.forRequest(uses != null),
-                deed.asker().purpose().isEmpty() ? null : deed.asker().purpose(),
-                inForce.policy().version(),
-                inForce.hash(),
+                governedAction.label(),
+                governedAction.tags(),
+                governedAction.forRequest(uses != null),
+                governedAction.requester().purpose().isEmpty()
+                        ? null
+                        : governedAction.requester().purpose(),
+                activePolicy.policy().version(),
+                activePolicy.hash(),
                 terms.quorum(),
-                book.now(),
-                Math.addExact(book.now(), terms.decideWithin().toMillis()),
+                state.now(),
+                Math.addExact(state.now(), terms.decideWithin().toMillis()),
                 terms.useWithin().toMillis(),
                 uses == null ? 1 : uses,
-                emergency(book, terms),
-                deed.asker().actor(),
+                emergency(state, terms),
+                governedAction.requester().actor(),
                 terms.passkeys());
-        Dossier dossier = Dossier.opened(request);
-        ChangeRows.keepFiles(tx, book, request, deed.batch());
-        put(tx, book, dossier);
-        AuditEvent.Builder event = about(deed.event(AuditAction.APPROVAL_REQUEST), dossier)
+        RequestRecord record = RequestRecord.opened(request);
+        ChangeRows.keepFiles(tx, state, request, governedAction.batch());
+        put(tx, state, record);
+        AuditEvent.Builder event = about(governedAction.event(AuditAction.APPROVAL_REQUEST), record)
                 .detail("operation", subject.operation().toString())
                 .detail("requester", subject.requester())
                 .detail("quorum", terms.quorum().toString());
-        HsmObject key = deed.key();
+        HsmObject key = governedAction.key();
         if (key != null && !key.holdsSecret()) {
             event.detail("class", Cko.name(key.objectClass()));
         }
@@ -171,62 +173,74 @@ final class Desk {
             job.get(JobOrigin.Part.URL).ifPresent(url -> event.detail("url", url));
         });
         events.add(event);
-        return dossier;
+        return record;
     }
 
     /** Ends what is overdue, and what has to go for one request more. */
-    private void makeRoom(StoreWriter tx, Book book, Subject next, List<AuditEvent.Builder> events) {
-        List<Dossier> open = new ArrayList<>();
-        for (Dossier dossier : all(tx, book)) {
-            if (dossier.isOverdue(book.now())) {
-                expire(tx, book, dossier, events);
+    private void makeRoom(StoreWriter tx, GovernanceState state, Subject next, List<AuditEvent.Builder> events) {
+        List<RequestRecord> open = new ArrayList<>();
+        for (RequestRecord record : all(tx, state)) {
+            if (record.isOverdue(state.now())) {
+                expire(tx, state, record, events);
             } else {
-                open.add(dossier);
+                open.add(record);
             }
         }
         RequestRoom.toEnd(open, next)
-                .ifPresent(dossier -> end(
+                .ifPresent(record -> end(
                         tx,
-                        book,
-                        dossier,
+                        state,
+                        record,
                         RequestState.Event.SUPERSESSION,
                         "the request list was full, and nobody had more open requests than "
-                                + dossier.request().subject().requester(),
+                                + record.request().subject().requester(),
                         events));
     }
 
-    private static @Nullable Emergency emergency(Book book, ApprovalTerms terms) {
+    private static @Nullable Emergency emergency(GovernanceState state, ApprovalTerms terms) {
         BreakGlass glass = terms.breakGlass();
         return glass == null
                 ? null
-                : new Emergency(glass.quorum(), glass.after().toMillis(), book.moment());
+                : new Emergency(glass.quorum(), glass.after().toMillis(), state.moment());
     }
 
     /** Opens the review of a use by the way of an emergency, which those decide who should have approved it. */
     private void review(
-            StoreWriter tx, Book book, InForce inForce, Deed deed, Dossier used, List<AuditEvent.Builder> events) {
+            StoreWriter tx,
+            GovernanceState state,
+            ActivePolicy activePolicy,
+            GovernedAction governedAction,
+            RequestRecord used,
+            List<AuditEvent.Builder> events) {
         Subject subject = new Subject(
-                deed.token(),
+                governedAction.token(),
                 GovernedOperation.REVIEW,
                 used.request().subject().object(),
                 used.request().subject().objectVersion(),
-                deed.mechanism(),
+                governedAction.mechanism(),
                 null,
                 used.request().digest(),
-                deed.asker().account());
-        if (open(tx, book, subject).isEmpty()) {
-            Deed review = new Deed(
-                    deed.token(),
-                    deed.asker(),
-                    deed.action(),
+                governedAction.requester().account());
+        if (open(tx, state, subject).isEmpty()) {
+            GovernedAction review = new GovernedAction(
+                    governedAction.token(),
+                    governedAction.requester(),
+                    governedAction.action(),
                     GovernedOperation.REVIEW,
-                    deed.key(),
+                    governedAction.key(),
                     null,
-                    deed.mechanism(),
+                    governedAction.mechanism(),
                     null,
                     "review the use in an emergency of request "
                             + used.request().id());
-            request(tx, book, inForce, review, subject, review(used.request().quorum()), events);
+            request(
+                    tx,
+                    state,
+                    activePolicy,
+                    review,
+                    subject,
+                    review(used.request().quorum()),
+                    events);
         }
     }
 
@@ -240,46 +254,52 @@ final class Desk {
      *
      * @throws org.ferrohsm.core.fault.HsmException FUNCTION_REJECTED
      */
-    private void requireReviewed(StoreReader tx, Book book) {
-        all(tx, book).stream().filter(Desk::isOfEmergency).findFirst().ifPresent(each -> {
+    private void requireReviewed(StoreReader tx, GovernanceState state) {
+        all(tx, state).stream().filter(RequestStore::isOfEmergency).findFirst().ifPresent(each -> {
             throw Fault.FUNCTION_REJECTED.because("request " + each.request().id()
                     + " is on hold: the last emergency use must be reviewed before the next one");
         });
     }
 
     /** Whether the use of a key in an emergency waits for its review; a restored token's own review names no key. */
-    private static boolean isOfEmergency(Dossier dossier) {
-        Subject subject = dossier.request().subject();
+    private static boolean isOfEmergency(RequestRecord record) {
+        Subject subject = record.request().subject();
         return subject.operation() == GovernedOperation.REVIEW
                 && subject.object() != null
-                && dossier.state() == RequestState.PENDING;
+                && record.state() == RequestState.PENDING;
     }
 
     /** Whether an approved request may be used now, each of its signatures looked at again. */
-    boolean isGood(Dossier dossier, InForce inForce) {
-        return Arrays.equals(dossier.request().policyHash(), inForce.hash())
-                && (ballot.isMet(dossier.request(), dossier.votes().values(), inForce.people())
-                        || isEmergency(dossier, inForce.people()));
+    boolean isGood(RequestRecord record, ActivePolicy activePolicy) {
+        return Arrays.equals(record.request().policyHash(), activePolicy.hash())
+                && (voteCounter.isMet(record.request(), record.votes().values(), activePolicy.people())
+                        || isEmergency(record, activePolicy.people()));
     }
 
-    private boolean isEmergency(Dossier dossier, People people) {
-        Collection<Vote> votes = dossier.votes().values();
-        return !ballot.isMet(dossier.request(), votes, people)
-                && ballot.isMetInEmergency(dossier.request(), votes, people);
+    private boolean isEmergency(RequestRecord record, People people) {
+        Collection<Vote> votes = record.votes().values();
+        return !voteCounter.isMet(record.request(), votes, people)
+                && voteCounter.isMetInEmergency(record.request(), votes, people);
     }
 
     /** Spends one use of an approved request; one in an emergency is to be reviewed. */
-    void use(StoreWriter tx, Book book, InForce inForce, Deed deed, Dossier approved, List<AuditEvent.Builder> events) {
+    void use(
+            StoreWriter tx,
+            GovernanceState state,
+            ActivePolicy activePolicy,
+            GovernedAction governedAction,
+            RequestRecord approved,
+            List<AuditEvent.Builder> events) {
         RemoteCall.refuseRepeat("spend an approval");
-        Dossier next = approved.used();
-        put(tx, book, next);
-        AuditEvent.Builder use = about(deed.event(AuditAction.APPROVAL_USE), next)
+        RequestRecord next = approved.used();
+        put(tx, state, next);
+        AuditEvent.Builder use = about(governedAction.event(AuditAction.APPROVAL_USE), next)
                 .detail("approved-by", String.join(",", next.approvedBy()))
                 .detail("uses-left", next.usesLeft());
         events.add(use);
-        if (isEmergency(approved, inForce.people())) {
+        if (isEmergency(approved, activePolicy.people())) {
             use.detail(BREAK_GLASS, approved.request().quorum().toString());
-            review(tx, book, inForce, deed, approved, events);
+            review(tx, state, activePolicy, governedAction, approved, events);
         }
     }
 
@@ -288,16 +308,22 @@ final class Desk {
      *
      * @throws org.ferrohsm.core.fault.HsmException FUNCTION_REJECTED, with the reason, if it does not count
      */
-    Dossier vote(
-            StoreWriter tx, Book book, People people, Dossier dossier, Vote vote, List<AuditEvent.Builder> events) {
-        Emergency way = dossier.request().emergency();
-        Dossier next = ballot.cast(dossier, vote, people, book.now(), way != null && way.isOpen(book.moment()));
+    RequestRecord vote(
+            StoreWriter tx,
+            GovernanceState state,
+            People people,
+            RequestRecord record,
+            Vote vote,
+            List<AuditEvent.Builder> events) {
+        Emergency way = record.request().emergency();
+        RequestRecord next =
+                voteCounter.cast(record, vote, people, state.now(), way != null && way.isOpen(state.moment()));
         Approver approver = people.with(vote.key()).orElseThrow();
         boolean emergency = next.state() == RequestState.APPROVED && isEmergency(next, people);
         if (emergency) {
-            requireReviewed(tx, book);
+            requireReviewed(tx, state);
         }
-        put(tx, book, next);
+        put(tx, state, next);
         AuditAction action = switch (vote.verdict()) {
             case APPROVE -> AuditAction.APPROVAL_APPROVE;
             case DENY -> AuditAction.APPROVAL_DENY;
@@ -323,25 +349,25 @@ final class Desk {
     /** Ends a request. */
     void end(
             StoreWriter tx,
-            Book book,
-            Dossier dossier,
+            GovernanceState state,
+            RequestRecord record,
             RequestState.Event event,
             String why,
             List<AuditEvent.Builder> events) {
-        Dossier next = dossier.ended(event, why);
-        put(tx, book, next);
+        RequestRecord next = record.ended(event, why);
+        put(tx, state, next);
         AuditAction action =
                 event == RequestState.Event.EXPIRY ? AuditAction.APPROVAL_EXPIRE : AuditAction.APPROVAL_SUPERSEDE;
         events.add(about(AuditEvent.of(action), next).detail("reason", why));
     }
 
-    void expire(StoreWriter tx, Book book, Dossier dossier, List<AuditEvent.Builder> events) {
-        String why = dossier.state() == RequestState.PENDING ? "it was not decided in time" : "it was not used in time";
-        end(tx, book, dossier, RequestState.Event.EXPIRY, why, events);
+    void expire(StoreWriter tx, GovernanceState state, RequestRecord record, List<AuditEvent.Builder> events) {
+        String why = record.state() == RequestState.PENDING ? "it was not decided in time" : "it was not used in time";
+        end(tx, state, record, RequestState.Event.EXPIRY, why, events);
     }
 
-    private static AuditEvent.Builder about(AuditEvent.Builder event, Dossier dossier) {
-        Request request = dossier.request();
+    private static AuditEvent.Builder about(AuditEvent.Builder event, RequestRecord record) {
+        Request request = record.request();
         if (request.subject().object() != null && request.subject().objectVersion() != null) {
             event.object(request.subject().object(), request.subject().objectVersion())
                     .label(request.label());
@@ -356,25 +382,25 @@ final class Desk {
         return RESULT + request;
     }
 
-    private static void put(StoreWriter tx, Book book, Dossier dossier) {
-        String name = ROW + dossier.request().id();
-        if (dossier.state().isOver()) {
-            book.retire(tx, name, dossier.encode());
-            book.removeBeside(tx, beside(dossier.request().id()));
-            ChangeRows.dropUndecidedFiles(tx, book, dossier);
-            StaleRequests.forget(tx, book, dossier.request());
+    private static void put(StoreWriter tx, GovernanceState state, RequestRecord record) {
+        String name = ROW + record.request().id();
+        if (record.state().isOver()) {
+            state.retire(tx, name, record.encode());
+            state.removeBeside(tx, beside(record.request().id()));
+            ChangeRows.dropUndecidedFiles(tx, state, record);
+            StaleRequests.forget(tx, state, record.request());
         } else {
-            book.put(
+            state.put(
                     tx,
                     name,
-                    dossier.encode(),
-                    Arrays.copyOf(dossier.request().subject().hash(), HINT));
+                    record.encode(),
+                    Arrays.copyOf(record.request().subject().hash(), HINT));
         }
     }
 
-    private static Dossier decode(byte[] bytes) {
+    private static RequestRecord decode(byte[] bytes) {
         try {
-            return Dossier.decode(bytes);
+            return RequestRecord.decode(bytes);
         } catch (CborException e) {
             throw Fault.DEVICE_ERROR.because("a request is damaged", e);
         }

@@ -44,7 +44,7 @@ import org.ferrohsm.crypto.engine.RunningCall;
 import org.ferrohsm.store.api.StoreWriter;
 
 /** The one way from a client's {@link KeyRequest} to its key: checks the right and the terms, picks the version, and runs the action. */
-public final class RingCalls {
+public final class ClientKeyCalls {
     private static final int LONGEST_PURPOSE = 200;
     private static final int MAX_ATTEMPTS = 8;
     private static final Set<Right> PROTECTING = Set.of(Right.SIGN, Right.ENCRYPT, Right.REWRAP);
@@ -52,22 +52,22 @@ public final class RingCalls {
             Set.of(Right.SIGN, Right.VERIFY, Right.ENCRYPT, Right.DECRYPT, Right.REWRAP);
 
     private final KeyUses uses;
-    private final KeyRings rings;
+    private final VersionedKeys versionedKeys;
     private final EncryptionCounts counts;
     private final WaitingCalls waiting;
     private final VersionReceipts receipts;
     private final NamedLocks locks = new NamedLocks();
 
-    public RingCalls(
+    public ClientKeyCalls(
             KeyUses uses,
-            KeyRings rings,
+            VersionedKeys versionedKeys,
             GovernanceService governance,
             AuditLog audit,
             Clock clock,
             SecureRandom random) {
         this.uses = uses;
-        this.rings = rings;
-        this.counts = new EncryptionCounts(rings);
+        this.versionedKeys = versionedKeys;
+        this.counts = new EncryptionCounts(versionedKeys);
         this.waiting = new WaitingCalls(uses, governance, audit, clock, random);
         this.receipts = new VersionReceipts(audit, clock, random);
     }
@@ -111,9 +111,9 @@ public final class RingCalls {
             return withCurrentVersion(caller, request, terms, Optional.empty());
         }
         return locks.with(caller.token() + caller.client().name() + " " + idempotencyKey, () -> {
-            KeptCalls kept = waiting.keptFor(caller);
-            Supplier<KeptCall> call = () -> KeptCall.of(terms.versionId().orElse(KeptCalls.NO_REQUEST), request);
-            KeptCalls.Place place = kept.placeOf(idempotencyKey, call);
+            CallStore kept = waiting.keptFor(caller);
+            Supplier<StoredCall> call = () -> StoredCall.of(terms.versionId().orElse(CallStore.NO_REQUEST), request);
+            CallStore.Place place = kept.placeOf(idempotencyKey, call);
             if (request.action() instanceof Rotate
                     && !(place.isTaken() && kept.hasRequest(place.id().get()))) {
                 return receipts.once(
@@ -131,23 +131,25 @@ public final class RingCalls {
     }
 
     private static VersionReceipts.Plan plan(ClientCall caller, KeyRequest rotation, CallTerms terms) {
-        KeyRing ring =
-                KeyRing.require(caller, rotation).matching(terms.conditions().etags());
+        VersionedKey versionedKey = VersionedKey.require(caller, rotation)
+                .matching(terms.conditions().etags());
         return new VersionReceipts.Plan(
-                terms.versionId().orElse(ring.newest().id()), Numbers.next(ring.whole(caller)), new byte[0]);
+                terms.versionId().orElse(versionedKey.newest().id()),
+                Numbers.next(versionedKey.whole(caller)),
+                new byte[0]);
     }
 
     /** A rotation can retire the newest version in the middle of a call, which then starts again with its successor. */
     private CallResult withCurrentVersion(
             ClientCall caller, KeyRequest request, CallTerms terms, Optional<Supplier<UUID>> id) {
-        KeyRing ring = PROTECTING.contains(request.action().right())
-                ? rings.upToDate(caller, request.label())
-                : KeyRing.require(caller, request);
+        VersionedKey versionedKey = PROTECTING.contains(request.action().right())
+                ? versionedKeys.upToDate(caller, request.label())
+                : VersionedKey.require(caller, request);
         for (int attempt = 1; ; attempt++) {
             try {
                 CallResult result = AmbiguousVersions.withVersion(
                         caller,
-                        ring.matching(terms.conditions().etags()),
+                        versionedKey.matching(terms.conditions().etags()),
                         request,
                         terms.versionId(),
                         (now, key) -> run(caller, now, key, request, terms, id));
@@ -159,11 +161,11 @@ public final class RingCalls {
                         || attempt == MAX_ATTEMPTS) {
                     throw e;
                 }
-                String before = ring.etag();
-                ring = KeyRing.require(caller, request);
+                String before = versionedKey.etag();
+                versionedKey = VersionedKey.require(caller, request);
                 // The ETag does not show every change, and the emergency stop must outlast all of them.
                 boolean stops = request.action().right() == Right.SUSPEND && NamedKeys.isConflict(e);
-                if (ring.etag().equals(before) && !stops) {
+                if (versionedKey.etag().equals(before) && !stops) {
                     throw e;
                 }
                 caller.abortOperations();
@@ -180,17 +182,17 @@ public final class RingCalls {
     /** {@code id} is that of the call's idempotency key. */
     private CallResult run(
             ClientCall caller,
-            KeyRing ring,
-            RingKey key,
+            VersionedKey versionedKey,
+            ClientKeyVersion key,
             KeyRequest request,
             CallTerms terms,
             Optional<Supplier<UUID>> id) {
         KeyAction action = request.action();
         if (action instanceof Rewrap rewrap) {
-            return rewrap(caller, ring, key, request, rewrap);
+            return rewrap(caller, versionedKey, key, request, rewrap);
         }
         if (!terms.mayAsk()) {
-            return withoutAsking(caller, ring, key, request);
+            return withoutAsking(caller, versionedKey, key, request);
         }
         // The rules of either key can ask for the approval of a wrap.
         boolean asks = action instanceof Wrap
@@ -198,36 +200,43 @@ public final class RingCalls {
                 : uses.needsApproval(caller.session(), key, action);
         // Other calls can simply be repeated, and their results are better not stored. A rotation has its receipt.
         if (!asks && (id.isEmpty() || !WaitingCalls.CHANGES.contains(action.right()) || action instanceof Rotate)) {
-            return uses.run(caller, ring, key, request);
+            return uses.run(caller, versionedKey, key, request);
         }
-        KeptCall pinned = KeptCall.pinned(
+        StoredCall pinned = StoredCall.pinned(
                 key,
                 request,
-                terms.conditions().etags().isEmpty() ? List.of() : List.of(ring.etag()),
+                terms.conditions().etags().isEmpty() ? List.of() : List.of(versionedKey.etag()),
                 action instanceof Wrap wrap
-                        ? Optional.of(
-                                KeyRing.require(caller, wrap.label()).version(0).id())
+                        ? Optional.of(VersionedKey.require(caller, wrap.label())
+                                .version(0)
+                                .id())
                         : Optional.empty());
         return asks
-                ? waiting.ask(caller, ring, key, pinned, id.map(Supplier::get))
-                : waiting.keepResult(caller, ring, pinned, id.orElseThrow().get());
+                ? waiting.ask(caller, versionedKey, key, pinned, id.map(Supplier::get))
+                : waiting.keepResult(
+                        caller, versionedKey, pinned, id.orElseThrow().get());
     }
 
-    private CallResult withoutAsking(ClientCall caller, KeyRing ring, RingKey key, KeyRequest request) {
+    private CallResult withoutAsking(
+            ClientCall caller, VersionedKey versionedKey, ClientKeyVersion key, KeyRequest request) {
         if (uses.needsApproval(caller.session(), key, request.action())) {
             throw Reason.APPROVAL_REQUIRED.because(
                     "this key needs approval to " + request.action().right() + ", so that must be a call of its own");
         }
-        return uses.run(caller, ring, key, request);
+        return uses.run(caller, versionedKey, key, request);
     }
 
-    private CallResult rewrap(ClientCall caller, KeyRing ring, RingKey key, KeyRequest request, Rewrap rewrap) {
+    private CallResult rewrap(
+            ClientCall caller, VersionedKey versionedKey, ClientKeyVersion key, KeyRequest request, Rewrap rewrap) {
         KeyAction opening = new Decrypt(rewrap.ciphertext(), rewrap.associatedData(), false);
         byte[] plain = withoutAsking(
-                        caller, ring, key, new KeyRequest(request.label(), key.number(), request.context(), opening))
+                        caller,
+                        versionedKey,
+                        key,
+                        new KeyRequest(request.label(), key.number(), request.context(), opening))
                 .data();
         try {
-            KeyRing now = KeyRing.require(caller, request.label());
+            VersionedKey now = VersionedKey.require(caller, request.label());
             KeyAction sealing = new Encrypt(plain, rewrap.associatedData(), rewrap.pkcs1());
             return withoutAsking(
                     caller,
@@ -256,16 +265,17 @@ public final class RingCalls {
             case DESTROY -> new Destroy();
             default -> throw Fault.ARGUMENTS_BAD.because(operation + " is not an operation with a key");
         };
-        return uses.explain(caller.session(), KeyRing.require(caller, label).newest(), action);
+        return uses.explain(
+                caller.session(), VersionedKey.require(caller, label).newest(), action);
     }
 
     /** Deletes the calls and results of a client. */
     public void forget(Session session, String client) {
-        KeptCalls.clear(session.access(), client);
+        CallStore.clear(session.access(), client);
     }
 
     /** The same in the caller's transaction. */
     public static void forget(StoreWriter tx, UUID token, String client) {
-        KeptCalls.clear(tx, token, client);
+        CallStore.clear(tx, token, client);
     }
 }

@@ -9,7 +9,7 @@ import org.ferrohsm.core.attribute.AttributeValue;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.Reason;
-import org.ferrohsm.core.governance.Deed;
+import org.ferrohsm.core.governance.GovernedAction;
 import org.ferrohsm.core.named.Reservations.Reservation;
 import org.ferrohsm.crypto.object.HsmObject;
 import org.ferrohsm.crypto.object.KmipKey;
@@ -17,7 +17,7 @@ import org.ferrohsm.crypto.object.PolicyTags;
 import org.ferrohsm.crypto.object.VersionId;
 
 /** A version that is being added: its number, and what it takes over from its name and from its own past. */
-final class Newcomer {
+final class NewVersion {
     /** Every answer about a key lists all its versions. */
     private static final int MOST_FOR_CLIENTS = 10_000;
 
@@ -34,10 +34,10 @@ final class Newcomer {
 
     private String history = "";
 
-    Newcomer(Draft draft) {
+    NewVersion(Draft draft) {
         this.draft = draft;
         this.key = draft.key;
-        this.number = Numbers.next(key, Arrivals.reservation(draft, key.name()));
+        this.number = Numbers.next(key, NameAdmission.reservation(draft, key.name()));
     }
 
     long number() {
@@ -59,12 +59,12 @@ final class Newcomer {
             return;
         }
         history = ", which the token has had as "
-                + Deed.quoted(VersionId.family(past.keys().get(0))) + " and restricts as before";
+                + GovernedAction.quoted(VersionId.family(past.keys().get(0))) + " and restricts as before";
         if (draft.policy
-                .flatMap(inForce -> past.exempted(inForce.policy(), past.restrict(secret)))
+                .flatMap(activePolicy -> past.exempted(activePolicy.policy(), past.restrict(secret)))
                 .isPresent()) {
             history += ", except for the rules for that label";
-            Arrivals.requireAdministration(
+            NameAdmission.requireAdministration(
                     draft, "the token knows this key under a label that the policy has a rule for, so it");
         }
         past.gone().ifPresent(former -> {
@@ -90,7 +90,7 @@ final class Newcomer {
         long own = Version.of(secret).number();
         Numbers.requireNewest(key, own);
         if (past.keys().isEmpty()
-                && Arrivals.reservation(draft, key.name())
+                && NameAdmission.reservation(draft, key.name())
                         .filter(name -> name.highest() >= own)
                         .isPresent()) {
             throw Reason.LABEL_TAKEN.because(
@@ -118,8 +118,8 @@ final class Newcomer {
                     .filter(current -> !draft.addsOlder)
                     .reduce((older, newer) -> newer);
         }
-        Optional<Reservation> reserved = Arrivals.admit(draft, key, draft.replaced.isPresent());
-        inherited = draft.replaced.isPresent() ? Set.of() : Arrivals.tagsOf(draft, reserved);
+        Optional<Reservation> reserved = NameAdmission.admit(draft, key, draft.replaced.isPresent());
+        inherited = draft.replaced.isPresent() ? Set.of() : NameAdmission.tagsOf(draft, reserved);
     }
 
     /** Unlike a rotation, this can put a key under other rules, or one that somebody knows, in the current version's place. */
@@ -131,7 +131,7 @@ final class Newcomer {
                     .reduce(
                             Restrictions.withTags(asked, inherited),
                             (all, former) -> Restrictions.withTags(all, PolicyTags.of(former)));
-            detail = ", " + origin + " with " + Deed.retagging(AttributeSet.EMPTY, tagged);
+            detail = ", " + origin + " with " + GovernedAction.retagging(AttributeSet.EMPTY, tagged);
         }
     }
 

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.UUID;
 import org.ferrohsm.core.attribute.AttributeSet;
 import org.ferrohsm.core.ck.Cka;
-import org.ferrohsm.core.governance.Deed;
+import org.ferrohsm.core.governance.GovernedAction;
 import org.ferrohsm.core.governance.policy.PolicyDocument;
 import org.ferrohsm.core.token.KeyRecords;
 import org.ferrohsm.core.token.KeyRecords.By;
@@ -20,7 +20,7 @@ import org.ferrohsm.store.api.StoreWriter;
 import org.jspecify.annotations.Nullable;
 
 /** Keeps the records of a governed key that is destroyed, or loses its label, its CKA_ID or its tags. */
-record Departures(StoreWriter tx, UUID token, KeyRecords records, PolicyDocument policy) {
+record NameRelease(StoreWriter tx, UUID token, KeyRecords records, PolicyDocument policy) {
     /** {@code after} is null if the object is destroyed. */
     void note(HsmObject object, @Nullable AttributeSet after) {
         if (!object.holdsSecret()) {
@@ -39,7 +39,7 @@ record Departures(StoreWriter tx, UUID token, KeyRecords records, PolicyDocument
     }
 
     private boolean isProtected(AttributeSet key) {
-        return policy.protects(Deed.facts(key));
+        return policy.protects(GovernedAction.facts(key));
     }
 
     private void keepName(AttributeSet key) {
@@ -94,7 +94,8 @@ record Departures(StoreWriter tx, UUID token, KeyRecords records, PolicyDocument
                 value,
                 records.get(tx, token, By.VALUE, value)
                         .filter(other -> !Arrays.equals(nameOf(other), nameOf(own)))
-                        .map(other -> policy.rulesFor(Deed.facts(own)).containsAll(policy.rulesFor(Deed.facts(other)))
+                        .map(other -> policy.rulesFor(GovernedAction.facts(own))
+                                        .containsAll(policy.rulesFor(GovernedAction.facts(other)))
                                 ? Restrictions.with(own, other)
                                 : Restrictions.with(other, own))
                         .orElse(own));

@@ -18,12 +18,13 @@ import org.ferrohsm.crypto.mechanism.Mechanism;
  * @param why whether by the answer itself, or by a key that stays in the token
  * @param ofNothing what it gives besides where it is made of no data
  */
-public record Given(Set<GovernedOperation> operations, Ask.Why why, Set<GovernedOperation> ofNothing) {
+public record ImpliedOperations(Set<GovernedOperation> operations, Ask.Why why, Set<GovernedOperation> ofNothing) {
     /** Nothing else. */
-    public static final Given NOTHING = new Given(Set.of(), Ask.Why.GIVEN, Set.of());
+    public static final ImpliedOperations NOTHING = new ImpliedOperations(Set.of(), Ask.Why.GIVEN, Set.of());
 
     /** All that a key can do whose value somebody has. */
-    static final Given EVERYTHING = new Given(operations(Gives.ALL_USES), Ask.Why.LEAVES, Set.of());
+    static final ImpliedOperations EVERYTHING =
+            new ImpliedOperations(operations(Gives.ALL_USES), Ask.Why.LEAVES, Set.of());
 
     /**
      * What a use by a mechanism gives.
@@ -31,18 +32,18 @@ public record Given(Set<GovernedOperation> operations, Ask.Why why, Set<Governed
      * @param usage the attribute that permits the use
      * @param choosesNonce whether the caller knows the nonce beforehand
      */
-    public static Given of(Mechanism mechanism, long usage, boolean choosesNonce) {
-        return new Given(
+    public static ImpliedOperations of(Mechanism mechanism, long usage, boolean choosesNonce) {
+        return new ImpliedOperations(
                 operations(mechanism.gives().beside(usage, choosesNonce)),
                 makesKeys(mechanism, usage) ? Ask.Why.MADE : Ask.Why.GIVEN,
                 operations(mechanism.gives().ofNothing(usage)));
     }
 
     /** What it gives where there are no data. */
-    Given withoutData() {
+    ImpliedOperations withoutData() {
         Set<GovernedOperation> all = EnumSet.copyOf(ofNothing);
         all.addAll(operations);
-        return new Given(all, why, Set.of());
+        return new ImpliedOperations(all, why, Set.of());
     }
 
     private static Set<GovernedOperation> operations(Set<Long> uses) {

@@ -13,4 +13,4 @@ import org.ferrohsm.core.governance.policy.PolicyDocument;
  * @param hash its digest
  * @param people the approvers
  */
-public record InForce(PolicyDocument policy, byte[] text, byte[] hash, People people) {}
+public record ActivePolicy(PolicyDocument policy, byte[] text, byte[] hash, People people) {}

@@ -16,7 +16,7 @@ import org.ferrohsm.audit.record.AuditAction;
 import org.ferrohsm.audit.record.AuditEvent;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
-import org.ferrohsm.core.governance.ledger.Book;
+import org.ferrohsm.core.governance.ledger.GovernanceState;
 import org.ferrohsm.core.governance.policy.GovernedOperation;
 import org.ferrohsm.core.token.TokenDescription;
 import org.ferrohsm.store.api.StoreReader;
@@ -24,7 +24,7 @@ import org.ferrohsm.store.api.StoreWriter;
 import org.ferrohsm.store.api.TokenRow;
 
 /** The approvals for something that affects the whole store: every token whose policy covers it has to agree, unless it is {@linkplain ErasedTokens erased}. */
-public final class StoreConsent {
+public final class StorePolicyEnforcer {
     private static final int LONGEST_DESCRIPTION = 400;
 
     private record Action(AuditAction recordedAs, GovernedOperation operation, String description, byte[] data) {}
@@ -34,7 +34,7 @@ public final class StoreConsent {
     private final AuditLog audit;
     private final Action action;
 
-    private StoreConsent(Governance governance, ErasedTokens erased, AuditLog audit, Action action) {
+    private StorePolicyEnforcer(Governance governance, ErasedTokens erased, AuditLog audit, Action action) {
         this.governance = governance;
         this.erased = erased;
         this.audit = audit;
@@ -42,8 +42,8 @@ public final class StoreConsent {
     }
 
     /** Approvers allow an account to make one backup, whatever the tokens hold by then. */
-    public static StoreConsent toBackup(Governance governance, ErasedTokens erased, AuditLog audit) {
-        return new StoreConsent(
+    public static StorePolicyEnforcer toBackup(Governance governance, ErasedTokens erased, AuditLog audit) {
+        return new StorePolicyEnforcer(
                 governance,
                 erased,
                 audit,
@@ -55,12 +55,13 @@ public final class StoreConsent {
     }
 
     /** Approvers allow an account to make exactly the change that these words describe. */
-    public static StoreConsent toSealChange(Governance governance, ErasedTokens erased, AuditLog audit, String change) {
+    public static StorePolicyEnforcer toSealChange(
+            Governance governance, ErasedTokens erased, AuditLog audit, String change) {
         if (change.length() > LONGEST_DESCRIPTION) {
             throw Fault.ARGUMENTS_BAD.because(
                     "the seal's location is too long to show to approvers: use shorter paths and names");
         }
-        return new StoreConsent(
+        return new StorePolicyEnforcer(
                 governance,
                 erased,
                 audit,
@@ -72,18 +73,18 @@ public final class StoreConsent {
     }
 
     /** A token that has a policy, in one transaction. */
-    private record Governed(Book book, InForce inForce, Deed deed) {}
+    private record Governed(GovernanceState state, ActivePolicy activePolicy, GovernedAction governedAction) {}
 
     /**
      * Opens a request in each token whose policy asks for approval and has none.
      *
      * @throws HsmException FUNCTION_REJECTED if there is one: it names them all
      */
-    public void require(Asker asker) {
+    public void require(Requester requester) {
         List<HsmException> refusals = governance.store().write(tx -> {
             List<HsmException> found = new ArrayList<>();
-            for (Governed token : governed(tx, asker)) {
-                if (!governance.isFree(tx, token.book, token.inForce, token.deed, action.data)) {
+            for (Governed token : governed(tx, requester)) {
+                if (!governance.isFree(tx, token.state, token.activePolicy, token.governedAction, action.data)) {
                     perform(tx, token, UnaryOperator.identity())
                             .ifPresent(refusal -> found.add(withToken(tx, token, refusal)));
                 }
@@ -105,7 +106,7 @@ public final class StoreConsent {
     }
 
     private HsmException withToken(StoreReader tx, Governed governed, HsmException refusal) {
-        TokenDescription token = erased.slots().description(tx, governed.book.token());
+        TokenDescription token = erased.slots().description(tx, governed.state.token());
         return refusal.withPrefix("in the token \"" + token.label() + "\" (slot:" + token.slot() + "), ");
     }
 
@@ -116,45 +117,47 @@ public final class StoreConsent {
      * @return the number of the last record, which is the store's
      * @throws HsmException FUNCTION_REJECTED if an approval is not good any more
      */
-    public long record(Asker asker, UnaryOperator<AuditEvent.Builder> about) {
-        return record(asker, about, tx -> {});
+    public long record(Requester requester, UnaryOperator<AuditEvent.Builder> about) {
+        return record(requester, about, tx -> {});
     }
 
     /** The same, with a change in that transaction. */
-    public long record(Asker asker, UnaryOperator<AuditEvent.Builder> about, Consumer<StoreWriter> change) {
+    public long record(Requester requester, UnaryOperator<AuditEvent.Builder> about, Consumer<StoreWriter> change) {
         return governance.store().write(tx -> {
             change.accept(tx);
-            for (Governed token : governed(tx, asker)) {
+            for (Governed token : governed(tx, requester)) {
                 perform(tx, token, about).ifPresent(refusal -> {
                     throw Fault.FUNCTION_REJECTED.because("an approval expired in the meantime: start again");
                 });
             }
             return audit.append(
                     tx,
-                    about.apply(AuditEvent.of(action.recordedAs).actor(asker.actor()))
+                    about.apply(AuditEvent.of(action.recordedAs).actor(requester.actor()))
                             .build());
         });
     }
 
     private Optional<HsmException> perform(StoreWriter tx, Governed token, UnaryOperator<AuditEvent.Builder> about) {
-        Governance.Work work = inside -> List.of(about.apply(token.deed.event(action.recordedAs)));
-        return governance.perform(tx, token.book, token.inForce, token.deed, action.data, work);
+        Governance.Work work = inside -> List.of(about.apply(token.governedAction.event(action.recordedAs)));
+        return governance.perform(tx, token.state, token.activePolicy, token.governedAction, action.data, work);
     }
 
-    private List<Governed> governed(StoreReader tx, Asker asker) {
+    private List<Governed> governed(StoreReader tx, Requester requester) {
         List<Governed> all = new ArrayList<>();
         for (TokenRow token : tx.tokens()) {
             governance
                     .ledger()
                     .read(tx, token.id())
-                    .ifPresent(book -> Governance.policy(tx, book)
-                            .filter(inForce -> !erased.includes(tx, book, inForce))
-                            .ifPresent(inForce -> all.add(new Governed(book, inForce, deed(token.id(), asker)))));
+                    .ifPresent(state -> Governance.policy(tx, state)
+                            .filter(activePolicy -> !erased.includes(tx, state, activePolicy))
+                            .ifPresent(activePolicy ->
+                                    all.add(new Governed(state, activePolicy, action(token.id(), requester)))));
         }
         return all;
     }
 
-    private Deed deed(UUID token, Asker asker) {
-        return new Deed(token, asker, action.recordedAs, action.operation, null, null, null, null, action.description);
+    private GovernedAction action(UUID token, Requester requester) {
+        return new GovernedAction(
+                token, requester, action.recordedAs, action.operation, null, null, null, null, action.description);
     }
 }

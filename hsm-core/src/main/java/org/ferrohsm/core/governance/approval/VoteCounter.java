@@ -18,24 +18,24 @@ import org.ferrohsm.core.governance.policy.Quorum;
 import org.ferrohsm.crypto.engine.Engines;
 
 /** Whose votes count, and whether they are enough. */
-public final class Ballot {
+public final class VoteCounter {
     private final Engines engines;
     private final Set<ApprovalRule> rules;
 
-    public Ballot(Engines engines) {
+    public VoteCounter(Engines engines) {
         this(engines, EnumSet.allOf(ApprovalRule.class));
     }
 
-    private Ballot(Engines engines, Set<ApprovalRule> rules) {
+    private VoteCounter(Engines engines, Set<ApprovalRule> rules) {
         this.engines = engines;
         this.rules = rules;
     }
 
     /** The same but for one rule. */
-    Ballot without(ApprovalRule rule) {
+    VoteCounter without(ApprovalRule rule) {
         Set<ApprovalRule> fewer = EnumSet.copyOf(rules);
         fewer.remove(rule);
-        return new Ballot(engines, fewer);
+        return new VoteCounter(engines, fewer);
     }
 
     /**
@@ -60,15 +60,15 @@ public final class Ballot {
      * @throws org.ferrohsm.core.fault.HsmException FUNCTION_REJECTED, with the reason, if the vote does not count or the
      *     request does not wait for it
      */
-    public Dossier cast(Dossier dossier, Vote vote, People people, long now, boolean emergency) {
+    public RequestRecord cast(RequestRecord record, Vote vote, People people, long now, boolean emergency) {
         Vote.checkComment(vote.comment());
-        Approver approver = requireValid(dossier.request(), vote, people);
-        requireTimely(dossier.request(), vote, approver, emergency);
-        List<Vote> votes = new ArrayList<>(dossier.votes().values());
+        Approver approver = requireValid(record.request(), vote, people);
+        requireTimely(record.request(), vote, approver, emergency);
+        List<Vote> votes = new ArrayList<>(record.votes().values());
         votes.add(vote);
-        boolean enough = isMet(dossier.request(), votes, people)
-                || (emergency && isMetInEmergency(dossier.request(), votes, people));
-        return dossier.voted(approver.name(), vote, enough, now);
+        boolean enough = isMet(record.request(), votes, people)
+                || (emergency && isMetInEmergency(record.request(), votes, people));
+        return record.voted(approver.name(), vote, enough, now);
     }
 
     /** An approval by who has a say in an emergency only counts from then on; a denial always does. */
