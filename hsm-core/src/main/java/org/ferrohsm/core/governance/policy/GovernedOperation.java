@@ -52,7 +52,11 @@ public enum GovernedOperation {
     /** Several things in the token change together, as a text says. Always decided by the policy's own quorum. */
     CHANGE,
     /** The key is handed to the client that it is held for. */
-    FETCH;
+    FETCH,
+    /** A protected key's certificate is stored or replaced. Administered by a policy of format 2. */
+    CERTIFICATE,
+    /** A client that can fetch keys gets a credential, or an identity moves to another client. Decided like {@link #CERTIFICATE}. */
+    CREDENTIAL;
 
     private static final Map<Long, GovernedOperation> USES = Map.of(
             Cka.CKA_SIGN, SIGN,
@@ -94,8 +98,13 @@ public enum GovernedOperation {
                 || this == CHANGE;
     }
 
-    /** Whether the policy's own quorum decides where its administration names it. */
+    /** Whether the policy's own quorum decides, if a policy of format 1 lists it, or one of format 2 does not except it. */
     public boolean isOptionalAdministration() {
+        return isListedInFormat1() || this == CERTIFICATE || this == CREDENTIAL;
+    }
+
+    /** Whether a policy of format 1 can list it. The others are free there, and release 1.0.0 does not know their names. */
+    boolean isListedInFormat1() {
         return this == PIN || this == INITIALISE || this == BACKUP || this == ROTATE || this == ATTRIBUTES;
     }
 

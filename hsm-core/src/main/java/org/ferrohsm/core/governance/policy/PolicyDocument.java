@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The policy of a token (docs/spec/policy.md).
  *
+ * @param format the version of the format, 1 or 2
  * @param version its number, higher than that of the one before
  * @param allowsByDefault whether what no rule covers may happen
  * @param administration by whom it is approved that policy, approvers or tags change
@@ -28,12 +29,18 @@ import org.jspecify.annotations.Nullable;
  * @param lifecycle how long keys stay in each state
  */
 public record PolicyDocument(
+        int format,
         long version,
         boolean allowsByDefault,
         ApprovalTerms administration,
         Set<GovernedOperation> administered,
         List<PolicyRule> rules,
         List<LifecycleRule> lifecycle) {
+
+    /** Whether it has format 2, in which every administrative act needs the quorum unless the policy excepts it. */
+    public boolean administersEverything() {
+        return format >= 2;
+    }
 
     /**
      * What is said of a call. Every rule that covers something that it does must be satisfied: the strictest wins.

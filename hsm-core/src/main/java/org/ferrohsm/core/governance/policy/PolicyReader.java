@@ -30,7 +30,6 @@ public final class PolicyReader {
     public static final int MAX_LENGTH = 24 * 1024;
 
     private static final String WHAT = "policy";
-    private static final long FORMAT = 1;
     private static final int MAX_PERSONS = 16;
     private static final int MAX_MODULES = 16;
 
@@ -47,8 +46,9 @@ public final class PolicyReader {
                     "the policy is longer than " + MAX_LENGTH + " bytes");
         }
         JsonFields document = JsonFields.parse(json, WHAT);
-        if (document.number("ferrohsm-policy") != FORMAT) {
-            throw document.wrong("\"ferrohsm-policy\" must be " + FORMAT);
+        long format = document.number("ferrohsm-policy");
+        if (format != 1 && format != 2) {
+            throw document.wrong("\"ferrohsm-policy\" must be 1 or 2");
         }
         long version = document.number("version");
         if (version < 1) {
@@ -58,11 +58,7 @@ public final class PolicyReader {
         boolean allows = effect(document, "default", document.text("default"));
         JsonFields own = document.object("administration");
         ApprovalTerms administration = terms(own);
-        Set<GovernedOperation> administered = EnumSet.noneOf(GovernedOperation.class);
-        for (String operation : own.texts("operations")) {
-            administered.add(GovernedOperation.optionalAdministration(operation)
-                    .orElseThrow(() -> own.wrong("administration cannot govern the operation \"" + operation + "\"")));
-        }
+        Set<GovernedOperation> administered = format == 1 ? listed(own) : allButExcepted(own);
         own.requireNoMore();
         if (administration == null || administration.activationUses() != null || administration.breakGlass() != null) {
             throw own.wrong("administration needs \"approvals\", and cannot have \"activation\" or \"break-glass\"");
@@ -86,12 +82,46 @@ public final class PolicyReader {
                 .map(PolicyReader::lifecycle)
                 .toList();
         document.requireNoMore();
-        PolicyDocument policy =
-                new PolicyDocument(version, allows, administration, administered, List.copyOf(rules), lifecycle);
+        PolicyDocument policy = new PolicyDocument(
+                (int) format, version, allows, administration, administered, List.copyOf(rules), lifecycle);
         if (policy.modules().size() > MAX_MODULES) {
             throw document.wrong("rules", "a policy can have at most " + MAX_MODULES + " modules");
         }
         return policy;
+    }
+
+    private static Set<GovernedOperation> listed(JsonFields administration) {
+        Set<GovernedOperation> listed = EnumSet.noneOf(GovernedOperation.class);
+        for (String name : administration.texts("operations")) {
+            listed.add(GovernedOperation.optionalAdministration(name)
+                    .filter(GovernedOperation::isListedInFormat1)
+                    .orElseThrow(
+                            () -> administration.wrong("administration cannot govern the operation \"" + name + "\"")));
+        }
+        return listed;
+    }
+
+    /** Backups are the one act that is free unless the policy says otherwise: a lost quorum must not end them. */
+    private static Set<GovernedOperation> allButExcepted(JsonFields administration) {
+        if (administration.names().contains("operations")) {
+            throw administration.wrong(
+                    "operations",
+                    "version 2 administers every operation: remove \"operations\", and list in \"except\" what needs no approval");
+        }
+        Set<GovernedOperation> administered = EnumSet.allOf(GovernedOperation.class);
+        administered.removeIf(operation -> !operation.isOptionalAdministration());
+        for (String name : administration.texts("except")) {
+            administered.remove(GovernedOperation.optionalAdministration(name)
+                    .filter(operation -> operation != GovernedOperation.BACKUP)
+                    .orElseThrow(() -> administration.wrong("except", "\"except\" cannot name \"" + name + "\"")));
+        }
+        String backups = administration.optionalText("backups");
+        if (backups == null || backups.equals("allow")) {
+            administered.remove(GovernedOperation.BACKUP);
+        } else if (!backups.equals("approve")) {
+            throw administration.wrong("backups", "\"backups\" must be \"allow\" or \"approve\"");
+        }
+        return administered;
     }
 
     private static LifecycleRule lifecycle(JsonFields fields) {
