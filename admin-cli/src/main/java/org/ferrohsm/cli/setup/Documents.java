@@ -17,14 +17,11 @@ final class Documents {
     /** The rules for the label keep the key from being renamed, and cover its public key and certificate, which have no tags. */
     private static final String POLICY_TEXT = """
             {
-              "ferrohsm-policy": 1,
+              "ferrohsm-policy": 2,
               "version": 1,
               "description": "It takes a quorum to use, destroy, retire or replace the release key.",
               "default": "allow",
-              "administration": {
-                "approvals": [{"group": "admins", "count": %1$d}],
-                "operations": ["pin", "initialise", "rotate", "attributes"]
-              },
+              "administration": {"approvals": [{"group": "admins", "count": %1$d}]},
               "rules": [
                 {"name": "release", "keys": {"tags": ["release"]}, "operations": ["sign"],
                  "approvals": [{"group": "release", "count": %1$d}], "passkeys": "allow"},
