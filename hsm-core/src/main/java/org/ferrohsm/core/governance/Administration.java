@@ -80,8 +80,13 @@ public final class Administration {
         });
     }
 
-    /** Refuses a policy that is not newer than the one in force. */
+    /** Refuses a policy that is not newer than the one in force, or has an older format. */
     public static void requireNewer(PolicyDocument policy, PolicyDocument activePolicy) {
+        if (policy.format() < activePolicy.format()) {
+            throw Fault.ARGUMENTS_BAD.because("the policy in force has \"ferrohsm-policy\": " + activePolicy.format()
+                    + ", and a token never goes back to " + policy.format()
+                    + ": convert the file with `ferrohsm policy upgrade FILE`");
+        }
         if (policy.version() <= activePolicy.version()) {
             throw Fault.ARGUMENTS_BAD.because("the policy's version is " + policy.version() + ", and "
                     + activePolicy.version() + " is in force: use a higher version");
@@ -92,7 +97,12 @@ public final class Administration {
     List<AuditEvent.Builder> putPolicy(
             StoreWriter tx, GovernanceState state, GovernedAction governedAction, byte[] text) {
         List<AuditEvent.Builder> events = new ArrayList<>();
-        state.put(tx, Governance.POLICY, text, new byte[0]);
+        PolicyDocument policy = PolicyReader.read(text);
+        state.put(
+                tx,
+                Governance.POLICY,
+                text,
+                ErasedTokens.hint(policy, governance.slots().initialisation(tx, state.token())));
         for (RequestRecord open : governance.requestStore().all(tx, state)) {
             if (open.request().subject().operation() != GovernedOperation.REVIEW) {
                 governance
@@ -103,7 +113,7 @@ public final class Administration {
         events.add(governedAction
                 .event(AuditAction.POLICY_CHANGE)
                 .requestHash(Digests.ofPolicy(text))
-                .detail("version", PolicyReader.read(text).version()));
+                .detail("version", policy.version()));
         return events;
     }
 

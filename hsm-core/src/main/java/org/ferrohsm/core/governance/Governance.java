@@ -368,6 +368,10 @@ public final class Governance {
         return requestStore;
     }
 
+    Slots slots() {
+        return slots;
+    }
+
     Ledger ledger() {
         return ledger;
     }

@@ -56,7 +56,13 @@ public enum GovernedOperation {
     /** A protected key's certificate is stored or replaced. Administered by a policy of format 2. */
     CERTIFICATE,
     /** A client that can fetch keys gets a credential, or an identity moves to another client. Decided like {@link #CERTIFICATE}. */
-    CREDENTIAL;
+    CREDENTIAL,
+    /** The SO trusts a wrapping key or a certificate. Decided like {@link #CERTIFICATE}. */
+    TRUST,
+    /** The SO gives a key a template for the keys that come from it. Decided like {@link #CERTIFICATE}. */
+    TEMPLATE,
+    /** Old records of the audit log move to an archive. Decided like {@link #CERTIFICATE}. */
+    PRUNE;
 
     private static final Map<Long, GovernedOperation> USES = Map.of(
             Cka.CKA_SIGN, SIGN,
@@ -98,9 +104,16 @@ public enum GovernedOperation {
                 || this == CHANGE;
     }
 
-    /** Whether the policy's own quorum decides, if a policy of format 1 lists it, or one of format 2 does not except it. */
+    /**
+     * Whether the policy's own quorum decides, if a policy of format 1 lists it, or one of format 2 does not except it. That is
+     * the default, so an operation that is added later needs approval under every policy of format 2.
+     */
     public boolean isOptionalAdministration() {
-        return isListedInFormat1() || this == CERTIFICATE || this == CREDENTIAL;
+        return !isAdministration() && !isDecidedByRules();
+    }
+
+    private boolean isDecidedByRules() {
+        return USES.containsValue(this) || this == EXPORT || this == DIGEST || this == DESTROY || this == FETCH;
     }
 
     /** Whether a policy of format 1 can list it. The others are free there, and release 1.0.0 does not know their names. */
@@ -119,7 +132,7 @@ public enum GovernedOperation {
     /** The operation that a policy calls {@code name}; administration has no rules. */
     static Optional<GovernedOperation> named(String name) {
         return Arrays.stream(values())
-                .filter(operation -> !operation.isAdministration() && !operation.isOptionalAdministration())
+                .filter(GovernedOperation::isDecidedByRules)
                 .filter(operation -> operation.toString().equals(name))
                 .findFirst();
     }

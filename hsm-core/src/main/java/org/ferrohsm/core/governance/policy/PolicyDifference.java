@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
  * One thing in which two policies differ.
  *
  * @param change added, removed or changed
- * @param what a rule's name, or default, administration or lifecycle
+ * @param what a rule's name, or format, default, administration or lifecycle
  * @param line where the rule begins in the document that has it; 0 if it is no rule
  * @param details such as {@code approvals 2 → 1 of release}; all the terms of what is added or removed
  */
@@ -58,8 +58,17 @@ public record PolicyDifference(String change, String what, int line, List<String
     /** What a policy changes; without one before it, all that it says. The versions are not compared. */
     public static List<PolicyDifference> between(Optional<PolicyDocument> before, PolicyDocument after) {
         List<PolicyDifference> all = new ArrayList<>();
+        if (after.administersEverything()
+                != before.filter(PolicyDocument::administersEverything).isPresent()) {
+            all.add(format(before, after));
+        }
         compare(all, "default", 0, before.map(PolicyDifference::byDefault), byDefault(after));
-        compare(all, "administration", 0, before.map(PolicyDifference::administration), administration(after));
+        compare(
+                all,
+                "administration",
+                0,
+                before.map(policy -> administration(policy, after.administersEverything())),
+                administration(after, after.administersEverything()));
         compareLifecycles(all, before.map(PolicyDocument::lifecycle).orElse(List.of()), after.lifecycle());
         Map<String, PolicyRule> added = new LinkedHashMap<>();
         after.rules().forEach(rule -> added.put(rule.name(), rule));
@@ -73,6 +82,15 @@ public record PolicyDifference(String change, String what, int line, List<String
         }
         added.values().forEach(rule -> compare(all, rule.name(), rule.line(), Optional.empty(), terms(rule)));
         return all;
+    }
+
+    private static PolicyDifference format(Optional<PolicyDocument> before, PolicyDocument after) {
+        String change =
+                "version " + before.map(policy -> policy.format() + " → ").orElse("") + after.format();
+        String meaning = after.administersEverything()
+                ? ", in which all administration needs approval unless it is excepted"
+                : ", which a token never goes back to";
+        return new PolicyDifference(before.isPresent() ? "changed" : "added", "format", 0, List.of(change + meaning));
     }
 
     private static void compare(
@@ -130,9 +148,17 @@ public record PolicyDifference(String change, String what, int line, List<String
         return List.of(new Term("effect", policy.allowsByDefault() ? "allow" : "deny", false));
     }
 
-    private static List<Term> administration(PolicyDocument policy) {
+    private static List<Term> administration(PolicyDocument policy, boolean withExceptions) {
         List<Term> terms = approval(Optional.of(policy.administration()));
-        terms.add(Term.of("operations", policy.administered(), NONE));
+        terms.add(
+                policy.administersEverything()
+                        ? new Term("operations", "(all)", false)
+                        : Term.of("operations", policy.administered(), NONE));
+        if (withExceptions) {
+            terms.add(Term.of("except", policy.excepted(), NONE));
+            boolean approved = policy.administered().contains(GovernedOperation.BACKUP);
+            terms.add(new Term("backups", approved ? "approve" : "allow", false));
+        }
         return terms;
     }
 

@@ -42,6 +42,14 @@ public record PolicyDocument(
         return format >= 2;
     }
 
+    /** What its {@code except} names. Empty for format 1, which lists what is administered. */
+    public List<GovernedOperation> excepted() {
+        return Stream.of(GovernedOperation.values())
+                .filter(operation -> administersEverything() && operation.isOptionalAdministration())
+                .filter(operation -> operation != GovernedOperation.BACKUP && !administered.contains(operation))
+                .toList();
+    }
+
     /**
      * What is said of a call. Every rule that covers something that it does must be satisfied: the strictest wins.
      *
@@ -53,7 +61,11 @@ public record PolicyDocument(
     public Decision decide(List<Ask> asks, @Nullable Long mechanism, String account, Instant now) {
         for (Ask ask : asks) {
             if (ask.operation().isOptionalAdministration() && !administered.contains(ask.operation())) {
-                return new Decision.Allow("the policy's administration does not name it", List.of());
+                return new Decision.Allow(
+                        administersEverything()
+                                ? "the policy's administration leaves it free"
+                                : "the policy's administration does not name it",
+                        List.of());
             }
             if (ask.operation().isAdministration() || ask.operation().isOptionalAdministration()) {
                 return new Decision.NeedsApproval("the policy's own quorum decides", List.of(), administration);
@@ -127,7 +139,24 @@ public record PolicyDocument(
         return protecting().anyMatch(rule -> rule.keys().fits(key));
     }
 
-    /** Whether that holds for any key. */
+    /** The names of the rules that protect a key, and take only clean ones. There are none in format 1. */
+    public Set<String> rulesNeedingClean(KeyFacts key) {
+        return protecting()
+                .filter(rule -> administersEverything() && rule.keys().fits(key))
+                .map(PolicyRule::name)
+                .collect(Collectors.toUnmodifiableSet());
+    }
+
+    /** A rule that restricts the use of a key, and does not cover its copy. */
+    public Optional<PolicyRule> ruleEscapedBy(KeyFacts copy, KeyFacts key) {
+        return rules.stream()
+                .filter(rule -> rule.restrictsUse()
+                        && rule.keys().fits(key)
+                        && !rule.keys().fits(copy))
+                .findFirst();
+    }
+
+    /** Whether it protects any key. */
     public boolean protectsNames() {
         return protecting().findAny().isPresent();
     }
@@ -166,21 +195,28 @@ public record PolicyDocument(
                 .anyMatch(rule ->
                         rule.deny() || rule.possibleApprovals().findAny().isPresent());
         if (keepsKeys && !administered.contains(GovernedOperation.INITIALISE)) {
-            warnings.add(
-                    "the SO alone can erase the token, whatever the rules for \"destroy\" say: add \"initialise\" to the \"operations\" of \"administration\"");
+            warnings.add("the SO alone can erase the token, whatever the rules for \"destroy\" say: "
+                    + howToAdminister(GovernedOperation.INITIALISE));
         }
         if (rules.stream().flatMap(PolicyRule::possibleApprovals).findAny().isEmpty()) {
             return warnings;
         }
         if (!administered.contains(GovernedOperation.ROTATE)) {
-            warnings.add(
-                    "a client with the right `rotate` can retire a key without approval: add \"rotate\" to the \"operations\" of \"administration\"");
+            warnings.add("a client with the right `rotate` can retire a key without approval: "
+                    + howToAdminister(GovernedOperation.ROTATE));
         }
         if (!administered.contains(GovernedOperation.ATTRIBUTES)) {
-            warnings.add(
-                    "the user PIN alone can change the uses and dates of a key that needs approvals: add \"attributes\" to the \"operations\" of \"administration\"");
+            warnings.add("the user PIN alone can change the uses and dates of a key that needs approvals: "
+                    + howToAdminister(GovernedOperation.ATTRIBUTES));
         }
         return warnings;
+    }
+
+    /** The edit by which an operation that is free comes to need the administration's approval. */
+    public String howToAdminister(GovernedOperation operation) {
+        return administersEverything()
+                ? "remove \"" + operation + "\" from the \"except\" of \"administration\""
+                : "add \"" + operation + "\" to the \"operations\" of \"administration\"";
     }
 
     /** Tags that no rule names: a policy that has lost a tag must not let go of its keys. */

@@ -3,6 +3,7 @@
 package org.ferrohsm.core.governance.policy;
 
 import java.time.Instant;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -52,6 +53,15 @@ public record PolicyRule(
     /** What it asks of approvers always, and what its module can ask. */
     Stream<ApprovalTerms> possibleApprovals() {
         return Stream.concat(Stream.ofNullable(approval), Stream.ofNullable(module == null ? null : module.approval()));
+    }
+
+    /** Whether it can refuse, count or delay something other than the destruction of its keys. */
+    boolean restrictsUse() {
+        return !operations.equals(Set.of(GovernedOperation.DESTROY))
+                && (deny
+                        || approval != null
+                        || module != null
+                        || !Stream.of(mechanisms, accounts, times, limits).allMatch(Collection::isEmpty));
     }
 
     boolean covers(GovernedOperation operation, KeyFacts key) {

@@ -125,11 +125,7 @@ public final class PolicyWording {
     }
 
     private static Rule administration(PolicyDocument policy) {
-        List<String> covered = new ArrayList<>(List.of(
-                "changes to the policy, approvers, clients and seals", "changes to the tags or state of a key"));
-        policy.administered().stream().sorted().map(PolicyWording::administered).forEach(covered::add);
-        List<String> terms = new ArrayList<>();
-        terms.add("This covers " + String.join("; ", covered) + ".");
+        List<String> terms = new ArrayList<>(policy.administersEverything() ? exceptions(policy) : listed(policy));
         terms.add("Suspending a key, removing a client and revoking a credential never wait for approval.");
         terms.addAll(terms(policy.administration()));
         return new Rule(
@@ -140,13 +136,37 @@ public final class PolicyWording {
                 terms);
     }
 
-    private static String administered(GovernedOperation operation) {
+    private static List<String> listed(PolicyDocument policy) {
+        List<String> covered = new ArrayList<>(List.of(
+                "changes to the policy, approvers, clients and seals", "changes to the tags or state of a key"));
+        policy.administered().stream().sorted().map(PolicyWording::administered).forEach(covered::add);
+        return List.of("This covers " + String.join("; ", covered) + ".");
+    }
+
+    private static List<String> exceptions(PolicyDocument policy) {
+        List<String> free =
+                policy.excepted().stream().map(PolicyWording::administered).toList();
+        return List.of(
+                "This covers every administrative act, also those that later releases add"
+                        + (free.isEmpty() ? "" : ", except " + String.join("; ", free)) + ".",
+                policy.administered().contains(GovernedOperation.BACKUP)
+                        ? "Making a backup needs this approval too."
+                        : "Making a backup needs no approval.");
+    }
+
+    /** For example {@code setting a PIN}. */
+    static String administered(GovernedOperation operation) {
         return switch (operation) {
             case PIN -> "setting a PIN";
             case INITIALISE -> "initialising the token again";
             case BACKUP -> "making a backup";
             case ROTATE -> "rotating a key over HTTP";
             case ATTRIBUTES -> "changing the uses or dates of a key that needs approval";
+            case CERTIFICATE -> "storing a certificate for a key that needs approval";
+            case CREDENTIAL -> "making a credential that can fetch keys, or moving an identity to another client";
+            case TRUST -> "trusting a wrapping key or a certificate";
+            case TEMPLATE -> "giving a key a template";
+            case PRUNE -> "pruning the audit log";
             default -> operation.toString();
         };
     }

@@ -4,6 +4,7 @@ package org.ferrohsm.core.governance.policy;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -47,6 +48,19 @@ class PolicyFuzzTest {
         for (GovernedOperation operation : GovernedOperation.values()) {
             assertNotNull(policy.decide(List.of(Ask.called(operation, KEY)), null, "uid:1", Instant.EPOCH)
                     .reason());
+        }
+        if (!policy.administersEverything()) {
+            upgrade(input, policy);
+        }
+    }
+
+    private static void upgrade(byte[] input, PolicyDocument policy) {
+        try {
+            PolicyDocument after = PolicyUpgrade.of(input, 0).after();
+            assertTrue(after.administered().containsAll(policy.administered()));
+            assertEquals(policy.rules().size(), after.rules().size());
+        } catch (HsmException e) {
+            assertEquals(Fault.ARGUMENTS_BAD, e.fault());
         }
     }
 }
