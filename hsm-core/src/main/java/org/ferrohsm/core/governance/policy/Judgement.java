@@ -120,6 +120,11 @@ final class Judgement {
             if (!named && !rule.limits().isEmpty()) {
                 return Optional.of(rule.named() + ": its limit would not apply to an exported copy of the key");
             }
+            if (!named
+                    && ask.operation() == GovernedOperation.SIGN
+                    && !rule.formats().isEmpty()) {
+                return Optional.of(rule.named() + ": its formats would not apply to an exported copy of the key");
+            }
             Optional<String> objection =
                     consult(ask, rule).or(() -> named ? Optional.empty() : rule.objection(mechanism, account, now));
             if (objection.isPresent()) {

@@ -171,6 +171,7 @@ public record PolicyDifference(String change, String what, int line, List<String
                 Term.of("labels", quoted(rule.keys().labels()), ANY)));
         terms.addAll(approval(Optional.ofNullable(rule.approval())));
         terms.add(Term.of("mechanisms", rule.mechanisms(), ANY));
+        terms.add(Term.of("formats", rule.formats(), "(not named)"));
         terms.add(Term.of("accounts", quoted(rule.accounts()), ANY));
         terms.add(Term.of(
                 "times", rule.times().stream().map(PolicyDifference::inWords).toList(), ANY));

@@ -73,6 +73,9 @@ public final class PolicyReader {
         Set<String> names = new HashSet<>();
         for (JsonFields fields : document.objects("rules")) {
             PolicyRule rule = rule(fields);
+            if (format == 1 && !rule.formats().isEmpty()) {
+                throw fields.wrong("formats", "\"formats\" needs version 2: run `ferrohsm policy upgrade`");
+            }
             if (!names.add(rule.name())) {
                 throw fields.wrong("there is another rule \"" + rule.name() + "\"");
             }
@@ -168,12 +171,16 @@ public final class PolicyReader {
                 operations,
                 effect != null && !effect(fields, "effect", effect),
                 mechanisms(fields),
+                SignedFormat.listedIn(fields),
                 new TreeSet<>(fields.texts("accounts")),
                 times(fields),
                 limits(fields, name),
                 terms(fields),
                 module(fields, operations));
         fields.requireNoMore();
+        if (!rule.formats().isEmpty() && (rule.deny() || !operations.contains(GovernedOperation.SIGN))) {
+            throw fields.wrong("formats", "\"formats\" belongs in a rule that allows \"sign\"");
+        }
         if (rule.module() != null && rule.deny()) {
             throw fields.wrong("module", "a rule that denies would never ask its module: remove one of the two");
         }

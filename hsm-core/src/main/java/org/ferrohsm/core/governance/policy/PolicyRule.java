@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param operations which operations
  * @param deny whether it forbids them outright
  * @param mechanisms CKM_* by name; empty for any
+ * @param formats what the keys may sign; empty if the rule does not say
  * @param accounts who may ask, by account or by name; empty for anybody
  * @param times when; empty for always
  * @param limits how often
@@ -34,6 +35,7 @@ public record PolicyRule(
         Set<GovernedOperation> operations,
         boolean deny,
         Set<String> mechanisms,
+        Set<SignedFormat> formats,
         Set<String> accounts,
         List<TimeWindow> times,
         List<UseLimit> limits,

@@ -85,6 +85,9 @@ public final class PolicyWording {
         if (!rule.mechanisms().isEmpty()) {
             terms.add("Only with " + list(new TreeSet<>(rule.mechanisms()), "or") + ".");
         }
+        if (!rule.formats().isEmpty()) {
+            terms.add("They make only " + SignedFormat.inWords(rule.formats()) + ".");
+        }
         if (!rule.times().isEmpty()) {
             terms.add("Only "
                     + String.join(

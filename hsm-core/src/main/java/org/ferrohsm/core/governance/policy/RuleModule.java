@@ -5,7 +5,6 @@ package org.ferrohsm.core.governance.policy;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import org.ferrohsm.core.ck.Ckm;
 import org.jspecify.annotations.Nullable;
 
@@ -18,11 +17,6 @@ import org.jspecify.annotations.Nullable;
  */
 public record RuleModule(
         String sha256, int seesData, @Nullable ApprovalTerms approval) {
-    /** The signatures and MACs that are over all of their input. With SHA-1 and MD5, another message can have the same. */
-    private static final Pattern OVER_MESSAGE = Pattern.compile("CKM_(SHA(3_)?[0-9]{3}_RSA_PKCS(_PSS)?"
-            + "|(EC)?DSA_SHA(3_)?[0-9]{3}|EDDSA|(ML|SLH)_DSA|HASH_(ML|SLH)_DSA_SHA\\w+"
-            + "|\\w+_(HMAC|CMAC)(_GENERAL)?|AES_XCBC_MAC(_96)?|FERROHSM_KMAC[0-9]+)");
-
     /** A part of a mechanism's name, and the mechanism that works with the same key. The first that fits counts. */
     private static final List<Map.Entry<String, String>> INSTEAD = List.of(
             Map.entry("ECDSA", "CKM_ECDSA_SHA256"),
@@ -40,7 +34,7 @@ public record RuleModule(
             return Optional.empty();
         }
         String name = Ckm.name(mechanism);
-        return OVER_MESSAGE.matcher(name).matches()
+        return SigningInput.of(mechanism) == SigningInput.MESSAGE
                 ? Optional.empty()
                 : INSTEAD.stream()
                         .filter(each -> name.contains(each.getKey()))

@@ -1,0 +1,77 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.core.governance.policy;
+
+import java.util.Collections;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+
+/**
+ * The formats that a policy lets one key sign.
+ *
+ * @param rules those for signing with the key that have {@code formats}
+ */
+public record KeyFormats(Set<SignedFormat> allowed, List<PolicyRule> rules) {
+    /** Those of a key that nothing limits. */
+    public static final KeyFormats ANY = new KeyFormats(Set.of(SignedFormat.values()), List.of());
+
+    /** {@code hasOpenPgpCertificate} is asked only if the answer depends on it. */
+    public static KeyFormats of(PolicyDocument policy, KeyFacts key, BooleanSupplier hasOpenPgpCertificate) {
+        if (!policy.administersEverything()) {
+            return ANY;
+        }
+        List<PolicyRule> rules = policy.rules().stream()
+                .filter(rule -> !rule.formats().isEmpty() && rule.covers(GovernedOperation.SIGN, key))
+                .toList();
+        if (rules.isEmpty()) {
+            return policy.protects(key) && hasOpenPgpCertificate.getAsBoolean()
+                    ? new KeyFormats(Set.of(SignedFormat.OPENPGP), rules)
+                    : ANY;
+        }
+        Set<SignedFormat> allowed = EnumSet.allOf(SignedFormat.class);
+        rules.forEach(rule -> allowed.retainAll(rule.formats()));
+        return new KeyFormats(allowed, rules);
+    }
+
+    public boolean isLimited() {
+        return allowed.size() < SignedFormat.values().length;
+    }
+
+    /** Whether the key may sign what counts as each of these. */
+    public boolean allowsOneOf(Set<SignedFormat> formats) {
+        return !Collections.disjoint(allowed, formats);
+    }
+
+    /**
+     * The kinds of signature that verifiers could be given from this key. If there are several, an approval of one can yield another.
+     * A format that no rule names counts only if the key has a certificate for it.
+     */
+    public Set<SignedFormat> kinds(boolean hasOpenPgpCertificate, boolean isAuthority) {
+        Set<SignedFormat> kinds = EnumSet.noneOf(SignedFormat.class);
+        if (!rules.isEmpty() || isLimited()) {
+            kinds.addAll(allowed);
+        }
+        if (allowed.contains(SignedFormat.BARE)) {
+            kinds.add(SignedFormat.BARE);
+            if (hasOpenPgpCertificate) {
+                kinds.add(SignedFormat.OPENPGP);
+            }
+            if (isAuthority) {
+                kinds.add(SignedFormat.X509);
+            }
+        }
+        return kinds;
+    }
+
+    /** The limit and its cause, as a part of a sentence. */
+    public String inWords() {
+        String limit = allowed.isEmpty() ? "can sign no format" : "makes only " + SignedFormat.inWords(allowed);
+        return rules.isEmpty()
+                ? "the key " + limit + ", because it is protected and has an OpenPGP certificate"
+                : "the key " + limit + ", by the \"formats\" of "
+                        + rules.stream().map(PolicyRule::named).collect(Collectors.joining(" and "));
+    }
+}

@@ -1,0 +1,45 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.core.governance.policy;
+
+import java.util.Collection;
+import java.util.Locale;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The kinds of thing that a key signs. Policies contain these names, so they must never change. */
+public enum SignedFormat {
+    /** Data or a digest as the caller gives it. Its signature can pass for one of any other format. */
+    BARE("bare signatures"),
+    /** OpenPGP signatures and certificates, which the token frames. */
+    OPENPGP("OpenPGP signatures"),
+    /** Certificates, revocation lists and the key's own requests for a certificate, which the token parses. */
+    X509("X.509 certificates and revocation lists");
+
+    private final String words;
+
+    SignedFormat(String words) {
+        this.words = words;
+    }
+
+    static Set<SignedFormat> listedIn(JsonFields rule) {
+        return rule.texts("formats").stream()
+                .map(name -> Stream.of(values())
+                        .filter(each -> each.toString().equals(name))
+                        .findFirst()
+                        .orElseThrow(() -> rule.wrong("formats", "\"formats\" can only contain bare, openpgp, x509")))
+                .collect(Collectors.toUnmodifiableSet());
+    }
+
+    /** For example {@code bare signatures and OpenPGP signatures}. */
+    public static String inWords(Collection<SignedFormat> formats) {
+        return formats.stream().sorted().map(each -> each.words).collect(Collectors.joining(" and "));
+    }
+
+    /** The name that people write. */
+    @Override
+    public String toString() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+}
