@@ -20,6 +20,7 @@ public final class PolicyCommand implements Noun {
                 new PolicyCheck(run),
                 new PolicyShow(run),
                 new PolicyDiff(run),
+                new PolicyUpgradeVerb(run),
                 new PolicyApply(run),
                 new PolicyExplain(run),
                 new PolicyReplay(run));

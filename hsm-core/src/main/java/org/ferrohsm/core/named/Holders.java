@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.named;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.ferrohsm.core.attribute.AttributeValue;
@@ -24,17 +25,21 @@ import org.ferrohsm.store.api.StoreReader;
  * @param hasUnread whether there are private ones, which cannot be opened without a login
  */
 record Holders(List<HsmObject> objects, boolean hasUnread) {
-    /** Nothing can be put before a protected key, so the oldest rows tell enough. The doctor reports a key that already had more before it. */
+    /** Nothing can be put before a protected key, so the oldest rows tell enough. A key that already has more before it is not clean. */
     private static final int OLDEST = 16;
 
-    /** Looks them up in a transaction. */
-    record Finder(StoreReader tx, TokenKeys keys, ObjectSealer sealer) {
+    /** Looks them up in a transaction, as a change would leave them. */
+    record Finder(StoreReader tx, TokenKeys keys, ObjectSealer sealer, Planned planned) {
+        Finder(StoreReader tx, TokenKeys keys, ObjectSealer sealer) {
+            this(tx, keys, sealer, Planned.NOTHING);
+        }
+
         Holders secrets(Template... wanted) {
             return find(List.of(Cko.CKO_PRIVATE_KEY, Cko.CKO_SECRET_KEY), wanted);
         }
 
         Holders find(List<Long> classes, Template... wanted) {
-            List<ObjectPosition> rows = Stream.of(wanted)
+            List<Template> templates = Stream.of(wanted)
                     .flatMap(template -> classes.stream()
                             .map(each -> template.toBuilder()
                                     .put(Cka.CKA_CLASS, each)
@@ -44,17 +49,22 @@ record Holders(List<HsmObject> objects, boolean hasUnread) {
                             visible.toBuilder()
                                     .put(KeyStatus.HIDDEN, AttributeValue.empty())
                                     .build()))
-                    .flatMap(template ->
-                            tx.findObjects(keys.token(), BlindIndex.columns(keys, template::get), 0, OLDEST).stream())
                     .toList();
             boolean readsPrivate = keys.tokenKey().isPresent();
-            return new Holders(
-                    rows.stream()
-                            .filter(row -> readsPrivate || !row.isPrivate())
-                            .flatMap(row -> tx.object(keys.token(), row.id()).stream())
-                            .map(this::withoutSecrets)
-                            .toList(),
-                    !readsPrivate && rows.stream().anyMatch(ObjectPosition::isPrivate));
+            List<HsmObject> objects = new ArrayList<>();
+            boolean hasUnread = false;
+            for (Template template : templates) {
+                List<ObjectPosition> rows =
+                        tx.findObjects(keys.token(), BlindIndex.columns(keys, template::get), 0, OLDEST);
+                List<HsmObject> stored = rows.stream()
+                        .filter(row -> readsPrivate || !row.isPrivate())
+                        .flatMap(row -> tx.object(keys.token(), row.id()).stream())
+                        .map(this::withoutSecrets)
+                        .toList();
+                planned.answer(stored, template).stream().limit(OLDEST).forEach(objects::add);
+                hasUnread |= !readsPrivate && rows.stream().anyMatch(ObjectPosition::isPrivate);
+            }
+            return new Holders(objects, hasUnread);
         }
 
         private HsmObject withoutSecrets(ObjectRow row) {
@@ -64,6 +74,10 @@ record Holders(List<HsmObject> objects, boolean hasUnread) {
         }
 
         boolean hasValueOf(HsmObject holder, HsmObject key) {
+            HsmObject changed = planned.later().get(holder.id());
+            if (changed != null) {
+                return changed.hasValueOf(key);
+            }
             try (HsmObject whole =
                     sealer.open(tx.object(keys.token(), holder.id()).orElseThrow(), keys)) {
                 return whole.hasValueOf(key);

@@ -141,6 +141,14 @@ public final class KeyChange implements AutoCloseable {
         return deleted.stream().map(this::before).toList();
     }
 
+    /** The objects that it changes and keeps, as they were. */
+    List<HsmObject> updated() {
+        return updated.keySet().stream()
+                .filter(id -> !deleted.contains(id))
+                .map(this::before)
+                .toList();
+    }
+
     List<HsmObject> inserted() {
         return inserted.stream().flatMap(insert -> insert.objects.stream()).toList();
     }

@@ -60,7 +60,7 @@ public final class NamedKey {
         return new Template[] {Rows.having(Cka.CKA_LABEL, name), Rows.having(VersionId.FAMILY, name)};
     }
 
-    private static NamedKey read(Rows rows, String name) {
+    static NamedKey read(Rows rows, String name) {
         if (name.isEmpty()) {
             return new NamedKey(name, List.of(), Optional.empty(), Map.of());
         }
@@ -95,6 +95,11 @@ public final class NamedKey {
         return key.object(object.id()).isPresent()
                 ? key
                 : new NamedKey(key.name, List.of(object), Optional.empty(), key.answers);
+    }
+
+    /** An object without the others that have its name. */
+    static NamedKey alone(HsmObject object) {
+        return new NamedKey(nameOf(object), List.of(object), Optional.empty(), Map.of());
     }
 
     public static String nameOf(HsmObject object) {

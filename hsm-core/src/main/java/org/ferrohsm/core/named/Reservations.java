@@ -214,12 +214,16 @@ final class Reservations {
                 .filter(objection -> !isFirst && toId(before).isEmpty());
     }
 
-    /** Whether this is a protected key that a lookup of its CKA_ID does not get to. */
-    boolean isBehindOlderKeys(HsmObject key) {
-        return key.holdsSecret()
-                && protects(key.attributes())
-                && key.attributes().bytes(Cka.CKA_ID).length > 0
-                && !anyProtected(sameId(key));
+    /** Its "label" or "CKA_ID", if this is a protected key that a lookup of that does not get to. */
+    Optional<String> behindOlderKeys(HsmObject key) {
+        if (!key.holdsSecret() || !protects(key.attributes())) {
+            return Optional.empty();
+        }
+        if (key.attributes().bytes(Cka.CKA_ID).length > 0 && !anyProtected(sameId(key))) {
+            return Optional.of("CKA_ID");
+        }
+        String name = NamedKey.nameOf(key);
+        return name.isEmpty() || isInUse(name) ? Optional.empty() : Optional.of("label");
     }
 
     private Optional<Objection> ifProtected(Holders keys, String text) {

@@ -4,6 +4,7 @@ package org.ferrohsm.core.named;
 
 import java.time.LocalDate;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.LongStream;
@@ -80,6 +81,14 @@ final class Restrictions {
             }
         }
         return both.build();
+    }
+
+    /** Whether a copy has a use or dates that {@code key} does not have, or can be wrapped by more keys. */
+    static boolean permitsMore(AttributeSet copy, AttributeSet key) {
+        AttributeSet both = with(copy, key);
+        return Stream.concat(
+                        PERMITS.stream(), Stream.of(Cka.CKA_WRAP_WITH_TRUSTED, Cka.CKA_START_DATE, Cka.CKA_END_DATE))
+                .anyMatch(type -> !Objects.equals(copy.get(type), both.get(type)));
     }
 
     /** A key with tags must be sensitive. */

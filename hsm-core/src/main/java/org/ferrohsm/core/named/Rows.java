@@ -19,6 +19,7 @@ import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.token.BlindIndex;
+import org.ferrohsm.core.token.Confinement;
 import org.ferrohsm.core.token.ObjectRef;
 import org.ferrohsm.core.token.TokenAccess;
 import org.ferrohsm.core.token.TokenKeys;
@@ -41,6 +42,8 @@ final class Rows {
     private final Map<UUID, HsmException> damaged = new HashMap<>();
 
     private final Map<Template, List<ObjectPosition>> prefetched;
+    private final Planned planned;
+    private final Confinement confinement;
 
     Rows(TokenAccess access) {
         this(access, Map.of());
@@ -48,8 +51,23 @@ final class Rows {
 
     /** {@code prefetched} is from {@link #fetch}, and counts until one of its objects is found to have changed. */
     Rows(TokenAccess access, Map<Template, List<ObjectPosition>> prefetched) {
+        this(access, prefetched, Planned.NOTHING, access.confinement());
+    }
+
+    private Rows(
+            TokenAccess access,
+            Map<Template, List<ObjectPosition>> prefetched,
+            Planned planned,
+            Confinement confinement) {
         this.access = access;
         this.prefetched = prefetched;
+        this.planned = planned;
+        this.confinement = confinement;
+    }
+
+    /** Finds what a change would leave, also what a remote client does not see. */
+    static Rows after(TokenAccess access, Planned planned) {
+        return new Rows(access, Map.of(), planned, Confinement.NONE);
     }
 
     /** Answers many questions in one transaction. Where nothing is hidden, each takes one query instead of two. */
@@ -76,7 +94,7 @@ final class Rows {
 
     /** What matches one of the templates at one moment, oldest first. They can only have attributes that the index covers. */
     List<HsmObject> find(Template... templates) {
-        return findAll(templates).stream().filter(access.confinement()::sees).toList();
+        return findAll(templates).stream().filter(confinement::sees).toList();
     }
 
     /** The same, with what a remote client does not see. */
@@ -96,7 +114,7 @@ final class Rows {
                 found.put(List.of(templates), known);
             }
         }
-        return known;
+        return planned.answer(known, templates);
     }
 
     /** Null if an object has changed since it was found. */
@@ -133,7 +151,7 @@ final class Rows {
 
     /** Why a private or secret key with this label could not be opened, if {@link #find} has met one. */
     Optional<HsmException> damage(String label) {
-        if (damaged.isEmpty() || !access.confinement().sees(label)) {
+        if (damaged.isEmpty() || !confinement.sees(label)) {
             return Optional.empty();
         }
         TokenKeys keys = access.keys();

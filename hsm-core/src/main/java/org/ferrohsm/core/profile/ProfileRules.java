@@ -24,16 +24,22 @@ import org.jspecify.annotations.Nullable;
  * with the code that docs/reference/profiles.md gives.
  */
 public final class ProfileRules {
+    private final Profile profile;
     private final Set<Rule> rules;
     private final FirstUses firstUses;
     private final GcmIv gcmIv;
     private final boolean module;
 
-    private ProfileRules(Set<Rule> rules, FirstUses firstUses, GcmIv gcmIv, boolean module) {
+    private ProfileRules(Profile profile, Set<Rule> rules, FirstUses firstUses, GcmIv gcmIv, boolean module) {
+        this.profile = profile;
         this.rules = rules;
         this.firstUses = firstUses;
         this.gcmIv = gcmIv;
         this.module = module;
+    }
+
+    public Profile profile() {
+        return profile;
     }
 
     /** The rules of a profile. */
@@ -42,22 +48,22 @@ public final class ProfileRules {
         Arrays.stream(Rule.values())
                 .filter(rule -> rule.profiles().contains(profile))
                 .forEach(rules::add);
-        return new ProfileRules(rules, FirstUses.NONE, GcmIv.UNKNOWN, false);
+        return new ProfileRules(profile, rules, FirstUses.NONE, GcmIv.UNKNOWN, false);
     }
 
     /** The same rules, with what remembers the first uses of keys; without it each use is the first. */
     public ProfileRules remembering(FirstUses uses) {
-        return new ProfileRules(rules, uses, gcmIv, module);
+        return new ProfileRules(profile, rules, uses, gcmIv, module);
     }
 
     /** The same rules, with what becomes of IVs that programs leave to the token. */
     public ProfileRules with(GcmIv iv) {
-        return new ProfileRules(rules, firstUses, iv, module);
+        return new ProfileRules(profile, rules, firstUses, iv, module);
     }
 
     /** The same rules, for a process that has the FIPS module as its engine or does not. */
     public ProfileRules withModule(boolean present) {
-        return new ProfileRules(rules, firstUses, gcmIv, present);
+        return new ProfileRules(profile, rules, firstUses, gcmIv, present);
     }
 
     /** Whether the token does nothing outside the FIPS module. */
@@ -69,7 +75,7 @@ public final class ProfileRules {
     ProfileRules without(Rule rule) {
         Set<Rule> fewer = EnumSet.copyOf(rules);
         fewer.remove(rule);
-        return new ProfileRules(fewer, firstUses, gcmIv, module);
+        return new ProfileRules(profile, fewer, firstUses, gcmIv, module);
     }
 
     /** Whether a rule holds. */

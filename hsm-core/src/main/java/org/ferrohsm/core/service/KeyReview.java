@@ -5,6 +5,7 @@ package org.ferrohsm.core.service;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import org.ferrohsm.core.attribute.AttributeSet;
 import org.ferrohsm.core.attribute.Template;
 import org.ferrohsm.core.ck.Cka;
@@ -20,11 +21,11 @@ import org.ferrohsm.crypto.object.KeyPurpose;
 import org.jspecify.annotations.Nullable;
 
 /** Looks for stored keys that the rules of their token treat otherwise than their attributes say. */
-final class KeyReview {
+public final class KeyReview {
     private final TokenAccess access;
     private final ProfileRules rules;
 
-    KeyReview(Session session) {
+    public KeyReview(Session session) {
         access = session.access();
         rules = access.rules();
     }
@@ -34,13 +35,16 @@ final class KeyReview {
         List<KeyConcern> concerns = new ArrayList<>();
         for (long objectClass : new long[] {Cko.CKO_SECRET_KEY, Cko.CKO_PRIVATE_KEY, Cko.CKO_PUBLIC_KEY}) {
             for (HsmObject key : stored(Template.builder().put(Cka.CKA_CLASS, objectClass))) {
-                Kind kind = objectClass == Cko.CKO_PUBLIC_KEY ? ofPublic(key) : ofProtected(key);
-                if (kind != null) {
-                    concerns.add(new KeyConcern(key.attributes(), kind));
-                }
+                concern(key).ifPresent(concerns::add);
             }
         }
         return concerns;
+    }
+
+    /** What there is to say of one object. */
+    public Optional<KeyConcern> concern(HsmObject key) {
+        Kind kind = key.holdsSecret() ? ofProtected(key) : key.isKey() ? ofPublic(key) : null;
+        return Optional.ofNullable(kind).map(found -> new KeyConcern(key.attributes(), found));
     }
 
     private List<HsmObject> stored(Template.Builder template) {

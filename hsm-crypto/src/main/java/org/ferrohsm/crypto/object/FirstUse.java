@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class FirstUse {
     private boolean stored;
+    private volatile boolean wrapped;
     private boolean decidedHere;
     private volatile @Nullable KeyPurpose decided;
     /** CKM_* that opens what is wrapped for the key pair, 0 while that is not known. */
@@ -53,6 +54,16 @@ public final class FirstUse {
     /** Whether there is, or was, a stored object with the same value. */
     public synchronized boolean isStored() {
         return stored;
+    }
+
+    /** Notes that the value has been wrapped or unwrapped, so that the store may have it without this knowing. */
+    public void noteWrapped() {
+        wrapped = true;
+    }
+
+    /** Whether the value can have got into or out of the store without being read. */
+    public boolean mayHaveStoredCopy() {
+        return wrapped || isStored();
     }
 
     /** A copy is about to be stored. Gives what has been decided here alone; if that is null, the store decides from now on. */

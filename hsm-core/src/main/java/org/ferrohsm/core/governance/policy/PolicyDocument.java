@@ -139,6 +139,11 @@ public record PolicyDocument(
         return protecting().anyMatch(rule -> rule.keys().fits(key));
     }
 
+    /** Whether it has format 2 and protects keys. */
+    public boolean takesOnlyCleanKeys() {
+        return administersEverything() && protectsNames();
+    }
+
     /** The names of the rules that protect a key, and take only clean ones. There are none in format 1. */
     public Set<String> rulesNeedingClean(KeyFacts key) {
         return protecting()

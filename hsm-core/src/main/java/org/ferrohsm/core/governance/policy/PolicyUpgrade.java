@@ -36,7 +36,7 @@ public record PolicyUpgrade(PolicyDocument before, PolicyDocument after, byte[] 
         }
         String text = new String(original, StandardCharsets.UTF_8);
         text = withValue(text, "/ferrohsm-policy", 2);
-        text = withValue(text, "/version", Math.max(before.version(), inForce + 1));
+        text = withValue(text, "/version", Math.max(before.version(), inForce) + 1);
         Optional<Field> list = find(text, OPERATIONS);
         if (list.isPresent()) {
             Field field = list.get();

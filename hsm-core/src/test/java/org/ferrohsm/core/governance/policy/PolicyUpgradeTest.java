@@ -42,14 +42,15 @@ class PolicyUpgradeTest {
     }
 
     @Test
-    void a_version_that_is_not_in_force_yet_stays() {
-        assertEquals(TEXT.formatted(2, QUORUM, 9), upgraded(QUORUM, 3));
+    void the_version_is_higher_than_the_files_and_than_the_one_in_force() {
+        assertEquals(TEXT.formatted(2, QUORUM, 10), upgraded(QUORUM, 3));
+        assertEquals(TEXT.formatted(2, QUORUM, 13), upgraded(QUORUM, 12));
     }
 
     @Test
     void a_byte_order_mark_stays() {
         byte[] saved = bytes("\uFEFF" + TEXT.formatted(1, QUORUM, 9));
-        assertEquals("\uFEFF" + TEXT.formatted(2, QUORUM, 9), text(PolicyUpgrade.of(saved, 0)));
+        assertEquals("\uFEFF" + TEXT.formatted(2, QUORUM, 10), text(PolicyUpgrade.of(saved, 0)));
     }
 
     @Test

@@ -1,0 +1,352 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.core.named;
+
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import org.ferrohsm.core.attribute.Template;
+import org.ferrohsm.core.ck.Cka;
+import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.core.fault.Reason;
+import org.ferrohsm.core.governance.GovernedAction;
+import org.ferrohsm.core.governance.policy.PolicyDocument;
+import org.ferrohsm.core.profile.Profile;
+import org.ferrohsm.core.service.KeyReview;
+import org.ferrohsm.core.session.Session;
+import org.ferrohsm.core.token.TokenAccess;
+import org.ferrohsm.core.token.TokenKeys;
+import org.ferrohsm.crypto.object.HsmObject;
+import org.ferrohsm.crypto.object.PolicyTags;
+import org.ferrohsm.store.api.ObjectPosition;
+import org.ferrohsm.store.api.StoreReader;
+
+/**
+ * The check that a protected key is clean: its token is not {@code compat}, and {@code doctor --keys} has no objection to it. A rule
+ * of format 2 takes no other key (docs/spec/policy.md).
+ */
+public final class CleanKeys {
+    private static final int PAGE = 1000;
+    private static final int MOST_SHOWN = 4;
+
+    /** How many labels of versions to come are looked up, where the whole token is not read. */
+    private static final int LABELS_AHEAD = 8;
+
+    private static final String COMPAT =
+            "the profile compat lets a program read or copy a key without asking the policy:"
+                    + " use a token with the profile default or strict";
+
+    private final NameInspection inspection;
+    private final Session session;
+    private final TokenAccess access;
+    private final Planned planned;
+    private final Rows rows;
+
+    /** The policy under which keys have been checked before, if any. */
+    private final Optional<PolicyDocument> earlier;
+
+    /** The position of the newest row that was read. */
+    private long last;
+
+    private CleanKeys(NameInspection inspection, Session session, Optional<PolicyDocument> earlier) {
+        this.inspection = inspection;
+        this.session = session;
+        this.access = session.access();
+        this.planned = inspection.planned();
+        this.rows = Rows.after(access, planned);
+        this.earlier = earlier;
+    }
+
+    /**
+     * The objections to each key that the policy in force protects, in either format, by the key's name or else its id. A clean key
+     * has none. It needs a user's login, and reads every object.
+     */
+    public static Map<String, List<String>> objections(NameGuard guard, Session user) {
+        return NameInspection.inForce(guard, user.access())
+                .map(inspection -> {
+                    CleanKeys check = new CleanKeys(inspection, user, Optional.empty());
+                    return check.inspectAll(check.keys(check::isProtected));
+                })
+                .orElse(Map.of());
+    }
+
+    /** The same for one name. Its cost does not grow with the token, and it can miss an object under an unusual spelling of the name. */
+    public static List<String> objections(NameGuard guard, Session user, String name) {
+        return NameInspection.inForce(guard, user.access())
+                .map(inspection -> {
+                    CleanKeys check = new CleanKeys(inspection, user, Optional.empty());
+                    List<HsmObject> versions = NamedKey.read(check.rows, name).versions().stream()
+                            .map(Version::key)
+                            .filter(check::isProtected)
+                            .toList();
+                    return check.inspectNearby(versions).getOrDefault(name, List.of());
+                })
+                .orElse(List.of());
+    }
+
+    /**
+     * Refuses a policy, with the changes of keys that come with it, if a key that is not clean would come under one of its rules.
+     *
+     * @return what the transaction must do before it changes a key
+     */
+    public static Consumer<StoreReader> admit(
+            NameGuard guard, Session user, PolicyDocument policy, List<KeyChange> changes) {
+        if (!policy.takesOnlyCleanKeys()) {
+            return tx -> {};
+        }
+        requireProfile(policy, user.access().rules().profile());
+        CleanKeys check = of(guard, user, policy, Planned.of(changes));
+        return check.admitAll(check.keys(check::arrives));
+    }
+
+    /** The same for a change under the policy in force. Only one that gives a key other tags reads every object. */
+    static Consumer<StoreReader> admit(NameGuard guard, Session session, PolicyDocument policy, Planned planned) {
+        if (!policy.takesOnlyCleanKeys()) {
+            return tx -> {};
+        }
+        CleanKeys check = of(guard, session, policy, planned);
+        List<HsmObject> keys =
+                planned.later().values().stream().filter(check::arrives).toList();
+        if (keys.stream().anyMatch(check::isRetagged)) {
+            return check.admitAll(check.keys(check::arrives));
+        }
+        check.require(check.inspectNearby(keys));
+        return tx -> {};
+    }
+
+    /** Refuses a profile in which the keys of this policy could not be clean. */
+    static void requireProfile(PolicyDocument policy, Profile profile) {
+        if (policy.takesOnlyCleanKeys() && profile == Profile.COMPAT) {
+            throw Fault.ACTION_PROHIBITED.because("the policy protects keys with approvals, but " + COMPAT);
+        }
+    }
+
+    private static CleanKeys of(NameGuard guard, Session session, PolicyDocument policy, Planned planned) {
+        TokenAccess access = session.access();
+        return new CleanKeys(
+                new NameInspection(guard, access, policy, planned, false),
+                session,
+                NameInspection.inForce(guard, access).map(NameInspection::policy));
+    }
+
+    private boolean isProtected(HsmObject key) {
+        return key.holdsSecret()
+                && !Version.isHidden(key)
+                && inspection.policy().protects(GovernedAction.facts(key));
+    }
+
+    /** A key in the archive or the trash cannot be used, so it is checked when it comes back. */
+    private boolean arrives(HsmObject key) {
+        return isProtected(key)
+                && !earlierRules(key).containsAll(inspection.policy().rulesNeedingClean(GovernedAction.facts(key)));
+    }
+
+    private Set<String> earlierRules(HsmObject key) {
+        return planned.before(key)
+                .filter(stored -> !Version.isHidden(stored))
+                .flatMap(stored -> earlier.map(policy -> policy.rulesNeedingClean(GovernedAction.facts(stored))))
+                .orElse(Set.of());
+    }
+
+    private boolean isRetagged(HsmObject key) {
+        return planned.before(key)
+                .filter(stored -> !PolicyTags.of(stored.attributes()).equals(PolicyTags.of(key.attributes())))
+                .isPresent();
+    }
+
+    private List<HsmObject> keys(Predicate<HsmObject> wanted) {
+        List<HsmObject> keys = new ArrayList<>();
+        last = forEachObject(object -> {
+            if (wanted.test(object)) {
+                keys.add(object);
+            }
+        });
+        return keys;
+    }
+
+    /** Visits every object as it will be, and returns the position of the newest row. */
+    private long forEachObject(Consumer<HsmObject> visit) {
+        long position = 0;
+        List<ObjectPosition> page;
+        do {
+            long from = position;
+            page = access.store().read(tx -> tx.findObjects(access.token(), Map.of(), from, PAGE));
+            for (ObjectPosition row : page) {
+                position = row.position();
+                ValueIndex.open(access, row.id()).flatMap(planned::after).ifPresent(visit);
+            }
+        } while (page.size() == PAGE);
+        planned.later().values().stream()
+                .filter(object -> planned.before(object).isEmpty())
+                .forEach(visit);
+        return position;
+    }
+
+    private Consumer<StoreReader> admitAll(List<HsmObject> keys) {
+        require(inspectAll(keys));
+        TokenKeys sealing = access.keys();
+        Findings checked = new Findings(keys);
+        // Reading a large token takes long enough for a program to add an object in between.
+        return tx -> {
+            boolean isCurrent = rows.answers().entrySet().stream()
+                            .allMatch(answer ->
+                                    Rows.positions(tx, sealing, answer.getKey()).equals(answer.getValue()))
+                    && tx.findObjects(sealing.token(), Map.of(), last, Integer.MAX_VALUE).stream()
+                            .flatMap(row -> tx.object(sealing.token(), row.id()).stream())
+                            .noneMatch(row -> {
+                                try (HsmObject added =
+                                        inspection.guard().sealer().open(row, sealing)) {
+                                    return arrives(added)
+                                            || !checked.concernedBy(added).isEmpty()
+                                            || keys.stream().anyMatch(key -> ValueIndex.haveSameValue(key, added));
+                                }
+                            });
+            if (!isCurrent) {
+                throw NamedKeys.conflict();
+            }
+        };
+    }
+
+    private Map<String, List<String>> inspectAll(List<HsmObject> keys) {
+        Findings findings = new Findings(keys);
+        keys.forEach(findings::inspect);
+        if (!keys.isEmpty()) {
+            forEachObject(findings::inspectNeighbour);
+        }
+        return findings.result();
+    }
+
+    private Map<String, List<String>> inspectNearby(List<HsmObject> keys) {
+        Findings findings = new Findings(keys);
+        for (HsmObject key : keys) {
+            findings.inspect(key);
+            List<Template> places = new ArrayList<>();
+            if (key.attributes().bytes(Cka.CKA_ID).length > 0) {
+                places.add(PartLookup.pairing(key));
+            }
+            NamedKey named = NamedKey.of(rows, key);
+            if (!named.name().isEmpty() && !wasChecked(named)) {
+                places.add(Rows.having(Cka.CKA_LABEL, named.name() + " "));
+                LongStream.rangeClosed(Math.max(1, named.highest() - LABELS_AHEAD), named.highest() + LABELS_AHEAD)
+                        .forEach(number -> places.add(Rows.having(Cka.CKA_LABEL, named.name() + "@" + number)));
+            }
+            rows.find(places.toArray(Template[]::new)).forEach(findings::inspectNeighbour);
+        }
+        return findings.result();
+    }
+
+    /** What has gone wrong under a name since it was checked must not prevent its rotation. */
+    private boolean wasChecked(NamedKey key) {
+        return key.versions().stream()
+                .map(Version::key)
+                .anyMatch(version -> !earlierRules(version).isEmpty()
+                        && planned.before(version).map(NamedKey::nameOf).equals(Optional.of(key.name())));
+    }
+
+    private void require(Map<String, List<String>> objections) {
+        List<String> all = objections.entrySet().stream()
+                .filter(key -> !key.getValue().isEmpty())
+                .map(key -> "the key " + GovernedAction.quoted(key.getKey())
+                        + " cannot come under the policy's protection, because " + detail(key.getValue()))
+                .toList();
+        if (!all.isEmpty()) {
+            throw Reason.POLICY_DENIED.because(some(all, ". Also, "));
+        }
+    }
+
+    /** A client must not learn the labels of keys that it cannot see. */
+    private String detail(List<String> objections) {
+        return session.delegation() == null && session.application().caller().remote() == null
+                ? some(objections, "; and ")
+                : "it is not clean, or another object has its value, label or CKA_ID: ask the token's operator";
+    }
+
+    private static String some(List<String> sentences, String separator) {
+        return sentences.stream().limit(MOST_SHOWN).collect(Collectors.joining(separator))
+                + (sentences.size() > MOST_SHOWN ? " (and " + (sentences.size() - MOST_SHOWN) + " more)" : "");
+    }
+
+    /** The objections to some keys. */
+    private final class Findings {
+        private final Map<String, Set<String>> byName = new TreeMap<>();
+        private final Map<ByteBuffer, Set<String>> namesById = new HashMap<>();
+        private final Set<String> inspected = new HashSet<>();
+
+        Findings(List<HsmObject> keys) {
+            for (HsmObject key : keys) {
+                byName.putIfAbsent(title(key), new LinkedHashSet<>());
+                if (idOf(key).hasRemaining()) {
+                    namesById.computeIfAbsent(idOf(key), id -> new HashSet<>()).add(title(key));
+                }
+            }
+        }
+
+        void inspect(HsmObject key) {
+            NamedKey whole = NamedKey.of(rows, key);
+            NamedKey named = wasChecked(whole) ? NamedKey.alone(key) : whole;
+            if (!inspected.add(title(key)) && !wasChecked(whole)) {
+                return;
+            }
+            Set<String> found = of(title(key));
+            if (access.rules().profile() == Profile.COMPAT) {
+                found.add(COMPAT);
+            }
+            found.addAll(Clashes.of(named, new PartLookup(rows)));
+            found.addAll(inspection.report(named));
+            KeyReview review = new KeyReview(session);
+            named.objects().forEach(object -> review.concern(object).ifPresent(each -> found.add(each.sentence())));
+        }
+
+        /** Notes an object of another name that programs could take for one of the keys. */
+        void inspectNeighbour(HsmObject object) {
+            Set<String> concerned = concernedBy(object);
+            concerned.remove(title(object));
+            if (!concerned.isEmpty()) {
+                List<String> found = inspection.report(NamedKey.alone(object), object);
+                concerned.forEach(name -> of(name).addAll(found));
+            }
+        }
+
+        /** The keys whose name or CKA_ID an object has. */
+        Set<String> concernedBy(HsmObject object) {
+            Set<String> names = new HashSet<>();
+            if (object.holdsSecret() || NamedKey.isPart(object)) {
+                Spellings.namesOf(Spellings.of(object)).stream()
+                        .filter(byName::containsKey)
+                        .forEach(names::add);
+                names.addAll(namesById.getOrDefault(idOf(object), Set.of()));
+            }
+            return names;
+        }
+
+        private Set<String> of(String name) {
+            return Objects.requireNonNull(byName.get(name));
+        }
+
+        Map<String, List<String>> result() {
+            Map<String, List<String>> result = new TreeMap<>();
+            byName.forEach((name, found) -> result.put(name, List.copyOf(found)));
+            return result;
+        }
+    }
+
+    private static String title(HsmObject key) {
+        return NamedKey.nameOf(key).isEmpty() ? key.id().toString() : NamedKey.nameOf(key);
+    }
+
+    private static ByteBuffer idOf(HsmObject object) {
+        return ByteBuffer.wrap(object.attributes().bytes(Cka.CKA_ID));
+    }
+}

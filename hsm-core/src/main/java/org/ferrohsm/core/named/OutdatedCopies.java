@@ -1,0 +1,80 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.core.named;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.stream.Stream;
+import org.ferrohsm.core.attribute.AttributeSet;
+import org.ferrohsm.core.governance.GovernedAction;
+import org.ferrohsm.core.governance.policy.KeyFacts;
+import org.ferrohsm.core.governance.policy.PolicyDocument;
+import org.ferrohsm.core.service.CopyGuard;
+import org.ferrohsm.core.token.KeyRecords;
+import org.ferrohsm.core.token.KeyRecords.By;
+import org.ferrohsm.core.token.TokenAccess;
+import org.ferrohsm.crypto.object.HsmObject;
+
+/**
+ * Compares a key in memory with the stored keys that have its value. The process that holds it looks for itself, so nothing depends
+ * on the one that made the change, which may be on another node or of an earlier release.
+ */
+public record OutdatedCopies(KeyRecords records, ValueIndex index) implements CopyGuard {
+    /** The store's revision at which a key was last found to be up to date. Lives as long as the opened key. */
+    private static final class Checked {
+        volatile OptionalLong revision = OptionalLong.empty();
+    }
+
+    @Override
+    public boolean isOutdated(TokenAccess access, PolicyDocument policy, HsmObject key) {
+        HsmObject stored = key.onToken() ? access.load(key.id()) : null;
+        if (stored != null) {
+            return stored.version() != key.version() && escapes(policy, key, List.of(stored.attributes()));
+        }
+        // Whoever creates or derives a session key can compute with its value elsewhere, and TLS servers do so for
+        // every connection.
+        if (!key.holdsSecret() || !key.firstUse().mayHaveStoredCopy()) {
+            return false;
+        }
+        Checked checked = key.prepared(Checked.class, opened -> new Checked());
+        OptionalLong revision = OptionalLong.of(access.store().revision());
+        if (checked.revision.equals(revision)) {
+            return false;
+        }
+        boolean escapes = escapes(policy, key, binding(access, policy, key));
+        // A login can show more keys.
+        if (!escapes && access.seesPrivate()) {
+            checked.revision = revision;
+        }
+        return escapes;
+    }
+
+    /** The stored keys whose rules bind a key in memory, or else the record of one that is gone. */
+    private List<AttributeSet> binding(TokenAccess access, PolicyDocument policy, HsmObject key) {
+        List<AttributeSet> copies = index.withValuesOf(access, List.of(key)).get(0).stream()
+                .map(HsmObject::attributes)
+                .filter(copy -> key.firstUse().isStored() || NameGuard.isGoverned(policy, copy))
+                .toList();
+        if (copies.stream().anyMatch(copy -> NameGuard.isGoverned(policy, copy))) {
+            return copies;
+        }
+        byte[] value = records.valueOf(access.token(), key);
+        Optional<AttributeSet> gone = access.store().read(tx -> records.get(tx, access.token(), By.VALUE, value));
+        return Stream.concat(copies.stream(), gone.stream()).toList();
+    }
+
+    /** Whether a copy lacks a tag or a rule of a stored key, or has a use that the administration has taken from them all. */
+    static boolean escapes(PolicyDocument policy, HsmObject copy, List<AttributeSet> stored) {
+        KeyFacts own = GovernedAction.facts(copy);
+        List<AttributeSet> administered = stored.stream()
+                .filter(key -> policy.administersUsesOf(GovernedAction.facts(key)))
+                .toList();
+        return stored.stream()
+                        .map(GovernedAction::facts)
+                        .anyMatch(key -> !own.tags().containsAll(key.tags())
+                                || policy.ruleEscapedBy(own, key).isPresent())
+                || (!administered.isEmpty()
+                        && administered.stream().allMatch(key -> Restrictions.permitsMore(copy.attributes(), key)));
+    }
+}

@@ -1,0 +1,16 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.core.service;
+
+import org.ferrohsm.core.governance.policy.PolicyDocument;
+import org.ferrohsm.core.token.TokenAccess;
+import org.ferrohsm.crypto.object.HsmObject;
+
+/** Keeps a key in a program's memory from escaping the rules that its stored copy has come under since (docs/spec/policy.md). */
+public interface CopyGuard {
+    /**
+     * Whether a key is free of something that now binds its value. It is a session key, or a stored key as it was when an operation
+     * began. Not to be called inside a transaction.
+     */
+    boolean isOutdated(TokenAccess access, PolicyDocument policy, HsmObject key);
+}
