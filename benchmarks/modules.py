@@ -82,7 +82,7 @@ def govern(home: Module) -> None:
     rules = [rule_with_module(home, name, body) for name, body in bodies.items()]
     rules.append({"name": "rate", "keys": {"tags": ["rate"]}, "operations": ["sign"], "rate": {"uses": 1_000_000, "per": "PT1M"}})
     (home.home / "policy.json").write_text(json.dumps({
-        "ferrohsm-policy": 1, "version": 1, "default": "allow", "rules": rules,
+        "ferrohsm-policy": 2, "version": 1, "default": "allow", "rules": rules,
         "administration": {"approvals": [{"group": "admins", "count": 1}]}}))
     ferrohsm(home, "approver keygen ann.key --passphrase env:PIN")
     ferrohsm(home, "approver enroll ann --group admins --public ann.key.pub --so-pin env:PIN")

@@ -105,7 +105,7 @@ ferrohsm 0 approver enroll olga --group officers --public olga.key.pub --so-pin 
 run 0 openssl pkey -in olga.key -passin env:OLGA -noout
 cat >policy.json <<'END'
 {
-  "ferrohsm-policy": 1,
+  "ferrohsm-policy": 2,
   "version": 1,
   "default": "allow",
   "administration": {"approvals": [{"group": "officers", "count": 1}]},

@@ -38,7 +38,7 @@ KEYS: dict[str, dict[str, Any]] = {
 }
 QUORUM = [{"group": "officers", "count": 2}]
 POLICY = {
-    "ferrohsm-policy": 1, "version": 1, "default": "allow", "administration": {"approvals": QUORUM},
+    "ferrohsm-policy": 2, "version": 1, "default": "allow", "administration": {"approvals": QUORUM, "except": ["rotate"]},
     "rules": [
         {"name": "guarded", "keys": {"tags": ["guarded"]}, "operations": ["sign", "decrypt", "destroy"], "approvals": QUORUM},
         {"name": "brief", "keys": {"tags": ["brief"]}, "operations": ["sign", "decrypt", "destroy"], "approvals": QUORUM,
