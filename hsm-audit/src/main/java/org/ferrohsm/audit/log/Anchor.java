@@ -4,6 +4,7 @@ package org.ferrohsm.audit.log;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import org.ferrohsm.audit.tlog.Checkpoint;
 import org.ferrohsm.audit.tlog.SignedNote;
 
@@ -29,6 +30,22 @@ public interface Anchor {
         return List.of();
     }
 
+    /**
+     * Like {@link #recent}, but asks its server. Empty if it does not hand out what it has. It is called like {@link #keep}.
+     *
+     * @param compared the size of a checkpoint that it had; smaller ones may be left out
+     * @throws AnchorException if it cannot be reached
+     */
+    default Optional<List<SignedNote>> fetch(String origin, long compared)
+            throws AnchorException, InterruptedException {
+        return Optional.empty();
+    }
+
+    /** Whether it keeps only a checkpoint that continues those that it has, so that each delivery is a comparison. */
+    default boolean checksConsistency() {
+        return false;
+    }
+
     /** A checkpoint to be kept, and what an anchor may need to know about its log. */
     interface Statement {
         SignedNote note();
@@ -44,7 +61,7 @@ public interface Anchor {
         /**
          * Whether one of {@code kept} is this checkpoint or a later one, signed by the log's keys.
          *
-         * @throws AnchorException if such a note does not match the log
+         * @throws AnchorException if one of them contradicts the log
          */
         boolean isCoveredBy(List<SignedNote> kept) throws AnchorException;
 

@@ -3,11 +3,13 @@
 package org.ferrohsm.audit.log;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
-import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.ferrohsm.audit.record.AuditAction;
 import org.ferrohsm.audit.record.AuditEvent;
 import org.ferrohsm.audit.tally.Tally;
@@ -17,10 +19,11 @@ import org.ferrohsm.audit.tlog.SignedNote;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.store.api.StoreException;
+import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.StoreWriter;
 import org.ferrohsm.store.api.TokenStore;
 
-/** Sends one anchor the checkpoints in its spool, in the background, and records when it fails and recovers. */
+/** Compares one anchor with the log and then sends it the checkpoints in its spool, in the background. It records when that fails and recovers. */
 final class AnchorSender {
     /** The limit for one checkpoint. A round also starts no further checkpoint after this time. */
     private static final Duration SEND_LIMIT = Duration.ofSeconds(60);
@@ -28,18 +31,28 @@ final class AnchorSender {
     private static final Duration READ_LIMIT = Duration.ofSeconds(3);
     private static final long RETRY_MILLIS = 15_000;
 
+    /** How often an anchor is compared while there is nothing to send. */
+    private static final Duration COMPARE_EVERY = Duration.ofHours(1);
+
+    /** A program that ends sooner does not ask a server only to compare. */
+    private static final Duration FIRST_COMPARISON = Duration.ofSeconds(1);
+
     private final Anchor anchor;
     private final AnchorSpool spool;
+    private final AnchorCheck check;
     private final AnchoredTree tree;
     private final TokenStore store;
     private final ExecutorService rounds;
     private final AnchorCalls calls;
     private volatile CompletableFuture<Optional<String>> round = CompletableFuture.completedFuture(Optional.empty());
+    private volatile long nextComparison;
 
     AnchorSender(Anchor anchor, int capacity, AnchoredTree tree) {
         this.anchor = anchor;
         this.spool = new AnchorSpool(anchor.name(), capacity);
+        this.check = new AnchorCheck(anchor.name(), tree);
         this.tree = tree;
+        this.nextComparison = nanos() + FIRST_COMPARISON.toNanos();
         this.store = tree.store();
         this.rounds = AnchorCalls.singleThread("ferrohsm-spool-" + anchor.name());
         this.calls = new AnchorCalls("ferrohsm-anchor-" + anchor.name());
@@ -49,26 +62,45 @@ final class AnchorSender {
         return spool;
     }
 
-    /** See {@link Anchor#recent}; empty if the anchor cannot be read, which must not stop work. */
-    List<SignedNote> recent(String origin) {
+    Optional<Instant> lastCompared(StoreReader tx) {
+        return check.compared(tx).map(AnchorCheck.Compared::time);
+    }
+
+    /** See {@link Anchoring#requireNewest}. */
+    void requireNewest() {
+        String origin = tree.origin();
+        List<SignedNote> recent;
         try {
-            return calls.call(READ_LIMIT, () -> anchor.recent(origin));
+            recent = calls.call(READ_LIMIT, () -> anchor.recent(origin));
         } catch (AnchorException e) {
-            return List.of();
+            // An anchor that cannot be read must not stop work.
+            recent = List.of();
         }
+        check.requireNewest(recent);
     }
 
     /** Starts a round after the current one. It ends in bounded time, with the problem if there was one. */
     CompletableFuture<Optional<String>> start() {
-        CompletableFuture<Optional<String>> started = CompletableFuture.supplyAsync(this::send, rounds);
+        nextComparison = nanos() + COMPARE_EVERY.toNanos();
+        return start(this::compareAndSend);
+    }
+
+    /** A round for a program that is ending, which has no time to fetch the anchor's checkpoints first. */
+    CompletableFuture<Optional<String>> startLast() {
+        return start(this::send);
+    }
+
+    private CompletableFuture<Optional<String>> start(Supplier<Optional<String>> work) {
+        CompletableFuture<Optional<String>> started = CompletableFuture.supplyAsync(work, rounds);
         round = started;
         return started;
     }
 
     /** Starts a round if there is work, unless one is running or some process has just tried. */
     void startIfDue() {
+        check.followOthers();
         if (round.isDone()
-                && isPending()
+                && (isPending() || nanos() - nextComparison >= 0)
                 && store.read(spool::lastTry)
                         .filter(tried -> Math.abs(now() - tried) < RETRY_MILLIS)
                         .isEmpty()) {
@@ -85,10 +117,76 @@ final class AnchorSender {
         return store.read(spool::lastTry).isEmpty();
     }
 
+    private Optional<String> compareAndSend() {
+        AnchorSpool.State before = store.read(spool::state);
+        Optional<List<SignedNote>> notes;
+        try {
+            notes = fetch(before);
+        } catch (AnchorException e) {
+            // A git anchor commits even while its server is away.
+            return before.pending() > 0 ? send() : fail(before, e);
+        }
+        try {
+            OptionalLong matched =
+                    notes.isEmpty() ? OptionalLong.empty() : OptionalLong.of(compare(notes.get(), before));
+            Optional<String> problem = send();
+            if (problem.isEmpty() && !rounds.isShutdown()) {
+                store.write(tx -> recordComparison(tx, before, matched));
+            }
+            return problem;
+        } catch (AnchorException e) {
+            return fail(before, e);
+        }
+    }
+
+    private Optional<String> fail(AnchorSpool.State before, AnchorException failure) {
+        String problem = String.valueOf(failure.getMessage());
+        if (!rounds.isShutdown()) {
+            store.write(tx -> recordFailure(tx, before, problem));
+        }
+        return Optional.of(problem);
+    }
+
+    private Optional<List<SignedNote>> fetch(AnchorSpool.State state) throws AnchorException {
+        String origin = tree.origin();
+        long from = store.read(check::compared)
+                .map(AnchorCheck.Compared::size)
+                .filter(size -> size > 0)
+                .orElse(state.kept().size());
+        return calls.call(SEND_LIMIT, () -> anchor.fetch(origin, from));
+    }
+
+    /** Returns the size of the largest checkpoint that matches. */
+    private long compare(List<SignedNote> notes, AnchorSpool.State state) throws AnchorException {
+        long kept = state.kept().size();
+        if (notes.isEmpty() && kept > 0) {
+            store.write(tx -> {
+                spool.lost(tx);
+                check.forgetCompared(tx);
+                return true;
+            });
+            throw new AnchorException(
+                    "it has lost its checkpoints, of up to " + kept
+                            + " records: find out who emptied or replaced it. The next delivery fills it again",
+                    null);
+        }
+        return check.requireMatch(notes);
+    }
+
+    /** A new anchor has nothing to compare, and agrees with the log once it has taken a checkpoint. */
+    private boolean recordComparison(StoreWriter tx, AnchorSpool.State before, OptionalLong matched) {
+        boolean hasTaken = spool.state(tx).kept().size() > before.kept().size();
+        boolean isNew = matched.isPresent() && before.kept().size() == 0;
+        boolean agrees = matched.orElse(0) > 0 || (hasTaken && (isNew || anchor.checksConsistency()));
+        if (agrees) {
+            check.saveCompared(tx, matched.orElse(0));
+        }
+        return agrees;
+    }
+
     private Optional<String> send() {
-        LongSupplier nanos = tree.settings().nanos();
-        long start = nanos.getAsLong();
-        while (!rounds.isShutdown() && nanos.getAsLong() - start < SEND_LIMIT.toNanos()) {
+        long start = nanos();
+        while (!rounds.isShutdown() && nanos() - start < SEND_LIMIT.toNanos()) {
             AnchorSpool.State state = store.read(spool::state);
             if (state.pending() <= 0) {
                 break;
@@ -124,7 +222,7 @@ final class AnchorSender {
         }
         Frontier kept = tree.at(checkpoint.size(), state.kept());
         calls.call(SEND_LIMIT, () -> {
-            anchor.keep(new AnchoredTree.Delivery(tree, note, checkpoint, state.kept()));
+            anchor.keep(new AnchoredTree.Delivery(tree, note, checkpoint, state.kept(), check::requireMatch));
             return true;
         });
         store.write(tx -> {
@@ -155,6 +253,10 @@ final class AnchorSender {
 
     private AuditEvent.Builder event(AuditAction action) {
         return AuditEvent.of(action).detail("anchor", spool.name());
+    }
+
+    private long nanos() {
+        return tree.settings().nanos().getAsLong();
     }
 
     private long now() {

@@ -145,6 +145,12 @@ final class AnchorSpool {
         save(tx, new State(first, state.next(), state.dropped() + Math.max(0, number - state.first()), newest, 0));
     }
 
+    /** The anchor has none of the checkpoints that it kept. */
+    void lost(StoreWriter tx) {
+        State state = state(tx);
+        save(tx, new State(state.first(), state.next(), state.dropped(), new Frontier(), state.awaySince()));
+    }
+
     /** The anchor could not be reached; true if it could before. */
     boolean failed(StoreWriter tx, long nowMillis) {
         tried(tx, nowMillis);

@@ -7,6 +7,8 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.ferrohsm.audit.record.AuditAction;
+import org.ferrohsm.audit.record.AuditRecord;
 import org.ferrohsm.audit.tlog.Checkpoint;
 import org.ferrohsm.audit.tlog.Frontier;
 import org.ferrohsm.audit.tlog.NoteException;
@@ -16,6 +18,7 @@ import org.ferrohsm.audit.tlog.SignedNote;
 import org.ferrohsm.audit.tlog.TreeHash;
 import org.ferrohsm.audit.tlog.TreeProof;
 import org.ferrohsm.crypto.engine.Engines;
+import org.ferrohsm.store.api.AuditRow;
 import org.ferrohsm.store.api.TokenStore;
 
 /** Answers anchors' questions about a log: which notes it has signed, and how its Merkle tree has grown. */
@@ -45,6 +48,50 @@ record AnchoredTree(TokenStore store, AuditLog log, AuditSettings settings, Engi
         }
     }
 
+    /**
+     * How some notes compare with the log.
+     *
+     * @param matched the size of the largest genuine checkpoint that matches; 0 if there is none
+     */
+    record Comparison(long matched, Optional<Contradiction> contradiction) {}
+
+    /** The notes must have been read before this call, or the log could seem to be behind them. */
+    Comparison compare(List<SignedNote> notes) {
+        if (notes.isEmpty()) {
+            return new Comparison(0, Optional.empty());
+        }
+        List<NoteKey> keys = keys();
+        LogRoots roots = LogRoots.read(store, log, settings);
+        long matched = 0;
+        for (SignedNote note : notes) {
+            Checkpoint checkpoint = verified(note, keys).orElse(null);
+            if (checkpoint == null) {
+                continue;
+            }
+            Optional<Boolean> matches = roots.at(checkpoint.size()).map(root -> Arrays.equals(root, checkpoint.root()));
+            if (checkpoint.size() > roots.size() || !matches.orElse(true)) {
+                return new Comparison(0, Optional.of(new Contradiction(note, checkpoint.size(), roots.size())));
+            }
+            // A torn note lacks a signature.
+            if (matches.isPresent() && note.signatures().size() >= keys.size()) {
+                matched = Math.max(matched, checkpoint.size());
+            }
+        }
+        return new Comparison(matched, Optional.empty());
+    }
+
+    /** Whether the log has had keys for checkpoints. Only a young log has not, so there is little to read. */
+    boolean hasHadKeys() {
+        if (store.read(tx -> TreeState.load(tx, log.head(tx).log(), settings.key()))
+                        .size()
+                > 0) {
+            return true;
+        }
+        return rows(0).flatMap(row -> AuditRecord.of(row).stream())
+                .map(AuditRecord::event)
+                .anyMatch(event -> event.is(AuditAction.CHECKPOINT_KEY) || event.is(AuditAction.LOG_SEGMENT));
+    }
+
     /** The tree of the first {@code size} records, built from {@code known} if possible. */
     Frontier at(long size, Frontier known) throws AnchorException {
         if (known.size() == size || size == 0) {
@@ -63,15 +110,24 @@ record AnchoredTree(TokenStore store, AuditLog log, AuditSettings settings, Engi
     }
 
     private Iterator<byte[]> leaves(long from) {
+        return rows(from).map(row -> TreeHash.leaf(row.record())).iterator();
+    }
+
+    private Stream<AuditRow> rows(long from) {
         StoreSource rows = new StoreSource(store, null, from);
         return Stream.generate(() -> Optional.ofNullable(rows.next()))
                 .takeWhile(Optional::isPresent)
-                .map(row -> TreeHash.leaf(row.orElseThrow().record()))
-                .iterator();
+                .map(Optional::orElseThrow);
+    }
+
+    /** Compares an anchor's notes, and returns {@link Comparison#matched} unless one contradicts the log. */
+    @FunctionalInterface
+    interface Comparer {
+        long requireMatch(List<SignedNote> notes) throws AnchorException;
     }
 
     /** A checkpoint for an anchor that is known to have the tree {@code known}. */
-    record Delivery(AnchoredTree tree, SignedNote note, Checkpoint checkpoint, Frontier known)
+    record Delivery(AnchoredTree tree, SignedNote note, Checkpoint checkpoint, Frontier known, Comparer comparer)
             implements Anchor.Statement {
         @Override
         public List<byte[]> consistency(long old) throws AnchorException {
@@ -89,38 +145,12 @@ record AnchoredTree(TokenStore store, AuditLog log, AuditSettings settings, Engi
 
         @Override
         public boolean isCoveredBy(List<SignedNote> kept) throws AnchorException {
-            Optional<Checkpoint> later = genuine(kept, checkpoint.size()).findFirst();
-            if (later.isPresent()) {
-                compare(later.get());
-            }
-            return later.isPresent();
+            return comparer.requireMatch(kept) >= checkpoint.size();
         }
 
         @Override
         public void requireMatch(List<SignedNote> kept) throws AnchorException {
-            for (Checkpoint other :
-                    genuine(kept, tree.store.read(Segments::first)).toList()) {
-                compare(other);
-            }
-        }
-
-        private Stream<Checkpoint> genuine(List<SignedNote> notes, long minimumSize) {
-            List<NoteKey> keys = tree.keys();
-            return notes.stream()
-                    .filter(other -> other.claimedSize(checkpoint.origin()) >= minimumSize)
-                    // A torn note lacks a signature.
-                    .filter(other -> other.signatures().size() >= keys.size())
-                    .flatMap(other -> tree.verified(other, keys).stream());
-        }
-
-        private void compare(Checkpoint other) throws AnchorException {
-            if (other.size() > tree.size()
-                    || !Arrays.equals(other.root(), tree.at(other.size(), known).root())) {
-                throw new AnchorException(
-                        "it has a checkpoint of " + other.size()
-                                + " records that does not match this log: an older copy of the store was put back, or two copies are in use",
-                        null);
-            }
+            comparer.requireMatch(kept);
         }
     }
 }

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.audit.log;
 
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -10,7 +11,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
-import org.ferrohsm.audit.tlog.NoteKey;
 import org.ferrohsm.audit.tlog.SignedNote;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.crypto.engine.Engines;
@@ -21,7 +21,7 @@ import org.ferrohsm.store.api.TokenStore;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends checkpoints to the anchors. Each has its own spool and threads, so none can delay another, or an operation. Several
+ * Compares the anchors with the log, and sends them its checkpoints. Each has its own spool and threads, so none can delay another, or an operation. Several
  * processes may do this at once, because an anchor accepts a checkpoint twice.
  */
 public final class Anchoring implements Checkpoints.Listener, AutoCloseable {
@@ -84,8 +84,9 @@ public final class Anchoring implements Checkpoints.Listener, AutoCloseable {
         spools.forEach(spool -> spool.add(tx, checkpoint));
     }
 
-    /** Fails if an anchor that cannot be reached has stopped the store. */
+    /** Fails if the log or an anchor has stopped the use of keys. */
     public void requireRunning(StoreReader tx) {
+        tree.log().requireRunning(tx);
         if (whenAway == WhenAway.STOP) {
             admit(tx);
         }
@@ -102,37 +103,30 @@ public final class Anchoring implements Checkpoints.Listener, AutoCloseable {
     }
 
     /**
-     * Refuses a store whose log ends before a checkpoint that an anchor has: it is an older copy of the one that was anchored.
+     * Refuses a store that an anchor is known to contradict. No server is asked.
      *
      * @throws org.ferrohsm.core.fault.HsmException DEVICE_ERROR
      */
     public void requireNewest() {
-        for (AnchorSender sender : senders) {
-            List<SignedNote> notes = sender.recent(tree.origin());
-            long present = tree.size();
-            long seen = sizeBeyond(present, notes);
-            if (seen > present) {
-                throw Fault.DEVICE_ERROR.because("the store's audit log has " + present + " records, and the anchor "
-                        + sender.spool().name() + " has a checkpoint of " + seen
-                        + ": an older copy of the store has been put back."
-                        + " Put the newest one in its place, or restore a backup with `ferrohsm backup restore`");
-            }
+        senders.forEach(AnchorSender::requireNewest);
+    }
+
+    /** With new keys, no checkpoint that an anchor has would be genuine any more, and so none could contradict the log. */
+    @Override
+    public void beforeNewKeys() {
+        if (!senders.isEmpty() && tree.hasHadKeys() && tree.keys().isEmpty()) {
+            throw Fault.DEVICE_ERROR.because(
+                    "the keys that sign the audit log's checkpoints have been removed from the store, so its anchors cannot be compared. "
+                            + LogGuard.WAY_OUT);
         }
     }
 
-    /** The size of a genuine checkpoint of more than {@code present} records, 0 if there is none. */
-    private long sizeBeyond(long present, List<SignedNote> notes) {
-        String origin = tree.origin();
-        List<SignedNote> ahead = notes.stream()
-                .filter(note -> note.claimedSize(origin) > present)
-                .toList();
-        List<NoteKey> keys = ahead.isEmpty() ? List.of() : tree.keys();
-        // A store without keys has never published its origin, so it is a copy from before its first checkpoint.
-        return ahead.stream()
-                .filter(note -> keys.isEmpty() || tree.verified(note, keys).isPresent())
-                .mapToLong(note -> note.claimedSize(origin))
-                .max()
-                .orElse(0);
+    /** When an anchor was last found to agree with the log, by any process. It is not contacted. */
+    public Optional<Instant> lastCompared(String anchor) {
+        return senders.stream()
+                .filter(sender -> sender.spool().name().equals(anchor))
+                .findFirst()
+                .flatMap(sender -> read(sender::lastCompared));
     }
 
     /** Fails with FUNCTION_FAILED unless every anchor has a checkpoint of at least {@code size} records. */
@@ -163,7 +157,7 @@ public final class Anchoring implements Checkpoints.Listener, AutoCloseable {
                 && read(tx -> spools.stream().anyMatch(spool -> spool.state(tx).pending() > 0));
     }
 
-    /** Starts sending pending checkpoints, without waiting for any anchor. */
+    /** Starts the comparisons and deliveries that are due, without waiting for any anchor. */
     public void deliverInBackground() {
         senders.forEach(AnchorSender::startIfDue);
     }
@@ -198,7 +192,7 @@ public final class Anchoring implements Checkpoints.Listener, AutoCloseable {
                 .toList();
     }
 
-    /** Sends pending checkpoints to all anchors at once, waits for them, and returns the status of each. */
+    /** Compares all anchors at once and sends them their pending checkpoints, waits for them, and returns the status of each. */
     public List<Status> deliver() {
         List<CompletableFuture<Optional<String>>> rounds =
                 senders.stream().map(AnchorSender::start).toList();
@@ -219,7 +213,7 @@ public final class Anchoring implements Checkpoints.Listener, AutoCloseable {
         try {
             CompletableFuture.allOf(senders.stream()
                             .filter(sender -> sender.isPending() && sender.isHealthy())
-                            .map(AnchorSender::start)
+                            .map(AnchorSender::startLast)
                             .toArray(CompletableFuture<?>[]::new))
                     .get(GRACE_MILLIS, TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {

@@ -17,6 +17,7 @@ import org.ferrohsm.audit.record.AuditRecord;
 import org.ferrohsm.audit.tally.Tally;
 import org.ferrohsm.audit.tlog.TreeHash;
 import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.secret.SecretBytes;
 import org.ferrohsm.store.api.AuditRow;
 import org.ferrohsm.store.api.Scopes;
@@ -45,7 +46,9 @@ public final class AuditLog implements AutoCloseable {
     private final long epochLength;
     private final long openedNanos;
     private final Refusals refusals;
+    private final LogGuard guard;
     private final CommitQueue queue = new CommitQueue(this::commit);
+    private final Consumer<StoreReader> readHead = this::head;
 
     /** Guards what follows; taken inside write transactions, so nobody may wait for the store while holding it. */
     private final Object lock = new Object();
@@ -67,7 +70,8 @@ public final class AuditLog implements AutoCloseable {
     private boolean startConfirmed;
     private boolean closed;
 
-    AuditLog(TokenStore store, AuditSettings settings, long epochLength) {
+    private AuditLog(TokenStore store, AuditSettings settings, long epochLength, LongestHead longest) {
+        this.guard = new LogGuard(store, longest);
         this.store = store;
         this.settings = settings;
         this.epochLength = epochLength;
@@ -83,8 +87,17 @@ public final class AuditLog implements AutoCloseable {
         return open(store, settings, EpochKey.LENGTH);
     }
 
+    /** The same for a store that runs its transactions through {@code longest}. The log then refuses to go back. */
+    public static AuditLog open(TokenStore store, AuditSettings settings, LongestHead longest) {
+        return open(store, settings, EpochKey.LENGTH, longest);
+    }
+
     static AuditLog open(TokenStore store, AuditSettings settings, long epochLength) {
-        AuditLog log = new AuditLog(store, settings, epochLength);
+        return open(store, settings, epochLength, new LongestHead());
+    }
+
+    private static AuditLog open(TokenStore store, AuditSettings settings, long epochLength, LongestHead longest) {
+        AuditLog log = new AuditLog(store, settings, epochLength, longest);
         try {
             if (store.read(tx -> tx.entry(Scopes.STORE, AuditHead.ENTRY)).isEmpty()) {
                 log.create();
@@ -101,7 +114,7 @@ public final class AuditLog implements AutoCloseable {
      * @param written gets the verification key's file, the caller's to remove if the transaction is undone
      */
     public static AuditLog begin(StoreWriter tx, TokenStore store, AuditSettings settings, List<Path> written) {
-        AuditLog log = new AuditLog(store, settings, EpochKey.LENGTH);
+        AuditLog log = new AuditLog(store, settings, EpochKey.LENGTH, new LongestHead());
         log.createIn(tx, written);
         return log;
     }
@@ -190,15 +203,44 @@ public final class AuditLog implements AutoCloseable {
         admission = check;
     }
 
+    /** From now on, {@code listener} is told why this process has stopped using keys, once for each reason. It must not block. */
+    public void onStop(Consumer<String> listener) {
+        guard.onStop(listener);
+    }
+
+    /** From now on nothing new is begun, because an anchor contradicts the log. */
+    void stop(String reason) {
+        guard.contradicted(reason);
+    }
+
+    /** Fails if the log has gone back, or an anchor contradicts it. */
+    void requireRunning(StoreReader tx) {
+        guard.requireUncontradicted();
+        head(tx);
+    }
+
+    /** The same for a use that writes no record. It reads only after a change of the store. */
+    void requireRunning() {
+        guard.requireUncontradicted();
+        try {
+            guard.ifChanged(readHead);
+        } catch (StoreException e) {
+            throw AuditFaults.of(e);
+        }
+    }
+
     Clock clock() {
         return settings.clock();
     }
 
-    /** The log's end, its MAC checked. */
+    /** The log's end, which is authentic and extends the longest that this process has seen. */
     AuditHead head(StoreReader tx) {
+        AuditHead head;
         synchronized (lock) {
-            return current(tx).head();
+            head = current(tx).head();
         }
+        guard.requireExtended(tx, head);
+        return head;
     }
 
     LogSummary savedSummary(StoreReader tx) {
@@ -235,7 +277,9 @@ public final class AuditLog implements AutoCloseable {
 
     private long appendLocked(StoreWriter tx, List<AuditEvent> events) {
         ChainState state = current(tx);
+        guard.requireExtended(tx, state.head());
         if (events.stream().anyMatch(NewWork::includes)) {
+            guard.requireUncontradicted();
             admission.check(tx);
         }
         long epoch = state.key().epoch();
@@ -263,6 +307,7 @@ public final class AuditLog implements AutoCloseable {
             state.saveKey(tx, settings.key(), settings.random());
         }
         state.saveHead(tx);
+        guard.appended(state.head());
         return first;
     }
 
@@ -310,11 +355,15 @@ public final class AuditLog implements AutoCloseable {
             throw Fault.CRYPTOKI_NOT_INITIALIZED.because("the audit log is closed");
         }
         byte[] head = tx.entry(Scopes.STORE, AuditHead.ENTRY)
-                .orElseThrow(() -> Fault.DEVICE_ERROR.because("the audit log's head is missing"));
+                .orElseThrow(() -> guard.refuse(Fault.DEVICE_ERROR.because("the audit log's head is missing")));
         ChainState known = cached;
         if (known == null || !known.isCurrent(head)) {
             forget();
-            known = ChainState.load(tx, head, settings.key(), epochLength);
+            try {
+                known = ChainState.load(tx, head, settings.key(), epochLength);
+            } catch (HsmException e) {
+                throw guard.refuse(e);
+            }
             cached = known;
         }
         return known;

@@ -38,7 +38,7 @@ public final class CheckpointKeys {
     /** The detail of the record that holds the SHA-256 of the ML-DSA-44 key's text. */
     public static final String ML_DSA_DETAIL = "ml-dsa-44-hash";
 
-    private static final SealedEntry ENTRY = new SealedEntry("audit.signer");
+    static final SealedEntry ENTRY = new SealedEntry("audit.signer");
 
     private final String origin;
     private final List<NoteSigner> signers;

@@ -63,6 +63,9 @@ public final class Checkpoints {
     @FunctionalInterface
     public interface Listener {
         void made(StoreWriter tx, SignedNote checkpoint);
+
+        /** May refuse that a store without keys for checkpoints gets some. Called outside a transaction. */
+        default void beforeNewKeys() {}
     }
 
     /** For {@code log} in {@code store}; all stay the caller's. */
@@ -99,6 +102,13 @@ public final class Checkpoints {
         return read(tx -> CheckpointKeys.load(tx, log.head(tx).log(), settings.key(), engines))
                 .map(CheckpointKeys::publicKeys)
                 .orElseGet(List::of);
+    }
+
+    /** Creates the keys if there are none yet, so that every later copy of the store can tell genuine checkpoints from forged ones. */
+    public void createKeys() {
+        if (read(tx -> tx.entry(Scopes.STORE, CheckpointKeys.ENTRY.name())).isEmpty()) {
+            write(false, this::keys);
+        }
     }
 
     /**
@@ -226,7 +236,10 @@ public final class Checkpoints {
             UUID id = log.id();
             TreeState tree = store.read(tx -> TreeState.load(tx, id, settings.key()));
             CheckpointKeys keys = store.read(tx -> CheckpointKeys.load(tx, id, settings.key(), engines))
-                    .orElseGet(() -> CheckpointKeys.generate(engines, id));
+                    .orElseGet(() -> {
+                        listener.beforeNewKeys();
+                        return CheckpointKeys.generate(engines, id);
+                    });
             LogSummary summary = store.read(log::savedSummary);
             store.read(tx -> summary.advanceTo(tx, log.head(tx)));
             Optional<OpenTally> tally =

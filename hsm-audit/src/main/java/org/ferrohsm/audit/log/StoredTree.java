@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.audit.log;
 
-import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -57,6 +57,22 @@ final class StoredTree {
         return proof;
     }
 
+    /** The root of the first {@code size} records of {@code whole}; empty if the stored records are not those of that tree. */
+    static Optional<byte[]> rootAt(TokenStore store, long size, Frontier whole) {
+        return new StoredTree(store, true)
+                .rootAt(size, whole)
+                .or(() -> new StoredTree(store, false).rootAt(size, whole));
+    }
+
+    private Optional<byte[]> rootAt(long size, Frontier whole) {
+        long seq = size - 1;
+        byte[] leaf = TreeHash.leaf(record(seq));
+        List<byte[]> hashes = siblings(seq, whole.size());
+        return Arrays.equals(TreeProof.root(leaf, seq, whole.size(), hashes), whole.root())
+                ? Optional.of(TreeProof.rootAfter(leaf, seq, whole.size(), hashes))
+                : Optional.empty();
+    }
+
     static void save(StoreWriter tx, Map<Range, byte[]> hashes) {
         hashes.forEach((subtree, hash) -> tx.putEntry(Scopes.STORE, entry(subtree), hash));
     }
@@ -71,14 +87,18 @@ final class StoredTree {
     }
 
     private InclusionProof prove(long seq, SignedNote checkpoint) throws NoteException {
-        byte[] record = record(seq);
-        List<byte[]> hashes = new ArrayList<>();
-        for (Range sibling :
-                TreeProof.siblings(seq, Checkpoint.parse(checkpoint.text()).size())) {
-            hashes.add(hash(sibling));
-        }
+        return new InclusionProof(
+                record(seq),
+                seq,
+                siblings(seq, Checkpoint.parse(checkpoint.text()).size()),
+                checkpoint);
+    }
+
+    private List<byte[]> siblings(long seq, long size) {
+        List<byte[]> hashes =
+                TreeProof.siblings(seq, size).stream().map(this::hash).toList();
         saveComputed();
-        return new InclusionProof(record, seq, hashes, checkpoint);
+        return hashes;
     }
 
     private byte[] hash(Range subtree) {

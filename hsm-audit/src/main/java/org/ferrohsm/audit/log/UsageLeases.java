@@ -75,8 +75,11 @@ public final class UsageLeases {
             return new RecordedUse(log, key, details.get());
         }
         CountedLease lease = open.get(key);
-        if (lease != null && lease.reserve(nanos.getAsLong())) {
-            return lease;
+        if (lease != null) {
+            log.requireRunning();
+            if (lease.reserve(nanos.getAsLong())) {
+                return lease;
+            }
         }
         return renew(key, details.get(), false);
     }

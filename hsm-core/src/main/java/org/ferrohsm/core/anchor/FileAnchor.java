@@ -10,9 +10,12 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.Optional;
 import org.ferrohsm.audit.log.Anchor;
 import org.ferrohsm.audit.log.AnchorException;
 import org.ferrohsm.audit.tlog.SignedNote;
@@ -59,6 +62,19 @@ final class FileAnchor implements Anchor {
     private static boolean endsWithNewline(FileChannel in) throws IOException {
         ByteBuffer last = ByteBuffer.allocate(1);
         return in.size() == 0 || (in.read(last, in.size() - 1) == 1 && last.get(0) == '\n');
+    }
+
+    @Override
+    public Optional<List<SignedNote>> fetch(String origin, long compared) throws AnchorException {
+        try {
+            // A volume that is not mounted is away, and has not been emptied.
+            if (Files.notExists(file.toAbsolutePath().resolveSibling(""))) {
+                throw new NoSuchFileException(file.toString());
+            }
+            return Optional.of(recent(origin));
+        } catch (IOException e) {
+            throw AnchorFiles.cannotWrite(file, e);
+        }
     }
 
     @Override

@@ -9,6 +9,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.ferrohsm.audit.log.Anchor;
@@ -52,9 +53,7 @@ final class GitAnchor implements Anchor {
 
     @Override
     public void keep(Statement statement) throws AnchorException, InterruptedException {
-        // git does not wait for its own locks, so processes take turns by this one.
-        try (FileChannel turn = FileChannel.open(
-                lockFile(), StandardOpenOption.CREATE, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS)) {
+        try (FileChannel turn = openLock()) {
             AnchorFiles.lock(turn);
             commit(statement);
             if (remote != null) {
@@ -65,8 +64,28 @@ final class GitAnchor implements Anchor {
         }
     }
 
-    private Path lockFile() throws IOException, InterruptedException, AnchorException {
-        return repository.resolve(lastLine(git.run("rev-parse", "--git-path", "ferrohsm-anchor")));
+    @Override
+    public Optional<List<SignedNote>> fetch(String origin, long compared) throws AnchorException, InterruptedException {
+        try (FileChannel turn = openLock()) {
+            AnchorFiles.lock(turn);
+            List<SignedNote> notes = new ArrayList<>(recent(origin));
+            if (remote != null) {
+                GitRemote server = new GitRemote(git, remote.url());
+                if (server.hasBranch()) {
+                    server.fetch();
+                    notes.addAll(server.notes(fileOf(origin), origin));
+                }
+            }
+            return Optional.of(notes);
+        } catch (IOException e) {
+            throw AnchorFiles.cannotWrite(repository, e);
+        }
+    }
+
+    /** git does not wait for its own locks, so processes take turns by this one. */
+    private FileChannel openLock() throws IOException, InterruptedException, AnchorException {
+        Path file = repository.resolve(lastLine(git.run("rev-parse", "--git-path", "ferrohsm-anchor")));
+        return FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS);
     }
 
     /** Warnings come before the answer. */

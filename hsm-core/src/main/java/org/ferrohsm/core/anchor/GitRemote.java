@@ -48,6 +48,10 @@ final class GitRemote {
         return MOVED.matcher(String.valueOf(failure.getMessage())).find();
     }
 
+    boolean hasBranch() throws IOException, InterruptedException, AnchorException {
+        return git.run("ls-remote", "--", url, branch).contains("\t" + branch);
+    }
+
     void fetch() throws IOException, InterruptedException, AnchorException {
         git.run("fetch", "--quiet", "--", url, branch);
     }
@@ -71,8 +75,7 @@ final class GitRemote {
      * unless somebody else made or refers to one of them, or the server is new to this history.
      */
     void squashBacklog() throws IOException, InterruptedException, AnchorException {
-        if (countCommits("--not", "--exclude=" + branch, "--glob=refs/*") < 2
-                || !git.run("ls-remote", "--", url, branch).contains("\t" + branch)) {
+        if (countCommits("--not", "--exclude=" + branch, "--glob=refs/*") < 2 || !hasBranch()) {
             return;
         }
         fetch();

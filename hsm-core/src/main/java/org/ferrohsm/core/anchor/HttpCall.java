@@ -4,11 +4,14 @@ package org.ferrohsm.core.anchor;
 
 import java.io.IOException;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import org.ferrohsm.audit.log.AnchorException;
+import org.ferrohsm.audit.tlog.NoteException;
+import org.ferrohsm.audit.tlog.SignedNote;
 import org.ferrohsm.core.http.HttpAnswer;
 import org.ferrohsm.core.http.HttpSender;
 import org.ferrohsm.core.http.Proxies;
@@ -25,6 +28,17 @@ final class HttpCall {
     HttpCall(Optional<String> authorization, Proxies proxies, Duration limit) {
         this.authorization = authorization;
         this.sender = new HttpSender(limit, null, proxies);
+    }
+
+    /** The note in an answer, if it has one. */
+    static Optional<SignedNote> note(HttpAnswer answer) {
+        try {
+            return answer.status() == 200
+                    ? Optional.of(SignedNote.parse(new String(answer.body(), StandardCharsets.UTF_8)))
+                    : Optional.empty();
+        } catch (NoteException e) {
+            return Optional.empty();
+        }
     }
 
     /** Sends a request and waits for its answer; {@link AnchorException} if there is none. */

@@ -10,8 +10,10 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -19,8 +21,10 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.ferrohsm.audit.log.Anchor;
 import org.ferrohsm.audit.log.AnchorException;
+import org.ferrohsm.audit.tlog.SignedNote;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.http.HttpAnswer;
 import org.ferrohsm.core.remote.AccessKey;
@@ -38,6 +42,8 @@ final class ObjectStoreAnchor implements Anchor {
     private static final String UNTIL = "x-amz-object-lock-retain-until-date";
 
     private static final Pattern ERROR_CODE = Pattern.compile("<Code>(\\w{1,64})</Code>");
+    private static final Pattern LISTED = Pattern.compile("/00([0-9]{18})\\.checkpoint</Key>");
+    private static final int READ_AT_EACH_END = 8;
 
     private final String name;
     private final URI bucket;
@@ -72,20 +78,17 @@ final class ObjectStoreAnchor implements Anchor {
     @Override
     public void keep(Statement statement) throws AnchorException {
         byte[] note = statement.note().format().getBytes(UTF_8);
-        String path = String.format(
-                Locale.ROOT,
-                "%s/%s/%020d.checkpoint",
-                bucket.getPath().replaceFirst("/+$", ""),
-                statement.checkpoint().origin(),
-                statement.checkpoint().size());
-        URI object = URI.create(bucket.getScheme() + "://" + bucket.getRawAuthority() + RequestSigner.encode(path));
+        URI object = url(RequestSigner.encode(
+                path(statement.checkpoint().origin(), statement.checkpoint().size())));
         // Look first: every PUT makes another version that nobody can delete.
         HttpAnswer stored = read("HEAD", object);
         if (stored.status() == 200) {
             requireLocked(object, stored);
-            if (Arrays.equals(content(object), note)) {
+            HttpAnswer content = content(object);
+            if (Arrays.equals(content.body(), note)) {
                 return;
             }
+            statement.requireMatch(HttpCall.note(content).stream().toList());
         } else if (stored.status() >= 500) {
             throw refused(object, stored);
         }
@@ -97,12 +100,67 @@ final class ObjectStoreAnchor implements Anchor {
         }
     }
 
-    private byte[] content(URI object) throws AnchorException {
+    /** Empty for a key that may not list or read the bucket. */
+    @Override
+    public Optional<List<SignedNote>> fetch(String origin, long compared) throws AnchorException {
+        List<SignedNote> notes = new ArrayList<>();
+        Optional<List<Long>> sizes = list(origin, compared);
+        for (long size : sizes.map(ObjectStoreAnchor::ends).orElse(List.of())) {
+            HttpAnswer answer = read("GET", url(RequestSigner.encode(path(origin, size))));
+            if (answer.status() != 200) {
+                return Optional.empty();
+            }
+            HttpCall.note(answer).ifPresent(notes::add);
+        }
+        return sizes.map(listed -> notes);
+    }
+
+    /** The sizes of a page of checkpoints, from {@code from} on (ListObjectsV2). */
+    private Optional<List<Long>> list(String origin, long from) throws AnchorException {
+        String[] bucketAndKey = path(origin, Math.max(0, from - 1)).substring(1).split("/", 2);
+        String after = bucketAndKey[1];
+        String prefix = after.substring(0, after.lastIndexOf('/') + 1);
+        HttpAnswer answer = read(
+                "GET",
+                url("/" + RequestSigner.encode(bucketAndKey[0]) + "?list-type=2&prefix=" + value(prefix)
+                        + "&start-after=" + value(after)));
+        String body = new String(answer.body(), UTF_8);
+        if (answer.status() != 200 || !body.contains("<ListBucketResult")) {
+            return Optional.empty();
+        }
+        return Optional.of(LISTED.matcher(body)
+                .results()
+                .map(key -> Long.parseLong(key.group(1)))
+                .toList());
+    }
+
+    /** Another branch of the log begins right after what was compared, and the last ones show how far the next comparison can start. */
+    private static List<Long> ends(List<Long> sizes) {
+        return IntStream.range(0, sizes.size())
+                .filter(i -> i < READ_AT_EACH_END || i >= sizes.size() - READ_AT_EACH_END)
+                .mapToObj(sizes::get)
+                .toList();
+    }
+
+    private static String value(String text) {
+        return RequestSigner.encode(text).replace("/", "%2F");
+    }
+
+    private String path(String origin, long size) {
+        return String.format(
+                Locale.ROOT, "%s/%s/%020d.checkpoint", bucket.getPath().replaceFirst("/+$", ""), origin, size);
+    }
+
+    private URI url(String encoded) {
+        return URI.create(bucket.getScheme() + "://" + bucket.getRawAuthority() + encoded);
+    }
+
+    private HttpAnswer content(URI object) throws AnchorException {
         HttpAnswer answer = read("GET", object);
         if (answer.status() != 200) {
             throw refused(object, answer);
         }
-        return answer.body();
+        return answer;
     }
 
     private HttpAnswer read(String method, URI object) throws AnchorException {

@@ -5,12 +5,16 @@ package org.ferrohsm.core.anchor;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Locale;
 import org.ferrohsm.audit.log.AnchorException;
+import org.ferrohsm.audit.tlog.SignedNote;
 import org.ferrohsm.platform.Durable;
 
 /** What an anchor gives in return for a checkpoint, in a folder of its own, a file for each. */
 final class Receipts {
+    private static final String LATEST = "latest";
+
     private final Path folder;
 
     Receipts(Path folder) {
@@ -19,8 +23,21 @@ final class Receipts {
 
     /** Keeps a receipt durably under the checkpoint's number of records. */
     void keep(long size, String kind, byte[] receipt) throws AnchorException {
-        Path file = folder.resolve(String.format(Locale.ROOT, "%020d.%s", size, kind));
+        write(folder.resolve(String.format(Locale.ROOT, "%020d.%s", size, kind)), receipt);
+    }
 
+    /** Keeps a checkpoint, and a copy that is found without listing the folder. */
+    void keepCheckpoint(long size, byte[] note) throws AnchorException {
+        keep(size, "checkpoint", note);
+        write(folder.resolve(LATEST), note);
+    }
+
+    /** The checkpoint that was kept last, if it is of this log. */
+    List<SignedNote> latest(String origin) throws IOException {
+        return AnchorFiles.recent(folder.resolve(LATEST), origin);
+    }
+
+    private void write(Path file, byte[] receipt) throws AnchorException {
         try {
             create(folder.toAbsolutePath());
             Durable.replace(file, receipt);

@@ -4,12 +4,15 @@ package org.ferrohsm.core.anchor;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.io.IOException;
 import java.net.URI;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 import org.ferrohsm.audit.log.Anchor;
 import org.ferrohsm.audit.log.AnchorException;
+import org.ferrohsm.audit.tlog.SignedNote;
 import org.ferrohsm.core.http.HttpAnswer;
 import org.ferrohsm.crypto.engine.Engines;
 import org.ferrohsm.crypto.primitive.HostJce;
@@ -56,8 +59,13 @@ final class TimeStampAnchor implements Anchor {
         }
         check.require(answer.body(), hash);
         long size = statement.checkpoint().size();
-        receipts.keep(size, "checkpoint", note);
+        receipts.keepCheckpoint(size, note);
         receipts.keep(size, "tsr", answer.body());
+    }
+
+    @Override
+    public List<SignedNote> recent(String origin) throws IOException {
+        return receipts.latest(origin);
     }
 
     static byte[] request(byte[] hash) {

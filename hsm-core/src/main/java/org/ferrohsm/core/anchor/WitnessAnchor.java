@@ -4,10 +4,12 @@ package org.ferrohsm.core.anchor;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.io.IOException;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import org.ferrohsm.audit.log.Anchor;
@@ -17,6 +19,7 @@ import org.ferrohsm.audit.tlog.NoteKey;
 import org.ferrohsm.audit.tlog.NoteVerifier;
 import org.ferrohsm.audit.tlog.SignedNote;
 import org.ferrohsm.core.http.HttpAnswer;
+import org.ferrohsm.crypto.primitive.HostJce;
 
 /**
  * A witness (C2SP tlog-witness, {@code add-checkpoint}): it signs that the checkpoint continues all that it has seen of this
@@ -24,6 +27,7 @@ import org.ferrohsm.core.http.HttpAnswer;
  */
 final class WitnessAnchor implements Anchor {
     private static final int CONFLICT = 409;
+    private static final int INCONSISTENT = 422;
 
     /** Other processes of the same store can move the witness on between two requests. */
     private static final int MAX_CONFLICTS = 3;
@@ -59,6 +63,7 @@ final class WitnessAnchor implements Anchor {
         for (int i = 0; i < MAX_CONFLICTS && answer.status() == CONFLICT; i++) {
             known = sizeIn(answer);
             if (known > statement.newestSize()) {
+                comparePublished(statement);
                 throw new AnchorException(
                         "the witness has seen " + known
                                 + " records, more than this store has signed: an older copy of the store was put back, or two copies are in use",
@@ -70,6 +75,9 @@ final class WitnessAnchor implements Anchor {
             }
             answer = add(statement, known);
         }
+        if (answer.status() == INCONSISTENT) {
+            comparePublished(statement);
+        }
         if (answer.status() != 200) {
             throw new AnchorException(
                     "the witness " + key.name() + " refused the checkpoint with " + answer.describe()
@@ -77,14 +85,32 @@ final class WitnessAnchor implements Anchor {
                     null);
         }
         SignedNote cosigned = cosigned(statement, answer);
-        receipts.keep(size, "checkpoint", cosigned.format().getBytes(UTF_8));
+        receipts.keepCheckpoint(size, cosigned.format().getBytes(UTF_8));
         known = size;
+    }
+
+    @Override
+    public List<SignedNote> recent(String origin) throws IOException {
+        return receipts.latest(origin);
+    }
+
+    @Override
+    public boolean checksConsistency() {
+        return true;
+    }
+
+    /** A refusal is not signed by the log's keys, so it proves nothing. The witness's latest checkpoint is, if it publishes that. */
+    private void comparePublished(Statement statement) throws AnchorException {
+        byte[] origin = HostJce.sha256().digest(statement.checkpoint().origin().getBytes(UTF_8));
+        URI published = addCheckpoint.resolve(HexFormat.of().formatHex(origin) + "/checkpoint");
+        HttpAnswer answer = http.send("GET", published, Map.of(), new byte[0]);
+        statement.requireMatch(HttpCall.note(answer).stream().toList());
     }
 
     private static String meaning(int status) {
         return switch (status) {
             case 403, 404 -> ": give its operator the output of `ferrohsm audit checkpoint --keys`";
-            case 422 -> ": it has seen a different history of this log";
+            case INCONSISTENT -> ": it has seen a different history of this log";
             default -> "";
         };
     }

@@ -12,6 +12,7 @@ import org.ferrohsm.audit.log.UsageLeases;
 import org.ferrohsm.audit.search.EventLog;
 import org.ferrohsm.core.anchor.Anchors;
 import org.ferrohsm.core.config.ConfigKey;
+import org.ferrohsm.core.seal.rotation.LayeredStore;
 import org.ferrohsm.crypto.engine.Engines;
 import org.ferrohsm.store.api.TokenStore;
 
@@ -23,9 +24,9 @@ record AuditParts(
         UsageLeases leases,
         LogEntries entries,
         EventLog events) {
-    /** Refuses a store that is older than its anchors. */
-    static AuditParts open(HsmConfig config, TokenStore store, AuditSettings settings, Engines engines) {
-        AuditLog log = AuditLog.open(store, settings);
+    /** Refuses a store that an anchor contradicts. */
+    static AuditParts open(HsmConfig config, LayeredStore store, AuditSettings settings, Engines engines) {
+        AuditLog log = AuditLog.open(store, settings, store.longestHead());
         Anchoring anchoring = new Anchoring(
                 store,
                 log,
@@ -37,11 +38,15 @@ record AuditParts(
                 config.anchorSpool(),
                 config.anchorWhenAway());
         anchoring.requireNewest();
+        Checkpoints checkpoints = new Checkpoints(store, log, settings, engines, anchoring);
+        if (!config.anchors().isBlank()) {
+            checkpoints.createKeys();
+        }
         LogEntries entries = new LogEntries(settings.key(), settings.random());
         return new AuditParts(
                 log,
                 anchoring,
-                new Checkpoints(store, log, settings, engines, anchoring),
+                checkpoints,
                 new UsageLeases(log, config.leaseTerms(), settings.nanos()),
                 entries,
                 EventLog.of(store, entries));

@@ -18,6 +18,7 @@ import org.ferrohsm.audit.log.AuditSettings;
 import org.ferrohsm.audit.log.LeaseTerms;
 import org.ferrohsm.audit.record.AuditOrigin;
 import org.ferrohsm.core.admin.AuditOperations.AnchorPlace;
+import org.ferrohsm.core.anchor.AnchorLocations;
 import org.ferrohsm.core.anchor.AnchorSettings;
 import org.ferrohsm.core.anchor.Anchors;
 import org.ferrohsm.core.config.ConfigKey;
@@ -258,6 +259,11 @@ public final class HsmConfig {
 
     public List<AnchorPlace> anchorPlaces() {
         return Anchors.places(values.words(ConfigKey.AUDIT_ANCHORS), value(ConfigKey.AUDIT_ANCHOR_GIT_REMOTE));
+    }
+
+    /** The names of the anchors that keep checkpoints on another machine. */
+    public List<String> anchorsElsewhere() {
+        return AnchorLocations.elsewhere(anchorPlaces());
     }
 
     public int anchorSpool() {

@@ -11,6 +11,7 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.HexFormat;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -18,7 +19,7 @@ import org.ferrohsm.core.secret.SecretBytes;
 import org.ferrohsm.crypto.primitive.HmacSha256;
 import org.ferrohsm.crypto.primitive.HostJce;
 
-/** AWS signature version 4 for requests without a query. */
+/** AWS signature version 4. A query must be in canonical form: encoded, and sorted by name. */
 public final class RequestSigner {
     private static final String ALGORITHM = "AWS4-HMAC-SHA256";
     private static final DateTimeFormatter TIME =
@@ -48,7 +49,7 @@ public final class RequestSigner {
         all.put("x-amz-content-sha256", bodyHash);
         all.put("x-amz-date", time);
         String names = String.join(";", all.keySet());
-        String canonical = method + "\n" + encode(uri.getPath()) + "\n\n"
+        String canonical = method + "\n" + encode(uri.getPath()) + "\n" + Objects.toString(uri.getRawQuery(), "") + "\n"
                 + all.entrySet().stream()
                         .map(header -> header.getKey() + ":" + header.getValue() + "\n")
                         .collect(Collectors.joining())

@@ -101,7 +101,7 @@ class ObjectStoreAnchorTest {
                         "KEYID", SecretBytes.adopt(("AWS4" + SECRET).getBytes(UTF_8)), "us-east-1", "s3")
                 .sign(
                         exchange.getRequestMethod(),
-                        URI.create("http://" + host + exchange.getRequestURI().getRawPath()),
+                        URI.create("http://" + host + exchange.getRequestURI()),
                         headers,
                         body,
                         at);

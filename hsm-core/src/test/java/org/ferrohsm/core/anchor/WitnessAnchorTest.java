@@ -142,7 +142,7 @@ class WitnessAnchorTest {
             assertTrue(String.valueOf(log.fail().problem()).contains("put back"));
             witness.logKeys = List.of();
             log.fail();
-            assertEquals(List.of(409, 422, 409, 403), witness.answers);
+            assertEquals(List.of(409, 422, 405, 409, 405, 403), witness.answers);
         }
         Witness other = new Witness(NoteAlgorithm.ED25519_COSIGNATURE);
         try (Peer peer = serve(other);

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import org.ferrohsm.audit.log.LongestHead;
 import org.ferrohsm.core.seal.RootEntry;
 import org.ferrohsm.core.seal.RootKey;
 import org.ferrohsm.core.seal.RootKeys;
@@ -28,6 +29,7 @@ public final class LayeredStore implements TokenStore {
     private final TokenStore raw;
     private final KnownKeys known;
     private final SecureRandom random;
+    private final LongestHead longest = new LongestHead();
 
     // Not static: a thread may be in a transaction of one store and read another.
     @SuppressWarnings("ThreadLocalUsage")
@@ -47,6 +49,11 @@ public final class LayeredStore implements TokenStore {
     /** The key from which tokens, governance and the audit log derive theirs. */
     public RootKey innerKey() {
         return known.latest().first();
+    }
+
+    /** Knows this store's transactions, so that the audit log can refuse to go back. */
+    public LongestHead longestHead() {
+        return longest;
     }
 
     /** The root keys in this thread's transaction, or else the newest ones. They are wiped when the store is closed. */
@@ -96,7 +103,7 @@ public final class LayeredStore implements TokenStore {
         }
         RootKeys assumed = known.latest();
         try {
-            return raw.lookup(tx -> run(new LayeredReader(tx, known, assumed), work));
+            return longest.reading(() -> raw.lookup(tx -> run(new LayeredReader(tx, known, assumed), work)));
         } catch (StoreException e) {
             if (e.kind() != StoreException.Kind.DAMAGED) {
                 throw e;
@@ -112,7 +119,7 @@ public final class LayeredStore implements TokenStore {
             return work.apply(joined);
         }
         RootKeys assumed = known.latest();
-        return raw.read(tx -> run(new LayeredReader(tx, known, assumed), work));
+        return longest.reading(() -> raw.read(tx -> run(new LayeredReader(tx, known, assumed), work)));
     }
 
     @Override
@@ -132,7 +139,7 @@ public final class LayeredStore implements TokenStore {
         // Each further round takes another complete rotation.
         while (true) {
             RootKeys floor = known.latest();
-            Attempt<T> attempt = raw.write(tx -> attempt(tx, floor, work));
+            Attempt<T> attempt = longest.writing(() -> raw.write(tx -> attempt(tx, floor, work)));
             if (attempt instanceof Written<T> written) {
                 known.committed(written.keys);
                 return written.result;

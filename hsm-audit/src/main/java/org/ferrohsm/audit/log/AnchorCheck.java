@@ -1,0 +1,136 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.audit.log;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.ferrohsm.audit.cbor.RecordFields;
+import org.ferrohsm.audit.tlog.NoteException;
+import org.ferrohsm.audit.tlog.SignedNote;
+import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.store.api.Scopes;
+import org.ferrohsm.store.api.StoreException;
+import org.ferrohsm.store.api.StoreReader;
+import org.ferrohsm.store.api.StoreWriter;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Compares one anchor's checkpoints with the log, and stops the use of keys if one contradicts it. That checkpoint is saved in the store,
+ * so that other processes stop too without asking the anchor. Each compares it again, so nobody can stop them with a forged one.
+ */
+final class AnchorCheck {
+    /** The last successful comparison, and the size of the largest checkpoint that matched. */
+    record Compared(Instant time, long size) {}
+
+    private final String anchor;
+    private final AnchoredTree tree;
+    private final String contradictionEntry;
+    private final SealedEntry comparedEntry;
+    private volatile @Nullable String savedAndCompared;
+
+    AnchorCheck(String anchor, AnchoredTree tree) {
+        this.anchor = anchor;
+        this.tree = tree;
+        this.contradictionEntry = "audit.anchor." + anchor + ".contradiction";
+        this.comparedEntry = new SealedEntry("audit.anchor." + anchor + ".compared");
+    }
+
+    /** Returns the size of the largest genuine checkpoint that matches the log, 0 if there is none. */
+    long requireMatch(List<SignedNote> notes) throws AnchorException {
+        AnchoredTree.Comparison comparison = tree.compare(notes);
+        Contradiction found = comparison.contradiction().orElse(null);
+        if (found == null) {
+            return comparison.matched();
+        }
+        tree.log().stop(found.sentence(anchor));
+        try {
+            tree.store().write(tx -> {
+                tx.putEntry(
+                        Scopes.STORE, contradictionEntry, found.note().format().getBytes(UTF_8));
+                return true;
+            });
+        } catch (StoreException e) {
+            // The other processes learn it from the anchor.
+        }
+        throw new AnchorException(found.sentence(anchor), null);
+    }
+
+    /** Stops this process too if another has saved a contradiction. */
+    void followOthers() {
+        Optional<SignedNote> saved = tree.store().read(this::saved);
+        if (saved.isPresent() && !saved.get().format().equals(savedAndCompared)) {
+            tree.compare(List.of(saved.get()))
+                    .contradiction()
+                    .ifPresent(found -> tree.log().stop(found.sentence(anchor)));
+            savedAndCompared = saved.get().format();
+        }
+    }
+
+    /**
+     * Refuses a store that the saved contradiction or the newest of {@code recent} contradicts.
+     *
+     * @throws HsmException DEVICE_ERROR
+     */
+    void requireNewest(List<SignedNote> recent) {
+        String origin = tree.origin();
+        long present = tree.size();
+        long newest = recent.stream()
+                .mapToLong(note -> note.claimedSize(origin))
+                .filter(size -> size <= present)
+                .max()
+                .orElse(0);
+        List<SignedNote> notes = Stream.concat(
+                        recent.stream().filter(note -> note.claimedSize(origin) >= newest),
+                        tree.store().read(this::saved).stream())
+                .toList();
+        Optional<Contradiction> found = tree.compare(notes).contradiction();
+        if (found.isEmpty() && !recent.isEmpty() && tree.keys().isEmpty()) {
+            // A store gets its keys with its first anchor, so this is a copy from before that.
+            found = recent.stream()
+                    .map(note -> new Contradiction(note, note.claimedSize(origin), present))
+                    .filter(ahead -> ahead.size() > present)
+                    .findFirst();
+        }
+        if (found.isPresent()) {
+            throw Fault.DEVICE_ERROR.because(found.get().sentence(anchor));
+        }
+    }
+
+    private Optional<SignedNote> saved(StoreReader tx) {
+        try {
+            Optional<byte[]> text = tx.entry(Scopes.STORE, contradictionEntry);
+            return text.isEmpty() ? Optional.empty() : Optional.of(SignedNote.parse(new String(text.get(), UTF_8)));
+        } catch (NoteException e) {
+            return Optional.empty();
+        }
+    }
+
+    /** Empty if there has been none, or its entry is not genuine. */
+    Optional<Compared> compared(StoreReader tx) {
+        try {
+            return comparedEntry
+                    .load(tx, tree.log().head(tx).log(), tree.settings().key())
+                    .map(fields -> new Compared(Instant.ofEpochMilli(fields.number(2)), fields.number(3)));
+        } catch (HsmException e) {
+            return Optional.empty();
+        }
+    }
+
+    void saveCompared(StoreWriter tx, long size) {
+        AuditSettings settings = tree.settings();
+        RecordFields fields = new RecordFields();
+        fields.put(1, 1);
+        fields.put(2, settings.clock().millis());
+        fields.put(3, size);
+        comparedEntry.save(tx, tree.log().head(tx).log(), fields, settings.key(), settings.random());
+    }
+
+    void forgetCompared(StoreWriter tx) {
+        tx.removeEntry(Scopes.STORE, comparedEntry.name());
+    }
+}

@@ -1,0 +1,92 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.audit.log;
+
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.store.api.StoreReader;
+import org.ferrohsm.store.api.TokenStore;
+import org.jspecify.annotations.Nullable;
+
+/** Stops a process whose log has gone back, or is contradicted by an anchor, and reports why. */
+final class LogGuard {
+    static final String WAY_OUT = "Destroyed keys and spent approvals may be back: follow docs/runbooks/older-store.md";
+
+    private final TokenStore store;
+    private final LongestHead longest;
+    private final AtomicReference<@Nullable String> reported = new AtomicReference<>();
+    private volatile Consumer<String> listener = reason -> {};
+    private volatile @Nullable String contradiction;
+
+    /** The store's revision at which the head was last found in order. */
+    private volatile long confirmed = TokenStore.NO_REVISION;
+
+    LogGuard(TokenStore store, LongestHead longest) {
+        this.store = store;
+        this.longest = longest;
+    }
+
+    void onStop(Consumer<String> listener) {
+        this.listener = listener;
+        String earlier = reported.get();
+        if (earlier != null) {
+            listener.accept(earlier);
+        }
+    }
+
+    /** Fails unless {@code head} extends the longest that this process has seen. */
+    void requireExtended(StoreReader tx, AuditHead head) {
+        AuditHead lost = longest.accept(tx, head);
+        if (lost != null) {
+            throw refuse(Fault.DEVICE_ERROR.because("the audit log no longer continues the " + lost.count()
+                    + " records that this process has seen: an older copy of the store has been put back, or the log is damaged. "
+                    + WAY_OUT));
+        }
+    }
+
+    void appended(AuditHead head) {
+        longest.accepted(head);
+    }
+
+    /** Reports the failure of a head that cannot be used. Uses under a lease fail too, until it is in order again. */
+    HsmException refuse(HsmException failure) {
+        confirmed = TokenStore.NO_REVISION;
+        report(String.valueOf(failure.getMessage()));
+        return failure;
+    }
+
+    void contradicted(String reason) {
+        if (contradiction == null) {
+            contradiction = reason;
+            report(reason);
+        }
+    }
+
+    void requireUncontradicted() {
+        String reason = contradiction;
+        if (reason != null) {
+            throw Fault.DEVICE_ERROR.because(reason);
+        }
+    }
+
+    /** Runs {@code check} only if the store has changed: until then, this process uses nothing that it has not read before. */
+    void ifChanged(Consumer<StoreReader> check) {
+        long recent = store.recentRevision();
+        long revision = recent == TokenStore.NO_REVISION ? store.revision() : recent;
+        if (revision != confirmed) {
+            store.read(tx -> {
+                check.accept(tx);
+                return true;
+            });
+            confirmed = revision;
+        }
+    }
+
+    private void report(String reason) {
+        if (!reason.equals(reported.getAndSet(reason))) {
+            listener.accept(reason);
+        }
+    }
+}
