@@ -16,13 +16,13 @@ import org.ferrohsm.core.token.TokenKeys;
 
 /**
  * A user's session for an SO's change, because PKCS#11 hides private keys from the SO. It stays inside the core, and is only used to
- * read, generate and tag the keys that the change names.
+ * check keys, and to generate and tag those that a change names.
  */
-final class UserView implements AutoCloseable {
+public final class UserView implements AutoCloseable {
     private final Gate gate;
     private final Session session;
 
-    UserView(Session officer, SessionService sessions, Gate gate, SecureRandom random) {
+    public UserView(Session officer, SessionService sessions, Gate gate, SecureRandom random) {
         this.gate = gate;
         Application own = officer.application();
         TokenKeys keys = officer.access().keys();
@@ -40,7 +40,7 @@ final class UserView implements AutoCloseable {
                         new PrivateRows(keys, random).tokenKey().copy());
     }
 
-    Session session() {
+    public Session session() {
         return session;
     }
 

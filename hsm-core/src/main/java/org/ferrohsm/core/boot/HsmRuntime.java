@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.ferrohsm.audit.log.Anchoring;
 import org.ferrohsm.audit.log.AuditLog;
 import org.ferrohsm.audit.log.Checkpoints;
@@ -21,6 +22,7 @@ import org.ferrohsm.core.maintenance.SealService;
 import org.ferrohsm.core.maintenance.StagedBackups;
 import org.ferrohsm.core.profile.Profile;
 import org.ferrohsm.core.profile.ProfileRules;
+import org.ferrohsm.core.protection.Protection;
 import org.ferrohsm.core.quota.Quota;
 import org.ferrohsm.core.seal.SealKeySource;
 import org.ferrohsm.core.seal.rotation.LayeredStore;
@@ -58,6 +60,7 @@ public final class HsmRuntime implements AutoCloseable {
     private final ServiceParts parts;
     private final AuditWorker worker;
     private final LazyClientServices clientServices;
+    private final ProtectionParts protection;
     private final Set<Application> applications = ConcurrentHashMap.newKeySet();
 
     private HsmRuntime(
@@ -72,6 +75,7 @@ public final class HsmRuntime implements AutoCloseable {
         this.computing = computing;
         parts = new ServiceParts(config, computing, store, clock, nanos, policies);
         clientServices = new LazyClientServices(() -> parts.clientServices(this));
+        protection = new ProtectionParts(this, parts.lifecycle.named(), store, clock);
         worker = parts.auditing.startWorker();
     }
 
@@ -313,6 +317,15 @@ public final class HsmRuntime implements AutoCloseable {
 
     public CosignerParts cosigners() {
         return parts.cosigners;
+    }
+
+    public Protection protection() {
+        return protection.protection();
+    }
+
+    /** Says that this process is the machine's daemon, and where to find whom it admits at any time. */
+    public void servedBy(Supplier<DaemonSettings> settings) {
+        protection.servedBy(settings);
     }
 
     public HealthService health() {

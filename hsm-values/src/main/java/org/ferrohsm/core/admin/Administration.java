@@ -33,7 +33,8 @@ public final class Administration {
             Map.entry("overview", OverviewOperations.class),
             Map.entry("cosigners", CosignerOperations.class),
             Map.entry("authorities", AuthorityOperations.class),
-            Map.entry("kmip", KmipOperations.class));
+            Map.entry("kmip", KmipOperations.class),
+            Map.entry("protection", ProtectionOperations.class));
 
     private final BiFunction<String, Class<?>, Object> source;
     private final Map<String, Object> made = new ConcurrentHashMap<>();
@@ -118,5 +119,9 @@ public final class Administration {
 
     public KmipOperations kmip() {
         return (KmipOperations) group("kmip");
+    }
+
+    public ProtectionOperations protection() {
+        return (ProtectionOperations) group("protection");
     }
 }

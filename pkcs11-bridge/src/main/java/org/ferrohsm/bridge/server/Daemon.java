@@ -170,6 +170,7 @@ public final class Daemon {
             }
             Connection.Surroundings around = surroundings(host, ApplicationListener.NONE, config.daemon());
             Server server = new Server(listener, new Accounts(libc), config.daemon(), around);
+            host.whenOpen(runtime -> runtime.servedBy(server::settings));
             // Before announcing readiness, because an unhandled SIGHUP would end the process.
             boolean reloads = HangUp.on(() -> reload(server));
             refused.forEach(log::say);

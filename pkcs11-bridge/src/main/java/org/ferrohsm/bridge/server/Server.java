@@ -81,6 +81,10 @@ final class Server {
         this.terms = new Terms(settings, new AllowList(settings.allow(), settings.officers(), accounts));
     }
 
+    DaemonSettings settings() {
+        return terms.settings;
+    }
+
     /** Applies new settings to future connections. */
     void change(DaemonSettings settings) {
         terms = new Terms(settings, new AllowList(settings.allow(), settings.officers(), accounts));

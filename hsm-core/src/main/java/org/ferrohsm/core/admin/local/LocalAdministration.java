@@ -51,6 +51,7 @@ public record LocalAdministration(HsmRuntime runtime, Application application) {
             case "cosigners" -> new LocalCosigners(this);
             case "authorities" -> new LocalAuthorities(this);
             case "kmip" -> new LocalKmip(this);
+            case "protection" -> new LocalProtection(this);
             default -> throw new IllegalArgumentException(name);
         };
     }

@@ -1,0 +1,83 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.core.admin.local;
+
+import java.util.Optional;
+import org.ferrohsm.core.access.ClientCall;
+import org.ferrohsm.core.access.Viewer;
+import org.ferrohsm.core.admin.ClientOperations.Right;
+import org.ferrohsm.core.admin.ProtectionOperations;
+import org.ferrohsm.core.apply.UserView;
+import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.core.named.NamedKeys;
+import org.ferrohsm.core.protection.Audience;
+import org.ferrohsm.core.session.Session;
+import org.ferrohsm.core.text.Glob;
+import org.ferrohsm.core.token.Role;
+import org.ferrohsm.crypto.engine.RunningCall;
+
+/** The verdicts on protected keys in this process. */
+record LocalProtection(LocalAdministration hsm) implements ProtectionOperations {
+    @Override
+    public Report verdicts(long handle, boolean allKeys) {
+        Session session = hsm.session(handle);
+        Role role = session.access().role();
+        boolean isOfficer = hsm.application().caller().isOfficer();
+        Audience audience = new Audience(isOfficer, isOfficer || role != null, label -> isOfficer || role != null);
+        if (allKeys) {
+            RunningCall.slow();
+        }
+        if (role != Role.SO) {
+            return report(session, role == Role.USER ? Optional.of(session) : Optional.empty(), allKeys, audience);
+        }
+        NamedKeys named = hsm.runtime().lifecycle().named();
+        try (UserView user = new UserView(session, hsm.runtime().sessions(), named.gate(), named.random())) {
+            return report(session, Optional.of(user.session()), allKeys, audience);
+        }
+    }
+
+    private Report report(Session session, Optional<Session> user, boolean allKeys, Audience audience) {
+        return hsm.runtime()
+                .protection()
+                .report(session.slot(), session.access().token(), user, allKeys, audience);
+    }
+
+    @Override
+    public Report monitor(String credential) {
+        Optional<Report> direct = hsm.asViewer(credential, viewer -> {
+            viewer.require(Right.MONITOR);
+            // The service's own credential opens the keys for a person who can suspend them.
+            return !(viewer instanceof ClientCall) && viewer.has(Right.SUSPEND)
+                    ? Optional.empty()
+                    : Optional.of(report(viewer));
+        });
+        return direct.orElseGet(() -> withKeys(credential));
+    }
+
+    private Report withKeys(String credential) {
+        try {
+            return hsm.asKeyViewer(credential, this::report);
+        } catch (HsmException e) {
+            if (e.fault() != Fault.ACTION_PROHIBITED) {
+                throw e;
+            }
+            // The service lacks that credential, which the Status page reports.
+            return hsm.asViewer(credential, this::report);
+        }
+    }
+
+    private Report report(Viewer viewer) {
+        return hsm.runtime()
+                .protection()
+                .report(
+                        viewer.slot(),
+                        viewer.token(),
+                        viewer instanceof ClientCall call ? Optional.of(call.session()) : Optional.empty(),
+                        false,
+                        new Audience(
+                                false,
+                                viewer.has(Right.REVIEW),
+                                label -> Glob.matchesAny(viewer.client().keys(), label)));
+    }
+}

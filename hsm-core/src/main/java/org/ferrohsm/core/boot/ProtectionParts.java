@@ -1,0 +1,127 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.core.boot;
+
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.ferrohsm.core.admin.SealOperations;
+import org.ferrohsm.core.config.ConfigKey;
+import org.ferrohsm.core.maintenance.StoredLog;
+import org.ferrohsm.core.named.NamedKeys;
+import org.ferrohsm.core.protection.Deployment;
+import org.ferrohsm.core.protection.Protection;
+import org.ferrohsm.core.seal.SealType;
+import org.ferrohsm.core.session.Application;
+import org.ferrohsm.core.session.Caller;
+import org.ferrohsm.core.token.Holder;
+import org.ferrohsm.core.token.Transactions;
+import org.ferrohsm.platform.Accounts;
+import org.ferrohsm.store.api.TokenStore;
+import org.jspecify.annotations.Nullable;
+
+/** What the verdict on protected keys learns from an open store, its configuration and the process that serves it. */
+final class ProtectionParts implements Protection.Sources {
+    /** What {@code ferrohsm serve} calls itself. */
+    private static final String SERVICE = "serve";
+
+    private final HsmRuntime runtime;
+    private final Clock clock;
+    private final Protection protection;
+
+    /** Null unless this is the machine's daemon. A reload changes the settings. */
+    private volatile @Nullable Supplier<DaemonSettings> daemon;
+
+    ProtectionParts(HsmRuntime runtime, NamedKeys named, TokenStore store, Clock clock) {
+        this.runtime = runtime;
+        this.clock = clock;
+        protection = new Protection(named, new Transactions(store), this);
+    }
+
+    Protection protection() {
+        return protection;
+    }
+
+    void servedBy(Supplier<DaemonSettings> settings) {
+        daemon = settings;
+    }
+
+    @Override
+    public Optional<Protection.TokenFacts> token(long slot, UUID token) {
+        return runtime.governance().activePolicy(token).map(active -> {
+            new Transactions(runtime.store()).read(tx -> {
+                runtime.anchoring().requireRunning(tx);
+                return runtime.stateRoot().current(tx, token);
+            });
+            return new Protection.TokenFacts(
+                    active,
+                    runtime.slots().profile(slot),
+                    Set.of(Holder.SO, Holder.USER),
+                    runtime.clientServices().clients().list(token));
+        });
+    }
+
+    @Override
+    public Deployment deployment() {
+        HsmConfig config = runtime.config();
+        Optional<DaemonSettings> served = Optional.ofNullable(daemon).map(Supplier::get);
+        Map<String, Optional<Instant>> anchors = new TreeMap<>();
+        config.anchorsElsewhere()
+                .forEach(name -> anchors.put(name, runtime.anchoring().lastCompared(name)));
+        return new Deployment(
+                Machine.account(),
+                served.filter(settings -> admitsOthers(settings.allow() + " " + settings.officers()))
+                        .isPresent(),
+                config.values().isStoreInMemory()
+                        || !config.values()
+                                .environment()
+                                .getOrDefault("FERROHSM_STORE", "")
+                                .isEmpty(),
+                served.filter(settings -> admitsOthers(settings.officers())).isPresent()
+                        && config.values().flag(ConfigKey.DAEMON_OFFICERS_FIRST_POLICY),
+                runtime.applications().stream()
+                        .map(Application::caller)
+                        .filter(caller -> caller.program().equals(SERVICE))
+                        .map(Caller::account)
+                        .collect(Collectors.toSet()),
+                files(),
+                new StoredLog(runtime.store(), null, config.auditKeyFolder()).keyFile(),
+                anchors,
+                clock.instant());
+    }
+
+    /** Whether a list of users and groups has more than root and the daemon's own user. */
+    private static boolean admitsOthers(String names) {
+        List<String> owners = List.of("uid:0", Machine.account());
+        return Stream.of(names.split("[ \t,]+", -1))
+                .filter(name -> !name.isEmpty())
+                .anyMatch(name -> name.startsWith("@")
+                        || !owners.contains(Accounts.ofUser(name).orElse("uid:" + name)));
+    }
+
+    private List<Path> files() {
+        List<Path> files = new ArrayList<>();
+        runtime.config().storeFile().ifPresent(files::add);
+        Set<String> inFiles = runtime.seals().status().seals().stream()
+                .filter(seal -> seal.type().equals(SealType.FILE.toString()))
+                .map(SealOperations.Seal::name)
+                .collect(Collectors.toSet());
+        runtime.seals().recovery().stream()
+                .filter(seal -> inFiles.contains(seal.name()))
+                .flatMap(seal -> seal.files().stream())
+                .filter(file -> !file.endsWith(".conf"))
+                .map(Path::of)
+                .forEach(files::add);
+        return files;
+    }
+}

@@ -1,0 +1,112 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.core.protection;
+
+import java.util.Locale;
+import org.ferrohsm.core.admin.ProtectionOperations.Gap;
+
+/** What must hold for a key to be protected. docs/reference/protection.md has a row for each, and its name is an interface. */
+public enum Condition {
+    RUNNING("The token works.", "Run `ferrohsm doctor`, which names the cause and the way out."),
+    DAEMON_ACCOUNT(
+            "The machine's daemon holds the store, under an account that is neither root nor an approver's, and serves other accounts.",
+            "Run the daemon as the user `ferrohsm`, and list the programs' accounts in `daemon.allow`."),
+    SERVICE_ACCOUNT(
+            "The HTTP service runs neither as root nor under the daemon's account, and has no credential for those.",
+            "Run it under an account of its own, and give it its credentials with `ferrohsm apply --account USER`."),
+    PRIVATE_FILES(
+            "No other account has access to the SQLite store, or to the key of a `file` seal.",
+            "Give the files the mode 600."),
+    ANCHOR(
+            "The audit log has an anchor on another machine that keeps its checkpoints.",
+            "Add a git server, a bucket or a witness to `audit.anchors`, and restart the daemon."),
+    ANCHOR_COMPARED(
+            "The log was compared with such an anchor in the last three days.",
+            "Run `ferrohsm audit anchor`, and repair what it reports."),
+    VERIFICATION_KEY(
+            "The log's verification key is not in `audit.key.folder`.", "Give it to the auditor, and delete it here."),
+    FIRST_POLICY(
+            "Officers cannot give a token its first policy.",
+            "Set `daemon.officers.first-policy = false`, and restart the daemon."),
+    PROFILE(
+            "The token's profile is `default` or `strict`.",
+            "Create a token with one of those profiles, and a new key in it."),
+    VERSION("The policy has version 2, so no older row of the store is believed.", "Run `ferrohsm policy upgrade`."),
+    ADMINISTRATION(
+            "Every administrative act but a backup needs the quorum.",
+            "Remove `except` from the policy's `administration`."),
+    CERTIFICATE("Nobody replaces or destroys the key's certificate alone.", "Remove `certificate` from `except`."),
+    OWNER_PINS(
+            "Nobody else has chosen the PIN of a client's owner.",
+            "The owner runs `ferrohsm user request`, and the SO `ferrohsm user add --replace --request`."),
+    CREDENTIALS(
+            "Each credential of a client that can fetch keys was approved.",
+            "Create a new one with votes, and revoke the old one."),
+    QUORUM(
+            "Each quorum for the key and for the administration has at least two people, also in an emergency.",
+            "Raise the `count`, or remove `break-glass`."),
+    SPARE_APPROVER("Each of those groups is larger than its quorum.", "Add a person to the group."),
+    SECOND_SO("Two security officers have a PIN.", "Add one with `ferrohsm user add NAME --so`."),
+    SHARED_PIN(
+            "No approver can ask under the shared user PIN, and then vote on that request.",
+            "List who may ask in the rule's `accounts`, or record the account of each approver."),
+    EACH_USE("Approvers decide on each single use.", "Remove `activation` from the rule."),
+    OPERATIONS(
+            "Each way to use, export or destroy the key is denied, or always needs approval.",
+            "Add a rule for the operation that denies it, or has `approvals`."),
+    SELECTION(
+            "The quorum selects the key by a tag, or else a rule denies `export`, `derive`, `unwrap` and `decapsulate`.",
+            "Select it by a tag, or deny those operations."),
+    FORMAT("The key signs only one format.", "Name one in the rule's `formats`, and use another key for the others."),
+    ORIGIN(
+            "The key was generated in the token, was never extractable, and is not marked as compromised.",
+            "Replace it with a new key."),
+    CLEAN(
+            "No other object has the key's name, CKA_ID or value.",
+            "Run `ferrohsm doctor --keys`, and mend what it lists."),
+    CHECKED("The key itself has been read, which needs a login.", "Run `ferrohsm doctor --keys`.");
+
+    private final String statement;
+    private final String remedy;
+
+    Condition(String statement, String remedy) {
+        this.statement = statement;
+        this.remedy = remedy;
+    }
+
+    public String statement() {
+        return statement;
+    }
+
+    public String remedy() {
+        return remedy;
+    }
+
+    /** A failure whose remedy is the usual one. */
+    Failure fails(String problem) {
+        return fails(problem, clause(remedy));
+    }
+
+    Failure fails(String problem, String how) {
+        return new Failure(this, problem, how);
+    }
+
+    /** Whether its failures can name files of the daemon's machine. */
+    boolean namesFiles() {
+        return this == RUNNING || this == PRIVATE_FILES || this == VERIFICATION_KEY;
+    }
+
+    /** Its gap without any name. */
+    Gap inGeneral() {
+        return new Gap(toString(), "it is not true that " + clause(statement), clause(remedy));
+    }
+
+    private static String clause(String sentence) {
+        return Character.toLowerCase(sentence.charAt(0)) + sentence.substring(1, sentence.length() - 1);
+    }
+
+    @Override
+    public String toString() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+}

@@ -1,0 +1,97 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.core.protection;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import org.ferrohsm.core.admin.OverviewOperations.Group;
+import org.ferrohsm.core.governance.ActivePolicy;
+import org.ferrohsm.core.governance.policy.ApprovalTerms;
+import org.ferrohsm.core.governance.policy.BreakGlass;
+import org.ferrohsm.core.governance.policy.GovernedOperation;
+import org.ferrohsm.core.governance.policy.MatchingRules;
+import org.ferrohsm.core.overview.Rosters;
+import org.ferrohsm.core.token.Holder;
+import org.ferrohsm.core.token.Role;
+import org.ferrohsm.platform.Accounts;
+
+/** The conditions on a token's approvers, PINs and credentials. */
+final class PeopleFailures {
+    private final ActivePolicy active;
+    private final Set<Holder> holders;
+    private final List<Group> groups;
+
+    PeopleFailures(Protection.TokenFacts token) {
+        active = token.active();
+        holders = token.pins();
+        groups = Rosters.of(active.people(), Optional.of(active)).groups();
+    }
+
+    /** What holds for all keys. */
+    List<Failure> ofToken() {
+        List<Failure> failures = new ArrayList<>(spare(active.policy().administration()));
+        if (holders.stream().filter(holder -> holder.role() == Role.SO).count() < 2) {
+            failures.add(Condition.SECOND_SO.fails(
+                    "there is only one SO PIN, and without it nobody can propose a change",
+                    "add a second SO with `ferrohsm user add NAME --so`"));
+        }
+        return failures;
+    }
+
+    List<Failure> of(MatchingRules rules) {
+        List<Failure> failures = new ArrayList<>();
+        for (GovernedOperation operation : rules.underQuorum()) {
+            rules.terms(operation).ifPresent(terms -> failures.addAll(spare(terms)));
+        }
+        for (GovernedOperation use : PolicyFailures.guardedUses(rules)) {
+            // Only a KMIP client fetches, and it has no PIN.
+            if (use != GovernedOperation.FETCH && holders.contains(Holder.USER)) {
+                rules.terms(use).flatMap(terms -> sharedPin(rules, use, terms)).ifPresent(failures::add);
+            }
+        }
+        return failures;
+    }
+
+    private static Set<String> groups(ApprovalTerms terms) {
+        Set<String> groups = new TreeSet<>(terms.quorum().counts().keySet());
+        BreakGlass glass = terms.breakGlass();
+        if (glass != null) {
+            groups.addAll(glass.quorum().counts().keySet());
+        }
+        return groups;
+    }
+
+    private List<Failure> spare(ApprovalTerms terms) {
+        return groups.stream()
+                .filter(group -> terms.quorum().counts().containsKey(group.name()) && group.spare() == 0)
+                .map(Group::name)
+                .map(group -> Condition.SPARE_APPROVER.fails(
+                        "nobody in the group \"" + group + "\" is spare, so one lost key ends its quorum",
+                        "add a person with `ferrohsm apply`, or `ferrohsm approver invite NAME --group " + group + "`"))
+                .toList();
+    }
+
+    /** Under a shared PIN, a request names only its account, and that tells an approver only if it is on record. */
+    private Optional<Failure> sharedPin(MatchingRules rules, GovernedOperation use, ApprovalTerms terms) {
+        Set<String> voting = groups(terms);
+        Set<String> unknown = new TreeSet<>();
+        active.people().all().stream()
+                .filter(key -> !Collections.disjoint(key.groups(), voting))
+                .forEach(key -> unknown.add(key.person()));
+        active.people().all().stream()
+                .filter(key -> key.accounts().stream().anyMatch(Accounts::isAccount))
+                .forEach(key -> unknown.remove(key.person()));
+        if (unknown.isEmpty()
+                || rules.covering(use).anyMatch(rule -> !rule.accounts().isEmpty())) {
+            return Optional.empty();
+        }
+        return Optional.of(Condition.SHARED_PIN.fails(
+                Failure.some(unknown) + " could ask under the shared user PIN, and then vote on that request",
+                "list who may ask in " + PolicyFailures.asking(rules, use)
+                        + ", such as \"accounts\": [\"client:ci\"], or record each approver's account"));
+    }
+}
