@@ -16,6 +16,6 @@ import picocli.CommandLine.Command;
 public final class UserCommand implements Noun {
     @Override
     public List<Callable<Integer>> verbs(Invocation run) {
-        return List.of(new UserAdd(run), new UserList(run), new UserRemove(run));
+        return List.of(new UserRequest(run), new UserAdd(run), new UserList(run), new UserRemove(run));
     }
 }

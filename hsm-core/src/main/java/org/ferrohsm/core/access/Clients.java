@@ -2,16 +2,17 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.access;
 
+import static org.ferrohsm.core.access.ClientWording.describe;
+import static org.ferrohsm.core.access.ClientWording.inheritance;
+
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.ferrohsm.audit.record.AuditAction;
 import org.ferrohsm.core.admin.ClientOperations.Client;
@@ -30,6 +31,7 @@ import org.ferrohsm.core.seal.CredentialWrap;
 import org.ferrohsm.core.service.Gate;
 import org.ferrohsm.core.session.Session;
 import org.ferrohsm.core.token.Holder;
+import org.ferrohsm.core.token.PinGuard;
 import org.ferrohsm.core.token.PrivateRows;
 import org.ferrohsm.core.token.Role;
 import org.ferrohsm.core.token.TokenKeys;
@@ -37,7 +39,6 @@ import org.ferrohsm.core.token.TokenKeys;
 /** Adds and removes clients and credentials. Granting access needs approval under a policy; removing and revoking never wait. */
 public final class Clients {
     private static final int MAX_CLIENTS = 256;
-    private static final int MAX_CREDENTIALS = 16;
     private static final int MAX_DAYS = 366;
 
     private static final List<Right> EVIDENCE_RIGHTS = List.of(Right.RELEASE, Right.ENCRYPT);
@@ -47,12 +48,14 @@ public final class Clients {
 
     private final Registry registry;
     private final IdentityClaims claims;
+    private final PinGuard pins;
     private final Clock clock;
     private final SecureRandom random;
 
-    public Clients(Registry registry, IdentityClaims claims, Clock clock, SecureRandom random) {
+    public Clients(Registry registry, IdentityClaims claims, PinGuard pins, Clock clock, SecureRandom random) {
         this.registry = registry;
         this.claims = claims;
+        this.pins = pins;
         this.clock = clock;
         this.random = random;
     }
@@ -85,7 +88,7 @@ public final class Clients {
     }
 
     /** The row of a client that has passed {@link #check}. */
-    public static Registry.Change put(Registry.Rows rows, Client client, boolean replace) {
+    public Registry.Change put(Registry.Rows rows, Client client, boolean replace) {
         if (replace) {
             ClientRow before = require(rows, client.name());
             if (!before.evidence().isEmpty() && !EVIDENCE_RIGHTS.containsAll(client.rights())) {
@@ -93,12 +96,10 @@ public final class Clients {
                         "the client " + client.name()
                                 + " has evidence, so it can have no other rights than \"release\" and \"encrypt\", or it would not need any: add a second client");
             }
-            return replacement(
-                    before,
-                    client,
-                    before.evidence(),
-                    "change " + describe(client) + inheritance(before.client().rights(), client),
-                    true);
+            String what =
+                    "change " + describe(client) + inheritance(before.client().rights(), client);
+            return replacement(before, client, before.evidence(), what, true)
+                    .granting(ClientWording.grants(rows, pins, Optional.of(before), client));
         }
         if (ClientRow.find(rows, client.name()).isPresent()) {
             throw Fault.ARGUMENTS_BAD.because(
@@ -110,11 +111,9 @@ public final class Clients {
 
         return new ClientRow(client, List.of(), List.of())
                 .stored("add " + describe(client) + inheritance(List.of(), client), true)
-                .orElseThrow();
-    }
-
-    private static String inheritance(List<Right> before, Client after) {
-        return after.rights().contains(Right.FETCH) && !before.contains(Right.FETCH) ? "; " + Client.INHERITS : "";
+                .orElseThrow()
+                .granting(ClientWording.grants(rows, pins, Optional.empty(), client))
+                .with(claims.disinherit(rows, client.name()));
     }
 
     /** Stores a client anew, without its credentials if they must not outlast the change. */
@@ -149,8 +148,7 @@ public final class Clients {
 
     public static Registry.Change removal(Registry.Rows rows, String name) {
         require(rows, name);
-        return new Registry.Change(
-                "remove the client " + name, false, ClientRow.KIND + name, null, Requesters.client(name), Map.of());
+        return Registry.Change.removal("remove the client " + name, ClientRow.KIND + name, Requesters.client(name));
     }
 
     /** A new credential, and what stores it. */
@@ -213,14 +211,8 @@ public final class Clients {
             requireUnenrolled(rows, fingerprint, now);
             String what = "create a KMIP credential for the certificate with the SHA-256 " + fingerprint
                     + ", valid until " + end + " through " + account + " for " + describe(row.client());
-            return plus(row, credential, now)
-                    .stored(what, holder.role() == Role.SO)
-                    .orElseThrow()
-                    .with(claims.take(
-                            rows,
-                            List.of(Callers.of(Identity.ofFingerprint(fingerprint))),
-                            name,
-                            List.of(credential.info().id())));
+            Optional<Callers> identity = Optional.of(Callers.of(Identity.ofFingerprint(fingerprint)));
+            return new CredentialChange(rows, holder, row, credential, identity).stored(what, now, claims, pins);
         });
     }
 
@@ -242,18 +234,6 @@ public final class Clients {
         TokenKeys keys = session.access().keys();
         byte[] wrapped = CredentialWrap.wrap(secret, keys.token(), new PrivateRows(keys, random).tokenKey(), random);
         return new Credential(Credential.digestOf(secret), certificate, expires, account, wrapped);
-    }
-
-    /** The row with one more credential, and without those that have expired. */
-    private static ClientRow plus(ClientRow row, Credential credential, long now) {
-        List<Credential> all = Stream.concat(
-                        row.credentials().stream().filter(each -> each.expires() > now), Stream.of(credential))
-                .toList();
-        if (all.size() > MAX_CREDENTIALS) {
-            throw Fault.ARGUMENTS_BAD.because(
-                    "a client can have at most " + MAX_CREDENTIALS + " credentials: revoke one");
-        }
-        return row.with(all);
     }
 
     private Prepared prepare(
@@ -287,25 +267,13 @@ public final class Clients {
             if (remote && !row.client().rights().contains(Right.REMOTE)) {
                 throw RemoteLogin.lacksRight(name);
             }
-            String what = "create " + kind(credential.info()) + " valid for " + days + " days"
+            String what = "create " + ClientWording.kind(credential.info()) + " valid for " + days + " days"
                     + account.filter(only -> !remote)
                             .map(only -> " through " + only)
                             .orElse("") + " for " + describe(row.client())
                     + identity.map(each -> "; callers: " + each).orElse("");
-            Registry.Change change = plus(row, credential, now)
-                    .stored(what, holder.role() == Role.SO)
-                    .orElseThrow();
-            return identity.map(each -> change.with(claims.take(
-                            rows, List.of(each), name, List.of(credential.info().id()))))
-                    .orElse(change);
+            return new CredentialChange(rows, holder, row, credential, identity).stored(what, now, claims, pins);
         });
-    }
-
-    private static String kind(CredentialInfo credential) {
-        if (credential.isRemote()) {
-            return "a credential for PKCS#11 and Java over the network,";
-        }
-        return credential.certificate() ? "a credential for certificates or JWTs," : "an API token";
     }
 
     public void revokeCredential(Session session, String name, String id) {
@@ -338,7 +306,11 @@ public final class Clients {
     }
 
     private void change(Session session, Function<Registry.Rows, Optional<Registry.Change>> planner) {
-        registry.change(session.access().keys(), Gate.requester(session), AuditAction.CLIENT_CHANGE, planner);
+        registry.change(
+                session.access().keys(),
+                Gate.requester(session),
+                AuditAction.CLIENT_CHANGE,
+                rows -> planner.apply(rows).map(change -> change.with(claims.recordClients(rows))));
     }
 
     private static Holder holder(Session session) {
@@ -386,16 +358,5 @@ public final class Clients {
             throw Fault.ARGUMENTS_BAD.because(
                     "the client has too many owners or patterns for approvers to read: use fewer");
         }
-    }
-
-    private static String describe(Client client) {
-        return "the client " + client.name() + part("owners", client.owners()) + part("rights", client.rights())
-                + part("keys", client.keys()) + part("issuers", client.issuers()) + part("subjects", client.subjects());
-    }
-
-    private static String part(String name, List<?> items) {
-        return items.isEmpty()
-                ? ""
-                : items.stream().map(Object::toString).collect(Collectors.joining(", ", "; " + name + ": ", ""));
     }
 }

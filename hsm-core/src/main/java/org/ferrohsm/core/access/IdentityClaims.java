@@ -5,7 +5,6 @@ package org.ferrohsm.core.access;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -13,10 +12,8 @@ import java.util.UUID;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.ferrohsm.audit.record.AuditAction;
-import org.ferrohsm.core.admin.ClientOperations.ClientInfo;
 import org.ferrohsm.core.admin.ClientOperations.Identity;
 import org.ferrohsm.core.admin.ClientOperations.IdentityInfo;
 import org.ferrohsm.core.admin.JwtClaims;
@@ -24,13 +21,15 @@ import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.governance.GovernedAction;
 import org.ferrohsm.core.governance.Registry;
 import org.ferrohsm.core.governance.Registry.Rows;
+import org.ferrohsm.core.governance.policy.GovernedOperation;
 import org.ferrohsm.core.service.Gate;
 import org.ferrohsm.core.session.Session;
 import org.ferrohsm.core.text.ShellCommand;
 
 /**
  * Keeps an identity with one token. Otherwise a token without a policy could answer the callers of one that has a policy. Under a
- * policy a claim outlasts its client or issuer, and only the administration quorum ends it.
+ * policy a claim outlasts its client or issuer, and only the administration quorum ends it. A claim also names its clients, so that
+ * a move to another is seen.
  */
 public final class IdentityClaims {
     private static final int MAX_CLAIMS = 1024;
@@ -45,76 +44,19 @@ public final class IdentityClaims {
         this.implied = implied;
     }
 
-    /** One token's claims. */
-    private final class Token {
-        private final Rows rows;
-        private final Map<Callers, Claim> claims = new LinkedHashMap<>();
-        private final List<Claim> present;
+    /** A claim of another token. */
+    private record Held(TokenClaims token, Claim claim) {}
 
-        Token(Rows rows) {
-            this.rows = rows;
-            present = implied.apply(rows).toList();
-            Stream.concat(present.stream(), rows.all(Claim.KIND).stream().map(Claim::decode))
-                    .forEach(claim -> claims.put(claim.callers(), claim));
-            claims.values().removeIf(claim -> claim.rank() == Claim.NONE);
-        }
-
-        long rank(Callers callers) {
-            Claim claim = claims.get(callers);
-            return claim == null ? Claim.NONE : claim.rank();
-        }
-
-        Stream<Claim> claims(Predicate<Callers> which) {
-            return claims.values().stream().filter(claim -> which.test(claim.callers()));
-        }
-
-        /** The client of each valid credential that was made for these callers, by the credential's id. */
-        Map<String, String> validCredentials(Callers callers) {
-            Map<String, String> valid = new HashMap<>();
-            for (ClientInfo client : Clients.list(rows)) {
-                client.credentials().stream()
-                        .filter(credential ->
-                                credential.expires() > rows.state().now())
-                        .forEach(credential ->
-                                valid.put(credential.id(), client.client().name()));
-            }
-            Map<String, String> theirs = new LinkedHashMap<>();
-            Stream.concat(present.stream(), Stream.ofNullable(claims.get(callers)))
-                    .filter(claim -> claim.callers().equals(callers))
-                    .flatMap(claim -> claim.credentials().stream())
-                    .filter(valid::containsKey)
-                    .forEach(id -> theirs.put(id, valid.get(id)));
-            return theirs;
-        }
-
-        boolean implies(Callers callers) {
-            return present.stream().anyMatch(claim -> claim.callers().equals(callers));
-        }
-
-        boolean uses(Callers callers) {
-            return callers.identity().kind() == Identity.Kind.ISSUER
-                    ? implies(callers)
-                    : !validCredentials(callers).isEmpty();
-        }
-
-        boolean holds(Callers callers) {
-            return claims.containsKey(callers) && (rows.hasPolicy() || uses(callers));
-        }
-
-        String named() {
-            return "the token " + GovernedAction.quoted(registry.label(rows));
-        }
+    private TokenClaims claimsOf(Rows rows) {
+        return new TokenClaims(rows, implied.apply(rows));
     }
 
-    /** A claim of another token. */
-    private record Held(Token token, Claim claim) {}
-
-    private List<Token> others(Rows own) {
-        return registry.others(own).stream().map(Token::new).toList();
+    private List<TokenClaims> others(Rows own) {
+        return registry.others(own).stream().map(this::claimsOf).toList();
     }
 
     /** The claim to any of these callers that comes before that of {@code own}, if there is one. */
-    private static Optional<Held> holder(Token own, List<Token> others, Callers callers) {
+    private static Optional<Held> holder(TokenClaims own, List<TokenClaims> others, Callers callers) {
         return others.stream()
                 .flatMap(other -> other.claims(callers::overlaps).map(claim -> new Held(other, claim)))
                 .filter(held -> held.claim.rank() > own.rank(callers) && held.token.holds(held.claim.callers()))
@@ -129,23 +71,47 @@ public final class IdentityClaims {
      * @throws org.ferrohsm.core.fault.HsmException ACTION_PROHIBITED if another token or client has one
      */
     public Map<String, byte[]> take(Rows rows, List<Callers> identities, String client, List<String> credentials) {
-        Token own = new Token(rows);
-        List<Token> others = others(rows);
+        TokenClaims own = claimsOf(rows);
+        List<TokenClaims> others = others(rows);
         Map<String, byte[]> taken = new HashMap<>();
         for (Callers callers : identities) {
-            Claim claim = claim(own, others, callers, credentials);
+            Claim claim = claim(own, others, callers, client, credentials);
             callers.check();
             holder(own, others, callers).ifPresent(held -> {
                 throw Fault.ACTION_PROHIBITED.because(refusal(held, callers));
             });
             requireOneClient(own, callers, client);
+            if (!client.isEmpty() && own.move(callers, client).isPresent()) {
+                taken.putAll(own.yieldTo(callers, client));
+            }
             taken.put(claim.row(), claim.encode());
         }
         return taken;
     }
 
+    /** Whom a credential for these callers takes them from, if anybody. */
+    Optional<IdentityMove> move(Rows rows, Callers callers, String client) {
+        return claimsOf(rows).move(callers, client);
+    }
+
+    /** The rows that name the clients of the claims that release 1.0.0 wrote, while their credentials still tell. */
+    Map<String, byte[]> recordClients(Rows rows) {
+        TokenClaims own = claimsOf(rows);
+        return TokenClaims.rowsOf(own.claims(callers -> callers.identity().kind() != Identity.Kind.ISSUER)
+                .filter(claim -> !claim.namesClients())
+                .map(own::withClients)
+                .filter(Claim::namesClients));
+    }
+
+    /** The rows that keep a new client from inheriting the identities of an earlier one with its name. */
+    Map<String, byte[]> disinherit(Rows rows, String client) {
+        return TokenClaims.rowsOf(claimsOf(rows).claims.values().stream()
+                .filter(claim -> claim.clients().contains(client))
+                .map(claim -> claim.lostBy(client::equals)));
+    }
+
     /** Clients can share an exact subject, between which a Vault login chooses by its role. With patterns, it would be by mistake. */
-    private static void requireOneClient(Token own, Callers callers, String client) {
+    private static void requireOneClient(TokenClaims own, Callers callers, String client) {
         own.claims(callers::overlaps)
                 .map(Claim::callers)
                 .filter(other ->
@@ -160,7 +126,7 @@ public final class IdentityClaims {
     }
 
     private String refusal(Held held, Callers wanted) {
-        Token holder = held.token;
+        TokenClaims holder = held.token;
         Callers theirs = held.claim.callers();
         String advice = holder.uses(theirs) ? "remove it there" : "";
         if (holder.rows.hasPolicy()) {
@@ -170,12 +136,13 @@ public final class IdentityClaims {
                             .option("--token", registry.label(holder.rows));
         }
         return wanted
-                + (theirs.equals(wanted) ? "" : " overlaps " + theirs.shown().name() + ", which") + " belongs to "
-                + holder.named() + ": choose another "
+                + (theirs.equals(wanted) ? "" : " overlaps " + theirs.shown().name() + ", which")
+                + " belongs to the token " + GovernedAction.quoted(registry.label(holder.rows)) + ": choose another "
                 + (wanted.identity().kind() == Identity.Kind.JWT ? "audience" : "one") + ", or " + advice;
     }
 
-    private static Claim claim(Token own, List<Token> others, Callers callers, List<String> credentials) {
+    private static Claim claim(
+            TokenClaims own, List<TokenClaims> others, Callers callers, String client, List<String> credentials) {
         String text = callers.toString();
         if (callers.shown().name().isEmpty()
                 || text.length() > LONGEST_IDENTITY
@@ -196,15 +163,20 @@ public final class IdentityClaims {
         boolean isRenewal = own.holds(callers) && own.rank(callers) >= highest;
         List<String> ids = new ArrayList<>(own.validCredentials(callers).keySet());
         credentials.stream().filter(id -> !ids.contains(id)).forEach(ids::add);
-        return new Claim(callers, isRenewal ? own.rank(callers) : Math.max(highest, 0) + 1, ids);
+        return new Claim(
+                callers,
+                isRenewal ? own.rank(callers) : Math.max(highest, 0) + 1,
+                ids,
+                client.isEmpty() ? List.of() : own.clientsAfter(callers, client),
+                List.of());
     }
 
     /** The rows that keep these identities with a token after the rows that imply them are gone. */
     public Map<String, byte[]> keep(Rows rows, List<Callers> identities) {
-        Token own = new Token(rows);
-        return identities.stream()
+        TokenClaims own = claimsOf(rows);
+        return TokenClaims.rowsOf(identities.stream()
                 .flatMap(callers -> Stream.ofNullable(own.claims.get(callers)))
-                .collect(Collectors.toMap(Claim::row, Claim::encode));
+                .map(own::withClients));
     }
 
     /**
@@ -237,15 +209,16 @@ public final class IdentityClaims {
                         .findFirst());
     }
 
-    private void check(ClientCall caller, Callers bound, BiFunction<Token, List<Token>, Optional<Callers>> foreign) {
+    private void check(
+            ClientCall caller, Callers bound, BiFunction<TokenClaims, List<TokenClaims>, Optional<Callers>> foreign) {
         if (!caller.credential().certificate()) {
             throw caller.refuse("cannot state its own identity");
         }
         Function<Rows, Optional<Registry.Change>> planner = rows -> {
-            Token own = new Token(rows);
-            List<Token> governed = registry.others(rows).stream()
+            TokenClaims own = claimsOf(rows);
+            List<TokenClaims> governed = registry.others(rows).stream()
                     .filter(Rows::hasPolicy)
-                    .map(Token::new)
+                    .map(this::claimsOf)
                     .toList();
             holder(own, governed, bound)
                     .map(held -> bound)
@@ -259,11 +232,22 @@ public final class IdentityClaims {
                             made.credentials().contains(caller.credential().id()))) {
                 throw new Refused("has a credential file with other claims than it was made for: make a new one");
             }
+            String client = caller.client().name();
+            if (rows.hasPolicy()
+                    && own.move(bound, client).isPresent()
+                    && rows.administers(GovernedOperation.CREDENTIAL)) {
+                throw new Refused("cannot act for " + bound
+                        + ", which belongs to another client: make a credential for that identity, with approval");
+            }
             if (!rows.hasPolicy() || own.claims.containsKey(bound)) {
                 return Optional.empty();
             }
-            Claim claim =
-                    claim(own, others(rows), bound, List.of(caller.credential().id()));
+            Claim claim = claim(
+                    own,
+                    others(rows),
+                    bound,
+                    client,
+                    List.of(caller.credential().id()));
             return Optional.of(new Registry.Change("reserve " + bound, false, claim.row(), claim.encode()));
         };
         try {
@@ -286,8 +270,8 @@ public final class IdentityClaims {
 
     public List<IdentityInfo> list(UUID token) {
         return registry.read(token, rows -> {
-                    Token own = new Token(rows);
-                    List<Token> others = own.claims.isEmpty() ? List.of() : others(rows);
+                    TokenClaims own = claimsOf(rows);
+                    List<TokenClaims> others = own.claims.isEmpty() ? List.of() : others(rows);
                     return Optional.of(own.claims.values().stream()
                             .map(claim -> info(own, others, claim))
                             .toList());
@@ -295,7 +279,7 @@ public final class IdentityClaims {
                 .orElse(List.of());
     }
 
-    private IdentityInfo info(Token own, List<Token> others, Claim claim) {
+    private IdentityInfo info(TokenClaims own, List<TokenClaims> others, Claim claim) {
         Callers callers = claim.callers();
         List<String> sharedWith = others.stream()
                 .filter(other -> other.rank(callers) >= claim.rank() && other.uses(callers))
@@ -307,7 +291,7 @@ public final class IdentityClaims {
     public void release(Session session, String id) {
         Clients.requireOfficer(session);
         change(session, rows -> {
-            Token own = new Token(rows);
+            TokenClaims own = claimsOf(rows);
             Claim claim = own.claims.values().stream()
                     .filter(each -> each.callers().id().equals(id))
                     .findFirst()
@@ -320,8 +304,11 @@ public final class IdentityClaims {
                                 ? "issuer"
                                 : "client, or revoke the credential"));
             }
-            byte[] row = own.implies(callers) ? new Claim(callers, Claim.NONE, List.of()).encode() : null;
-            return Optional.of(new Registry.Change("let other tokens have " + callers, true, claim.row(), row));
+            byte[] row = own.implies(callers)
+                    ? new Claim(callers, Claim.NONE, List.of(), List.of(), List.of()).encode()
+                    : null;
+            return Optional.of(new Registry.Change("let other tokens have " + callers, true, claim.row(), row)
+                    .granting(List.of("any client of this token can then take it too")));
         });
     }
 

@@ -150,7 +150,7 @@ public final class ApplyService {
             Plan plan = changes.read(keys, this::plan);
             if (!plan.isComplete || !plan.change().hasSteps()) {
                 return options.mode() == Mode.APPLY
-                        ? commit(plan, Optional.empty())
+                        ? commit(plan, List.of(), Optional.empty())
                         : plan.outcome(plan.isComplete ? Status.UNCHANGED : Status.INCOMPLETE, Optional.empty());
             }
             Optional<RequestRecord> last = changes.read(keys, state -> state.request(plan.change()));
@@ -166,16 +166,14 @@ public final class ApplyService {
             }
             try (Steps steps = new Steps(parts, officer)) {
                 steps.prepare(plan, user, named);
-                if (!is(last, RequestState.APPROVED)) {
-                    changes.rehearse(keys, requester, writer -> {
-                        requireSame(plan, writer);
-                        steps.accept(writer);
-                    });
-                }
+                List<String> grants = changes.rehearse(keys, requester, writer -> {
+                    requireSame(plan, writer);
+                    steps.accept(writer);
+                });
                 if (options.mode() != Mode.APPLY) {
                     return plan.outcome(Status.PLANNED, Optional.empty());
                 }
-                Outcome outcome = commit(plan, Optional.of(steps));
+                Outcome outcome = commit(plan, grants, Optional.of(steps));
                 if (outcome.status() == Status.APPLIED) {
                     steps.closeRequests();
                 }
@@ -196,7 +194,7 @@ public final class ApplyService {
             return now;
         }
 
-        private Outcome commit(Plan earlier, Optional<Steps> steps) {
+        private Outcome commit(Plan earlier, List<String> grants, Optional<Steps> steps) {
             return changes.write(keys, requester, writer -> {
                 Plan plan = requireSame(earlier, writer);
                 if (steps.isEmpty()) {
@@ -208,7 +206,7 @@ public final class ApplyService {
                 if (isRefused(last)) {
                     throw NamedKeys.conflict();
                 }
-                Optional<UUID> waiting = writer.submit(plan.change(), steps.get());
+                Optional<UUID> waiting = writer.submit(plan.change(), grants, steps.get());
                 if (waiting.isPresent()) {
                     last.filter(lost -> lost.state() == RequestState.APPROVED)
                             .ifPresent(

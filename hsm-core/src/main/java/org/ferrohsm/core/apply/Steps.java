@@ -164,7 +164,8 @@ final class Steps implements Consumer<Changes.Writer>, AutoCloseable {
             Registry.Rows rows = writer.state().rows();
             writer.put(
                     AuditAction.CLIENT_CHANGE,
-                    after.map(client -> Clients.put(rows, client, step.before().isPresent()))
+                    after.map(client -> parts.clients()
+                                    .put(rows, client, step.before().isPresent()))
                             .orElseGet(() -> Clients.removal(rows, step.name())));
             if (step.before().isEmpty() || after.isEmpty()) {
                 writer.run(tx -> {

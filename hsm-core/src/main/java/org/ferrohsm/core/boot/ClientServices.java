@@ -10,6 +10,7 @@ import org.ferrohsm.audit.log.UsageLeases;
 import org.ferrohsm.core.access.ApprovalViews;
 import org.ferrohsm.core.access.Challenges;
 import org.ferrohsm.core.access.ClientLogins;
+import org.ferrohsm.core.access.ClientReview;
 import org.ferrohsm.core.access.Clients;
 import org.ferrohsm.core.access.Enrolments;
 import org.ferrohsm.core.access.IdentityClaims;
@@ -52,6 +53,7 @@ import org.ferrohsm.core.seal.RootKey;
 import org.ferrohsm.core.service.Gate;
 import org.ferrohsm.core.service.HeldKeys;
 import org.ferrohsm.core.token.ObjectSealer;
+import org.ferrohsm.core.token.PinGuard;
 import org.ferrohsm.core.token.Slots;
 import org.ferrohsm.core.token.Transactions;
 import org.ferrohsm.core.webhook.Webhooks;
@@ -60,6 +62,7 @@ import org.ferrohsm.crypto.engine.Engines;
 /** The parts behind the HTTP service. */
 public record ClientServices(
         Clients clients,
+        ClientReview review,
         IdentityClaims claims,
         ClientLogins logins,
         RemoteLogins remoteLogins,
@@ -91,6 +94,7 @@ public record ClientServices(
             RootKey root,
             Governance governance,
             Slots slots,
+            PinGuard pins,
             Gate gate,
             UsageLeases leases,
             GovernanceTime time) {
@@ -125,9 +129,10 @@ public record ClientServices(
                 runtime.auditLog(),
                 engines);
         RequestViews requests = new RequestViews(runtime.governance(), clock);
-        Clients clients = new Clients(registry, claims, clock, random);
+        Clients clients = new Clients(registry, claims, pins, clock, random);
         return new ClientServices(
                 clients,
+                new ClientReview(registry, pins),
                 claims,
                 new ClientLogins(registry, slots, runtime.sessions(), gate, runtime.auditLog(), clock, random),
                 new RemoteLogins(registry, slots, new Transactions(runtime.store()), runtime.auditLog(), clock),

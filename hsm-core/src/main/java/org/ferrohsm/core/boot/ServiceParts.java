@@ -4,13 +4,17 @@ package org.ferrohsm.core.boot;
 
 import java.security.SecureRandom;
 import java.time.Clock;
+import java.util.List;
+import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.ferrohsm.audit.log.AuditLog;
 import org.ferrohsm.audit.log.UsageLeases;
+import org.ferrohsm.core.access.ClientReview;
 import org.ferrohsm.core.config.ConfigKey;
 import org.ferrohsm.core.governance.Governance;
 import org.ferrohsm.core.governance.Modules;
+import org.ferrohsm.core.governance.Registry;
 import org.ferrohsm.core.governance.approval.VoteCounter;
 import org.ferrohsm.core.governance.ledger.GovernanceTime;
 import org.ferrohsm.core.governance.ledger.Ledger;
@@ -40,6 +44,7 @@ import org.ferrohsm.core.service.ObjectKeeper;
 import org.ferrohsm.core.service.ObjectService;
 import org.ferrohsm.core.service.OfficerService;
 import org.ferrohsm.core.service.OperationStateService;
+import org.ferrohsm.core.service.PinApprovals;
 import org.ferrohsm.core.service.SavedCalls;
 import org.ferrohsm.core.service.SessionService;
 import org.ferrohsm.core.service.SharedSigning;
@@ -51,6 +56,7 @@ import org.ferrohsm.core.threshold.Links;
 import org.ferrohsm.core.token.KeyRecords;
 import org.ferrohsm.core.token.KeyStates;
 import org.ferrohsm.core.token.ObjectSealer;
+import org.ferrohsm.core.token.PinGuard;
 import org.ferrohsm.core.token.RowCheck;
 import org.ferrohsm.core.token.Slots;
 import org.ferrohsm.core.token.StateRoot;
@@ -90,6 +96,7 @@ final class ServiceParts {
     private final Slots directory;
     private final UsageLeases leases;
     private final GovernanceTime time;
+    private final PinGuard pins;
 
     ServiceParts(
             HsmConfig config,
@@ -146,9 +153,11 @@ final class ServiceParts {
                 config.tokenProfile(),
                 config.showsFreeSlot(),
                 clock);
+        pins = tokens.admin.pins();
         sessions = new SessionService(
                 directory,
                 tokens.admin,
+                new PinApprovals(governed, tokens.admin, this::ownership),
                 gate,
                 (application, token) -> tokens.access(
                         application,
@@ -177,7 +186,11 @@ final class ServiceParts {
         maintenance = MaintenanceParts.of(config, store, tokens, governed, auditing, clock, nanos, random);
     }
 
+    private List<String> ownership(UUID token, String person) {
+        return new ClientReview(new Registry(governed, directory), pins).ownership(token, person);
+    }
+
     ClientServices clientServices(HsmRuntime runtime) {
-        return ClientServices.of(runtime, root, governed, directory, gate, leases, time);
+        return ClientServices.of(runtime, root, governed, directory, pins, gate, leases, time);
     }
 }

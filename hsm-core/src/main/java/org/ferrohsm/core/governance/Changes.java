@@ -115,6 +115,7 @@ public final class Changes {
         private final State state;
         private final GovernanceState governanceState;
         private final List<AuditEvent.Builder> events = new ArrayList<>();
+        private final List<String> grants = new ArrayList<>();
 
         private Writer(StoreWriter tx, TokenKeys keys, Requester requestedBy) {
             this.tx = tx;
@@ -129,6 +130,7 @@ public final class Changes {
 
         /** Stores a row, and records that as {@code action}. */
         public void put(AuditAction action, Registry.Change change) {
+            grants.addAll(change.grants());
             events.addAll(new Registry(governance, slots).store(tx, state.rows, requestedBy, action, change));
         }
 
@@ -182,16 +184,17 @@ public final class Changes {
         /**
          * Makes a change if it is approved, or if there is no policy. A token has one open change, so any other ends.
          *
+         * @param granted what {@link #rehearse} has returned
          * @param steps makes those that are not about the policy or the approvers
          * @return the request that it waits for; empty if it has been made
          */
-        public Optional<UUID> submit(ChangeText change, Consumer<Writer> steps) {
+        public Optional<UUID> submit(ChangeText change, List<String> granted, Consumer<Writer> steps) {
             byte[] digest = change.digest();
             List<AuditEvent.Builder> ended = supersede(
                     request -> !Arrays.equals(request.subject().data(), digest), "another change has taken its place");
             Optional<RequestRecord> open =
                     state.request(change).filter(each -> !each.state().isOver());
-            GovernedAction governedAction = action(change, open);
+            GovernedAction governedAction = action(change, granted, open);
             People after = change.peopleAfter(state.people());
             Optional<ActivePolicy> deciding = state.policy()
                     .or(() -> change.newPolicy()
@@ -209,6 +212,10 @@ public final class Changes {
                     after);
             if (open.isEmpty()) {
                 requireOthers(deciding.get());
+                if (deciding.get().policy().administersEverything() && !Grants.fit(granted)) {
+                    throw Fault.ARGUMENTS_BAD.because(
+                            "the change grants too much for approvers to read: apply it in parts");
+                }
             }
             Optional<HsmException> refusal = governance.perform(
                     tx,
@@ -236,7 +243,7 @@ public final class Changes {
         }
 
         /** The result is the same whoever carries a change out, so a node under another account uses the open request too. */
-        private GovernedAction action(ChangeText change, Optional<RequestRecord> open) {
+        private GovernedAction action(ChangeText change, List<String> granted, Optional<RequestRecord> open) {
             Requester requester = open.map(record -> record.request().subject().requester())
                     .map(account ->
                             new Requester(requestedBy.actor(), requestedBy.purpose(), requestedBy.session(), account))
@@ -250,7 +257,7 @@ public final class Changes {
                     null,
                     null,
                     null,
-                    change.summary());
+                    Grants.after(change.summary(), granted));
         }
 
         private List<AuditEvent.Builder> make(
@@ -303,16 +310,23 @@ public final class Changes {
         return governance.store().write(tx -> work.apply(new Writer(tx, keys, requestedBy)));
     }
 
-    /** Makes steps and rolls them back, so that nobody is asked to approve what the token would then refuse. */
-    public void rehearse(TokenKeys keys, Requester requestedBy, Consumer<Writer> steps) {
+    /**
+     * Makes steps and rolls them back, so that nobody is asked to approve what the token would then refuse.
+     *
+     * @return what they grant beyond the change's text, in words
+     */
+    public List<String> rehearse(TokenKeys keys, Requester requestedBy, Consumer<Writer> steps) {
+        List<String> grants = new ArrayList<>();
         try {
             write(keys, requestedBy, writer -> {
                 steps.accept(writer);
+                grants.addAll(writer.grants);
                 throw new Rollback();
             });
         } catch (Rollback expected) {
             // Every step has worked.
         }
+        return grants.stream().distinct().toList();
     }
 
     private static final class Rollback extends RuntimeException {

@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,6 +27,7 @@ import org.ferrohsm.core.governance.approval.RequestState;
 import org.ferrohsm.core.governance.approval.Subject;
 import org.ferrohsm.core.governance.ledger.GovernanceState;
 import org.ferrohsm.core.governance.policy.GovernedOperation;
+import org.ferrohsm.core.governance.policy.PolicyDocument;
 import org.ferrohsm.core.token.Holder;
 import org.ferrohsm.core.token.Initialisation;
 import org.ferrohsm.core.token.LoginMark;
@@ -67,6 +69,17 @@ public final class Registry {
             return state.hint(Governance.POLICY).isPresent();
         }
 
+        /** The policy in force. It is parsed in each call. */
+        public Optional<PolicyDocument> policy() {
+            return Governance.policy(tx, state).map(ActivePolicy::policy);
+        }
+
+        /** Whether a policy is in force whose administration decides on this. */
+        public boolean administers(GovernedOperation operation) {
+            return policy().filter(policy -> policy.administered().contains(operation))
+                    .isPresent();
+        }
+
         /** The rows whose names begin with {@code kind}, ordered by name. */
         public List<byte[]> all(String kind) {
             Set<String> names = new TreeSet<>();
@@ -87,6 +100,8 @@ public final class Registry {
      * @param content null to remove the row
      * @param leaving the requester whose open requests end with the change, or empty
      * @param more other rows that are stored with it, by name
+     * @param grants what follows from it, which approvers read after the description
+     * @param isCredential whether it also needs approval where the policy administers {@link GovernedOperation#CREDENTIAL}
      */
     public record Change(
             String description,
@@ -94,14 +109,41 @@ public final class Registry {
             String row,
             byte @Nullable [] content,
             String leaving,
-            Map<String, byte[]> more) {
+            Map<String, byte[]> more,
+            List<String> grants,
+            boolean isCredential) {
 
         public Change(String description, boolean needsApproval, String row, byte @Nullable [] content) {
-            this(description, needsApproval, row, content, "", Map.of());
+            this(description, needsApproval, row, content, "", Map.of(), List.of(), false);
         }
 
+        /** The removal of a row whose requester goes with it. */
+        public static Change removal(String description, String row, String leaving) {
+            return new Change(description, false, row, null, leaving, Map.of(), List.of(), false);
+        }
+
+        /** The same with those of these rows that it does not write already. */
         public Change with(Map<String, byte[]> rows) {
-            return new Change(description, needsApproval, row, content, leaving, rows);
+            Map<String, byte[]> all = new HashMap<>(rows);
+            all.putAll(more);
+            return new Change(description, needsApproval, row, content, leaving, all, grants, isCredential);
+        }
+
+        public Change granting(List<String> clauses) {
+            return new Change(description, needsApproval, row, content, leaving, more, clauses, isCredential);
+        }
+
+        public Change asCredential() {
+            return new Change(description, needsApproval, row, content, leaving, more, grants, true);
+        }
+
+        private String inFull() {
+            return Grants.after(description, grants);
+        }
+
+        /** The same with its grants in the description, to which an approval is bound. */
+        private Change boundInFull() {
+            return new Change(inFull(), needsApproval, row, content, leaving, more, List.of(), isCredential);
         }
     }
 
@@ -179,14 +221,23 @@ public final class Registry {
                     "the change is too long for approvers to read: use fewer or shorter names");
         }
         GovernanceState state = rows.state;
-        Governance.Work work = writer -> store(writer, rows, requestedBy, action, change);
-        Optional<ActivePolicy> policy = change.needsApproval ? Governance.policy(tx, state) : Optional.empty();
-        if (policy.isPresent()) {
-            return governance.perform(
-                    tx, state, policy.get(), action(state, requestedBy, action, change), digest(change), work);
+        boolean isCredential = change.isCredential && rows.administers(GovernedOperation.CREDENTIAL);
+        Optional<ActivePolicy> policy =
+                change.needsApproval || isCredential ? Governance.policy(tx, state) : Optional.empty();
+        if (policy.isEmpty()) {
+            governance.ledger().save(tx, state, store(tx, rows, requestedBy, action, change));
+            return Optional.empty();
         }
-        governance.ledger().save(tx, state, work.run(tx));
-        return Optional.empty();
+        // Under version 1, a node of release 1.0.0 must find the same request, and knows no grants.
+        Change bound = policy.get().policy().administersEverything() ? change.boundInFull() : change;
+        GovernedOperation operation = isCredential ? GovernedOperation.CREDENTIAL : GovernedOperation.PEOPLE;
+        return governance.perform(
+                tx,
+                state,
+                policy.get(),
+                action(state, requestedBy, action, operation, change),
+                digest(bound),
+                writer -> store(writer, rows, requestedBy, action, bound));
     }
 
     /** Stores a row without asking anybody, and returns the records of that. */
@@ -194,7 +245,7 @@ public final class Registry {
             StoreWriter tx, Rows rows, Requester requestedBy, AuditAction action, Change change) {
         write(tx, rows, change);
         List<AuditEvent.Builder> events = new ArrayList<>();
-        events.add(action(rows.state, requestedBy, action, change)
+        events.add(action(rows.state, requestedBy, action, GovernedOperation.PEOPLE, change)
                 .event(action)
                 .requestHash(digest(change))
                 .detail("change", change.description));
@@ -207,17 +258,13 @@ public final class Registry {
     }
 
     private static GovernedAction action(
-            GovernanceState state, Requester requestedBy, AuditAction action, Change change) {
+            GovernanceState state,
+            Requester requestedBy,
+            AuditAction action,
+            GovernedOperation operation,
+            Change change) {
         return new GovernedAction(
-                state.token(),
-                requestedBy,
-                action,
-                GovernedOperation.PEOPLE,
-                null,
-                null,
-                null,
-                null,
-                change.description);
+                state.token(), requestedBy, action, operation, null, null, null, null, change.inFull());
     }
 
     private static byte[] digest(Change change) {

@@ -47,6 +47,24 @@ public final class PinKdf {
     public byte[] wrap(SecretBytes pin, SecretBytes tokenKey, byte[] aad) {
         byte[] salt = new byte[SALT_LENGTH];
         random.nextBytes(salt);
+        try (SecretBytes key = wrappingKey(pin, salt, cost)) {
+            return wrap(key, salt, cost, tokenKey, aad);
+        }
+    }
+
+    /** The hash with which {@link #wrapForHash} works. It has no salt and costs nothing, so the PIN must have 128 random bits. */
+    public static byte[] hashOfRandom(SecretBytes pin) {
+        return hash(pin, new byte[SALT_LENGTH], PinCost.CHEAPEST);
+    }
+
+    /** Wraps {@code tokenKey} for a PIN that the caller does not know. The hash does not unwrap it. */
+    public byte[] wrapForHash(byte[] hash, SecretBytes tokenKey, byte[] aad) {
+        try (SecretBytes key = wrappingKey(hash.clone())) {
+            return wrap(key, new byte[SALT_LENGTH], PinCost.CHEAPEST, tokenKey, aad);
+        }
+    }
+
+    private byte[] wrap(SecretBytes key, byte[] salt, PinCost cost, SecretBytes tokenKey, byte[] aad) {
         byte[] header = ByteBuffer.allocate(HEADER_LENGTH)
                 .put(FORMAT)
                 .putInt(cost.memoryKib())
@@ -54,13 +72,11 @@ public final class PinKdf {
                 .put((byte) cost.lanes())
                 .put(salt)
                 .array();
-        try (SecretBytes key = wrappingKey(pin, salt, cost)) {
-            byte[] envelope = tokenKey.use(bytes -> Envelope.seal(key, associated(header, aad), bytes, random));
-            return ByteBuffer.allocate(HEADER_LENGTH + envelope.length)
-                    .put(header)
-                    .put(envelope)
-                    .array();
-        }
+        byte[] envelope = tokenKey.use(bytes -> Envelope.seal(key, associated(header, aad), bytes, random));
+        return ByteBuffer.allocate(HEADER_LENGTH + envelope.length)
+                .put(header)
+                .put(envelope)
+                .array();
     }
 
     /**
@@ -107,17 +123,26 @@ public final class PinKdf {
     }
 
     private SecretBytes wrappingKey(SecretBytes pin, byte[] salt, PinCost cost) {
-        byte[] both = new byte[2 * HASH_LENGTH];
-        byte[] hash = new byte[HASH_LENGTH];
         running.acquireUninterruptibly();
         try {
-            pin.<Void>use(bytes -> {
-                Argon2id.hash(bytes, salt, cost, hash);
-                return null;
-            });
+            return wrappingKey(hash(pin, salt, cost));
         } finally {
             running.release();
         }
+    }
+
+    private static byte[] hash(SecretBytes pin, byte[] salt, PinCost cost) {
+        byte[] hash = new byte[HASH_LENGTH];
+        pin.<Void>use(bytes -> {
+            Argon2id.hash(bytes, salt, cost, hash);
+            return null;
+        });
+        return hash;
+    }
+
+    /** Wipes {@code hash}. */
+    private SecretBytes wrappingKey(byte[] hash) {
+        byte[] both = new byte[2 * HASH_LENGTH];
         System.arraycopy(hash, 0, both, 0, HASH_LENGTH);
         Arrays.fill(hash, (byte) 0);
         root.key(RootLabel.PIN).<Void>use(bytes -> {

@@ -2,9 +2,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.service;
 
-import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import org.ferrohsm.audit.record.Actor;
 import org.ferrohsm.audit.record.AuditAction;
@@ -13,8 +14,6 @@ import org.ferrohsm.core.ck.Ckf;
 import org.ferrohsm.core.ck.Cks;
 import org.ferrohsm.core.ck.Cku;
 import org.ferrohsm.core.fault.Fault;
-import org.ferrohsm.core.governance.CallBytes;
-import org.ferrohsm.core.governance.policy.GovernedOperation;
 import org.ferrohsm.core.operation.Operation;
 import org.ferrohsm.core.quota.Quota;
 import org.ferrohsm.core.seal.RememberedPins;
@@ -23,7 +22,9 @@ import org.ferrohsm.core.session.Application;
 import org.ferrohsm.core.session.RemoteClient;
 import org.ferrohsm.core.session.Session;
 import org.ferrohsm.core.token.Holder;
+import org.ferrohsm.core.token.LoginMark;
 import org.ferrohsm.core.token.PinClaim;
+import org.ferrohsm.core.token.PinRequest;
 import org.ferrohsm.core.token.PinState;
 import org.ferrohsm.core.token.Role;
 import org.ferrohsm.core.token.Slots;
@@ -45,12 +46,14 @@ public final class SessionService {
 
     private final Slots slots;
     private final TokenAdmin admin;
+    private final PinApprovals approvals;
     private final Gate gate;
     private final AccessMaker accessMaker;
 
-    public SessionService(Slots slots, TokenAdmin admin, Gate gate, AccessMaker accessMaker) {
+    public SessionService(Slots slots, TokenAdmin admin, PinApprovals approvals, Gate gate, AccessMaker accessMaker) {
         this.slots = slots;
         this.admin = admin;
+        this.approvals = approvals;
         this.gate = gate;
         this.accessMaker = accessMaker;
     }
@@ -223,7 +226,7 @@ public final class SessionService {
         TokenDescription token = token(session);
         try (SecretBytes tokenKey = officersKey(session);
                 PinClaim claim = admin.claim(token, Holder.USER, pin)) {
-            setPin(session, token, claim, tokenKey, AuditAction.PIN_INIT);
+            setAsOfficer(session, token, claim, tokenKey);
         }
     }
 
@@ -235,16 +238,41 @@ public final class SessionService {
     public void addUser(Session session, Holder holder, SecretBytes pin) {
         TokenDescription token = token(session);
         try (SecretBytes tokenKey = officersKey(session)) {
-            Map<Holder, PinState> present = users(session);
-            if (present.containsKey(holder)) {
-                throw Fault.ARGUMENTS_BAD.because(holder + " already exists");
-            }
-            if (present.size() >= MAX_USERS) {
-                throw Fault.ARGUMENTS_BAD.because("a token can have at most " + MAX_USERS + " named users");
-            }
+            requireNew(session, holder, "");
             try (PinClaim claim = admin.claim(token, holder, pin)) {
-                setPin(session, token, claim, tokenKey, AuditAction.PIN_INIT);
+                setAsOfficer(session, token, claim, tokenKey);
             }
+        }
+    }
+
+    /** The same with the first PIN of a person's {@link PinRequest}, or with that in place of one that is forgotten or locked. */
+    public void addRequestedUser(Session session, String text, boolean replace) {
+        TokenDescription token = token(session);
+        try (SecretBytes tokenKey = officersKey(session)) {
+            PinRequest request = PinRequest.parse(text);
+            if (replace) {
+                requirePresent(session, request.holder());
+            } else {
+                requireNew(session, request.holder(), ": use --replace to give them this PIN instead");
+            }
+            Optional<TokenAdmin.Carrier> voted = approvals.toEnrol(session, request, replace);
+            admin.setPin(actor(session), token, request, tokenKey, voted.isPresent(), voted.orElse(admin::alone));
+        }
+    }
+
+    private void requireNew(Session session, Holder holder, String advice) {
+        Map<Holder, PinState> present = users(session);
+        if (present.containsKey(holder)) {
+            throw Fault.ARGUMENTS_BAD.because(holder + " already exists" + advice);
+        }
+        if (present.size() >= MAX_USERS) {
+            throw Fault.ARGUMENTS_BAD.because("a token can have at most " + MAX_USERS + " named users");
+        }
+    }
+
+    private void requirePresent(Session session, Holder holder) {
+        if (!users(session).containsKey(holder)) {
+            throw Fault.ARGUMENTS_BAD.because("the token has no PIN for " + holder);
         }
     }
 
@@ -256,14 +284,8 @@ public final class SessionService {
     public void removeUser(Session session, Holder holder) {
         TokenDescription token = token(session);
         officersKey(session).close();
-        if (!users(session).containsKey(holder)) {
-            throw Fault.ARGUMENTS_BAD.because("the token has no PIN for " + holder);
-        }
-        admin.remove(
-                actor(session),
-                token,
-                holder,
-                carrier(session, token, AuditAction.PIN_REMOVE, "take the PIN away from " + holder, holder));
+        requirePresent(session, holder);
+        admin.remove(actor(session), token, holder, approvals.toRemove(session, holder));
     }
 
     /** The named users, with the state of each PIN. */
@@ -301,41 +323,30 @@ public final class SessionService {
             if (!after.holder().equals(before.holder())) {
                 throw Fault.PIN_INVALID.because("the new PIN would be read as the PIN of " + after.holder());
             }
-            try (SecretBytes tokenKey = admin.unlock(
-                    actor(session), quota(session), token, before.holder(), before.pin(), AuditAction.PIN_SET)) {
-                setPin(session, token, after, tokenKey, AuditAction.PIN_SET);
+            Holder holder = before.holder();
+            byte[] mark = session.access().mark(holder);
+            try (SecretBytes tokenKey =
+                    admin.unlock(actor(session), quota(session), token, holder, before.pin(), AuditAction.PIN_SET)) {
+                TokenAdmin.Carrier carrier = unlessReset(token, holder, mark, approvals.toChange(session, holder));
+                admin.setPin(actor(session), token, holder, after.pin(), tokenKey, AuditAction.PIN_SET, carrier);
             }
         }
     }
 
-    private void setPin(
-            Session session, TokenDescription token, PinClaim claim, SecretBytes tokenKey, AuditAction action) {
-        Holder holder = claim.holder();
-        admin.setPin(
-                actor(session),
-                token,
-                holder,
-                claim.pin(),
-                tokenKey,
-                action,
-                carrier(session, token, action, "set the PIN of " + holder, holder));
+    /** Hashing takes a while, and whoever knew the old PIN must not overwrite one that has replaced it since. */
+    private static TokenAdmin.Carrier unlessReset(
+            TokenDescription token, Holder holder, byte[] mark, TokenAdmin.Carrier carrier) {
+        return change -> carrier.carry(tx -> {
+            if (!Arrays.equals(LoginMark.of(tx, token.id(), holder), mark)) {
+                throw Fault.PIN_INCORRECT.because("the SO has replaced or removed this PIN meanwhile");
+            }
+            return change.make(tx);
+        });
     }
 
-    /** No digest of a PIN is ever kept: who approves the change approves that of this account to this holder's PIN. */
-    private TokenAdmin.Carrier carrier(
-            Session session, TokenDescription token, AuditAction action, String what, Holder holder) {
-        String whose = holder.role()
-                + (holder.isNamed() ? " " + holder.name() : "")
-                + (action == AuditAction.PIN_REMOVE ? " removed" : "");
-        return gate.enforcer()
-                .carrier(
-                        token.id(),
-                        Gate.requester(session),
-                        action,
-                        GovernedOperation.PIN,
-                        what,
-                        CallBytes.digest(whose.getBytes(StandardCharsets.UTF_8)),
-                        admin::alone);
+    private void setAsOfficer(Session session, TokenDescription token, PinClaim claim, SecretBytes tokenKey) {
+        TokenAdmin.Carrier carrier = approvals.toSet(session, claim.holder());
+        admin.setPin(actor(session), token, claim.holder(), claim.pin(), tokenKey, AuditAction.PIN_INIT, carrier);
     }
 
     private static Quota quota(Session session) {

@@ -5,6 +5,7 @@ package org.ferrohsm.core.token;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -21,6 +22,7 @@ import org.ferrohsm.core.seal.RootLabel;
 import org.ferrohsm.core.secret.SecretBytes;
 import org.ferrohsm.crypto.primitive.Binding;
 import org.ferrohsm.store.api.StoreException;
+import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.StoreWriter;
 import org.ferrohsm.store.api.TokenStore;
 import org.jspecify.annotations.Nullable;
@@ -205,6 +207,37 @@ public final class PinGuard {
         return new NewPin(token, holder, kdf.wrap(pin, tokenKey, associated(token, holder)));
     }
 
+    /** The same for the first PIN of a request. */
+    NewPin prepare(UUID token, PinRequest request, SecretBytes tokenKey) {
+        Holder holder = request.holder();
+        byte[] hash = HexFormat.of().parseHex(request.hash());
+        return new NewPin(token, holder, kdf.wrapForHash(hash, tokenKey, associated(token, holder)));
+    }
+
+    /** Whether somebody else may know a person's PIN. */
+    public enum Standing {
+        /** The person has no PIN. */
+        NONE,
+        /** Approvers have seen its fingerprint, or that of the PIN from which the person has changed to it. */
+        CONFIRMED,
+        /** The SO may have chosen it, or the PIN with which it was changed. */
+        UNCONFIRMED
+    }
+
+    public Standing standing(StoreReader tx, UUID token, Holder holder) {
+        PinRow.Pin pin = PinRow.read(tx, token, key()).pin(holder);
+        if (!pin.initialized()) {
+            return Standing.NONE;
+        }
+        return new PinConfirmation(token, holder).covers(tx, key(), pin.wrapped())
+                ? Standing.CONFIRMED
+                : Standing.UNCONFIRMED;
+    }
+
+    void confirm(StoreWriter tx, NewPin pin) {
+        new PinConfirmation(pin.token, pin.holder).put(tx, key(), pin.wrapped);
+    }
+
     /** Begins a token's PINs with the SO's alone. */
     public void start(StoreWriter tx, NewPin officer) {
         PinRow.empty().with(officer.holder, new PinRow.Pin(0, officer.wrapped)).write(tx, officer.token, key());
@@ -230,6 +263,7 @@ public final class PinGuard {
     /** Takes the PIN of somebody with a name away. */
     public void remove(StoreWriter tx, UUID token, Holder holder) {
         PinRow.read(tx, token, key()).without(holder).write(tx, token, key());
+        new PinConfirmation(token, holder).remove(tx);
         tx.erasesSecret();
         forgetRemembered(token);
         new AccountTries(token, holder).clear(tx);

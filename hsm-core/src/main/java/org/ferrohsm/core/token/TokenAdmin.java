@@ -316,13 +316,41 @@ public final class TokenAdmin {
         }
         PinGuard.NewPin prepared = pins.prepare(token.id(), holder, pin, tokenKey);
         carrier.carry(tx -> {
-            slots.requireSame(tx, token.id(), token.initialisation());
-            pins.setPin(tx, prepared);
-            if (action == AuditAction.PIN_INIT) {
-                LoginMark.change(tx, token.id(), holder, random);
-            }
-            return event(actor, token, holder, action);
+            boolean staysConfirmed = action == AuditAction.PIN_SET
+                    && pins.standing(tx, token.id(), holder) == PinGuard.Standing.CONFIRMED;
+            return store(tx, actor, token, prepared, action, staysConfirmed);
         });
+    }
+
+    /** Sets the first PIN of a request. {@code isConfirmed} says that {@code carrier} shows its fingerprint to approvers. */
+    public void setPin(
+            Actor actor,
+            TokenDescription token,
+            PinRequest request,
+            SecretBytes tokenKey,
+            boolean isConfirmed,
+            Carrier carrier) {
+        PinGuard.NewPin prepared = pins.prepare(token.id(), request, tokenKey);
+        carrier.carry(tx -> store(tx, actor, token, prepared, AuditAction.PIN_INIT, isConfirmed)
+                .detail("fingerprint", request.fingerprint()));
+    }
+
+    private AuditEvent.Builder store(
+            StoreWriter tx,
+            Actor actor,
+            TokenDescription token,
+            PinGuard.NewPin pin,
+            AuditAction action,
+            boolean isConfirmed) {
+        slots.requireSame(tx, token.id(), token.initialisation());
+        pins.setPin(tx, pin);
+        if (isConfirmed) {
+            pins.confirm(tx, pin);
+        }
+        if (action == AuditAction.PIN_INIT) {
+            LoginMark.change(tx, token.id(), pin.holder(), random);
+        }
+        return event(actor, token, pin.holder(), action);
     }
 
     /** Where the PINs stand: the SO's, the user's, and those of who has one by name. */

@@ -26,8 +26,16 @@ public interface TokenOperations {
 
     List<User> users(long session);
 
-    /** Gives a person a PIN of their own. The SO must be logged in. */
+    /** Gives a person a PIN that the SO has chosen, which a policy of version 2 refuses. The SO must be logged in. */
     void addUser(long session, String name, boolean officer, SecretBytes pin);
+
+    /**
+     * Gives a person the first PIN that they have made, and that the SO does not know. The SO must be logged in.
+     *
+     * @param request the text that {@code ferrohsm user request} has written
+     * @param replace whether the person has a PIN already
+     */
+    void addRequestedUser(long session, String request, boolean replace);
 
     /** Takes a person's PIN away. The SO must be logged in. */
     void removeUser(long session, String name, boolean officer);

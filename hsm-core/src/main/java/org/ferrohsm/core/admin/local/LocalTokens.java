@@ -53,6 +53,11 @@ record LocalTokens(LocalAdministration hsm) implements TokenOperations {
     }
 
     @Override
+    public void addRequestedUser(long session, String request, boolean replace) {
+        hsm.runtime().sessions().addRequestedUser(hsm.session(session), request, replace);
+    }
+
+    @Override
     public void removeUser(long session, String name, boolean officer) {
         hsm.runtime().sessions().removeUser(hsm.session(session), holder(name, officer));
     }

@@ -1,0 +1,106 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.core.access;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.ferrohsm.audit.cbor.CborWriter;
+import org.ferrohsm.audit.cbor.RecordFields;
+import org.ferrohsm.audit.cbor.RowFields;
+import org.ferrohsm.core.admin.ClientOperations.ClientInfo;
+import org.ferrohsm.core.admin.ClientOperations.CredentialInfo;
+import org.ferrohsm.core.governance.Registry;
+import org.ferrohsm.core.token.Holder;
+import org.ferrohsm.core.token.PinGuard;
+import org.ferrohsm.core.token.Role;
+
+/** Tells who can act as a token's clients without approvers having agreed to that. It needs no login. */
+public final class ClientReview {
+    /** Has the ids of the credentials that were approved for clients that can fetch. */
+    private static final String APPROVED = "approved-credentials";
+
+    private final Registry registry;
+    private final PinGuard pins;
+
+    public ClientReview(Registry registry, PinGuard pins) {
+        this.registry = registry;
+        this.pins = pins;
+    }
+
+    /** The owners whose PIN the SO may know, each with their clients. */
+    public SortedMap<String, List<String>> unconfirmedOwners(UUID token) {
+        return collect(token, (rows, found) -> {
+            for (ClientInfo each : Clients.list(rows)) {
+                each.client()
+                        .owners()
+                        .forEach(owner -> found.computeIfAbsent(owner, name -> new ArrayList<>())
+                                .add(each.client().name()));
+            }
+            found.keySet().removeIf(owner -> standing(rows, pins, owner) != PinGuard.Standing.UNCONFIRMED);
+        });
+    }
+
+    /** The clients that can fetch keys, each with the ids of its valid credentials that are not known to have had votes. */
+    public SortedMap<String, List<String>> unapprovedCredentials(UUID token) {
+        return collect(token, (rows, found) -> {
+            Set<String> approved = approved(rows);
+            for (ClientInfo each : Clients.list(rows)) {
+                List<String> ids = each.credentials().stream()
+                        .filter(credential ->
+                                credential.expires() > rows.state().now())
+                        .map(CredentialInfo::id)
+                        .filter(id -> !approved.contains(id))
+                        .toList();
+                if (ClientWording.canFetch(each.client()) && !ids.isEmpty()) {
+                    found.put(each.client().name(), ids);
+                }
+            }
+        });
+    }
+
+    private SortedMap<String, List<String>> collect(
+            UUID token, BiConsumer<Registry.Rows, SortedMap<String, List<String>>> collector) {
+        return registry.read(token, rows -> {
+                    SortedMap<String, List<String>> found = new TreeMap<>();
+                    collector.accept(rows, found);
+                    return Optional.of(found);
+                })
+                .orElseGet(TreeMap::new);
+    }
+
+    /** What a person can do as the owner of clients, in words for approvers; empty if they own none. */
+    public List<String> ownership(UUID token, String person) {
+        return registry.read(token, rows -> Optional.of(ClientWording.ownership(rows, person)))
+                .orElse(List.of());
+    }
+
+    static PinGuard.Standing standing(Registry.Rows rows, PinGuard pins, String owner) {
+        return pins.standing(rows.tx(), rows.state().token(), new Holder(Role.USER, owner));
+    }
+
+    private static Set<String> approved(Registry.Rows rows) {
+        return Set.copyOf(rows.get(APPROVED)
+                .map(row -> RowFields.decode(row, fields -> RowFields.words(fields.text(2))))
+                .orElse(List.of()));
+    }
+
+    /** The row with one more approved credential, and without those that are gone. */
+    static Map<String, byte[]> withApproved(Registry.Rows rows, String id) {
+        Stream<String> staying = Clients.list(rows).stream()
+                .flatMap(client -> client.credentials().stream())
+                .map(CredentialInfo::id)
+                .filter(approved(rows)::contains);
+        RecordFields fields = RowFields.begin();
+        fields.put(2, Stream.concat(staying, Stream.of(id)).collect(Collectors.joining(" ")));
+        return Map.of(APPROVED, CborWriter.encode(fields.dictionary()));
+    }
+}
