@@ -40,12 +40,24 @@ function chooseFiles({ format }: Scheme): ReleaseFile[] {
   return names.map((name) => new ReleaseFile(folder, name, output || name + suffix));
 }
 
+/** The pinned key is the job's last guard against a swapped key, so only a rotation is a reason to change it. */
+async function mismatch(hsm: Client, key: Key, pinned: PinnedKey, signal: AbortSignal): Promise<string> {
+  const { versions } = await hsm.keyInfo(key.label, { signal });
+  for (const { version } of versions.filter((each) => each.version < key.version).reverse()) {
+    if ((await hsm.key(key.label, { version, signal })).publicKey.equals(pinned.key)) {
+      return `that is version ${version}, so the key was rotated. Once its administrators confirm that, commit the new public key`;
+    }
+  }
+  return "that matches no version, so the key was replaced, or this is the wrong key or service. "
+    + "Keep public-key as it is, and tell the key's administrators";
+}
+
 /** Nobody should be asked to approve signatures that will be thrown away. */
 async function findKey(hsm: Client, pinned: PinnedKey, { format }: Scheme, signal: AbortSignal): Promise<Key> {
   const key = await hsm.key(runner.input("key") || "release", { signal });
   const name = `version ${key.version} of the key ${key.label}`;
   if (!key.publicKey.equals(pinned.key)) {
-    throw new Error(`${name} is not the key in public-key. If it was rotated on purpose, commit its new public key`);
+    throw new Error(`${name} is not the key in public-key: ${await mismatch(hsm, key, pinned, signal)}`);
   }
   if (pinned.fingerprint && format !== "bare") {
     const { fingerprint } = readCertificate(await key.openPgpCertificate({ signal }));

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Base64;
+import java.util.Comparator;
 import java.util.Map;
 import org.ferrohsm.cli.command.DataFiles;
 import org.ferrohsm.cli.command.Invocation;
@@ -60,20 +61,34 @@ record RemoteSigner(
 
     /** Compares it with {@code expected} before anybody is asked to approve a signature that would be thrown away. */
     byte[] publicKey(long version, @Nullable Path expected) {
-        byte[] served = PemText.content(
-                client.send(Call.get(path("/public?format=pem&version=" + version)))
-                        .require()
-                        .http()
-                        .body(),
-                "the service's public key",
-                "PUBLIC KEY");
+        byte[] served = served(version);
         if (expected != null && !Arrays.equals(publicKeyIn(expected), served)) {
             throw new CliException(
                     ExitCode.INVALID,
                     expected + " is not the public key of version " + version + " of " + PlainText.quoted(label)
-                            + " at " + client.service().origin() + ": if the key was rotated, update the file");
+                            + " at " + client.service().origin() + ": " + mismatch(publicKeyIn(expected), version));
         }
         return served;
+    }
+
+    /** The file is the job's last guard against a swapped key, so only a rotation is a reason to change it. */
+    private String mismatch(byte[] expected, long version) {
+        return key().path("versions")
+                .valueStream()
+                .map(each -> each.path("version").asLong())
+                .filter(older -> older < version)
+                .sorted(Comparator.reverseOrder())
+                .filter(older -> Arrays.equals(expected, served(older)))
+                .findFirst()
+                .map(older -> "it is that of version " + older
+                        + ", so the key was rotated. Once its administrators confirm that, update the file")
+                .orElse("it matches no version, so the key was replaced, or this is the wrong key or service."
+                        + " Keep the file as it is, and tell the key's administrators");
+    }
+
+    private byte[] served(long version) {
+        Answer answer = client.send(Call.get(path("/public?format=pem&version=" + version)));
+        return PemText.content(answer.require().http().body(), "the service's public key", "PUBLIC KEY");
     }
 
     JsonNode key() {

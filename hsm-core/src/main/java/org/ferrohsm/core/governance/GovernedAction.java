@@ -19,6 +19,7 @@ import org.ferrohsm.core.admin.JobOrigin;
 import org.ferrohsm.core.attribute.AttributeSet;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Cko;
+import org.ferrohsm.core.governance.approval.ShownText;
 import org.ferrohsm.core.governance.approval.Subject;
 import org.ferrohsm.core.governance.policy.Ask;
 import org.ferrohsm.core.governance.policy.GovernedOperation;
@@ -117,10 +118,7 @@ public record GovernedAction(
                 false);
     }
 
-    private static final int LONGEST_LABEL = 64;
     private static final int LONGEST_IN_REQUEST = 1024;
-    private static final int LONGEST_TAGS = 384;
-    private static final int MOST_NAMES = 4;
 
     /** The same, done to other keys too. */
     public GovernedAction alsoTo(List<HsmObject> keys) {
@@ -354,16 +352,15 @@ public record GovernedAction(
     public static String retagging(AttributeSet before, AttributeSet after) {
         Set<String> tags = PolicyTags.of(after);
         Set<String> old = PolicyTags.of(before);
-        return (tags.isEmpty() ? "no policy tags" : "the policy tags " + cut(String.join(", ", tags), LONGEST_TAGS))
+        return (tags.isEmpty() ? "no policy tags" : "the policy tags " + some(tags))
                 + (old.isEmpty() ? "" : " in place of " + some(old));
     }
 
-    /** As many names as leave room for the rest of a request on a terminal. */
+    /** All names, or else a warning: the one that is left out may be the one that matters. */
     static String some(Collection<String> names) {
-        return names.size() <= MOST_NAMES
-                ? String.join(", ", names)
-                : names.stream().limit(MOST_NAMES).collect(Collectors.joining(", ")) + " and "
-                        + (names.size() - MOST_NAMES) + " more";
+        String all = String.join(", ", names);
+        String shown = ShownText.cut(all, LONGEST_IN_REQUEST);
+        return shown.equals(all) ? all : shown + ", " + names.size() + " in all, of which the last are NOT SHOWN";
     }
 
     /** A label that ends where its quotes do. */
@@ -372,22 +369,16 @@ public record GovernedAction(
     }
 
     public static String quoted(String label) {
-        return '"' + cut(label.replace('"', '\''), LONGEST_LABEL) + '"';
+        return ShownText.quoted(label);
     }
 
     /** Cut, since a request that is too long could not be read again and would block everybody's. */
     String label() {
-        return key == null ? "" : cut(label(key), LONGEST_IN_REQUEST);
-    }
-
-    private static String cut(String text, int longest) {
-        return text.codePointCount(0, text.length()) <= longest
-                ? text
-                : text.substring(0, text.offsetByCodePoints(0, longest)) + "\u2026";
+        return key == null ? "" : ShownText.cut(label(key), LONGEST_IN_REQUEST);
     }
 
     String tags() {
-        return key == null ? "" : cut(String.join(",", PolicyTags.of(key.attributes())), LONGEST_IN_REQUEST);
+        return key == null ? "" : ShownText.cut(String.join(",", PolicyTags.of(key.attributes())), LONGEST_IN_REQUEST);
     }
 
     /** What the records of a key's uses say of it. */

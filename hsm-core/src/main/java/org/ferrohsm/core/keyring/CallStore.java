@@ -46,6 +46,11 @@ final class CallStore {
 
     /** A line of the index. {@code until} is set once the call is finished or its request is found closed. */
     record Entry(UUID id, UUID request, byte[] digest, boolean finished, long until, byte[] meaning) {
+        /** Whether it waits for a request, or that has ended without a result. */
+        boolean hasAsked() {
+            return !finished && !request.equals(NO_REQUEST);
+        }
+
         RecordFields encode() {
             RecordFields fields = new RecordFields();
             fields.put(1, id);
@@ -220,6 +225,26 @@ final class CallStore {
                                 : each)));
     }
 
+    /** The size of a call's row. */
+    long bytes(Entry entry) {
+        return store.read(tx -> tx.entry(token, index + entry.id)).orElse(NO_ROW).length;
+    }
+
+    /** Removes a call's row. Its line in the index stays, and with it a denial. */
+    void dropData(Entry entry) {
+        store.write(tx -> {
+            tx.removeEntry(token, index + entry.id);
+            return true;
+        });
+    }
+
+    void remove(Entry entry) {
+        store.write(tx -> {
+            tx.removeEntry(token, index + entry.id);
+            return write(tx, entries(tx).stream().filter(each -> !each.id.equals(entry.id)));
+        });
+    }
+
     /** The record of a result that is given again. */
     static AuditEvent.Builder repetition(ClientCall caller, StoredCall call) {
         return AuditEvent.of(AuditAction.RESULT_READ)
@@ -231,10 +256,13 @@ final class CallStore {
 
     private List<Entry> write(StoreWriter tx, Stream<Entry> entries) {
         List<Entry> kept = new ArrayList<>();
+        int results = 0;
         for (Entry entry : entries.sorted(Comparator.comparingLong(Entry::until).reversed())
                 .toList()) {
-            if (entry.until > now && kept.size() < MAX_KEPT) {
+            // A denial must last its hour, so only CallRoom limits the calls that have asked.
+            if (entry.until > now && (entry.hasAsked() || results < MAX_KEPT)) {
                 kept.add(entry);
+                results += entry.hasAsked() ? 0 : 1;
             } else {
                 tx.removeEntry(token, index + entry.id);
             }

@@ -39,7 +39,6 @@ final class WaitingCalls {
     static final Set<Right> CHANGES = Set.of(Right.DESTROY, Right.EDIT, Right.ROTATE, Right.SUSPEND, Right.UNWRAP);
 
     private static final int MAX_WAITING = 64;
-    private static final int MAX_KEPT_BYTES = 64 * 1024;
 
     private final KeyUses uses;
     private final GovernanceService governance;
@@ -117,7 +116,7 @@ final class WaitingCalls {
 
     private CallResult ask(
             ClientCall caller, CallStore kept, VersionedKey versionedKey, StoredCall call, Optional<UUID> id) {
-        if (call.inputBytes() > MAX_KEPT_BYTES
+        if (call.inputBytes() > CallRoom.SMALL_CALL_BYTES
                 && !FileCalls.covers(call.request().action())) {
             throw Fault.DATA_LEN_RANGE.because(
                     "a call that needs approval can have at most 64 KiB of data: sign a digest, or encrypt a data key");
@@ -133,19 +132,22 @@ final class WaitingCalls {
                         && (Arrays.equals(each.digest(), digest) || Arrays.equals(each.meaning(), call.meaning())))
                 .forEach(entry -> {
                     RequestState state = governance.standing(caller.token(), entry.request());
-                    if (state == RequestState.DENIED || state == RequestState.REVOKED) {
+                    if (CallRoom.isRefused(state)) {
                         throw ClosedRequests.refusal(governance, caller, entry.request(), state);
                     }
                 });
-        if ((id.isPresent()
-                        || same.filter(entry -> open.containsKey(entry.request()))
-                                .isEmpty())
-                && entries.stream()
-                                .filter(each -> open.get(each.request()) == RequestState.PENDING)
-                                .count()
-                        >= MAX_WAITING
-                && !isFreeRotation(caller, versionedKey, call)) {
-            throw Fault.SESSION_COUNT.because("this client already has " + MAX_WAITING + " calls waiting for approval");
+        boolean isNew = id.isPresent()
+                || same.filter(entry -> open.containsKey(entry.request())).isEmpty();
+        if (isNew && !isFreeRotation(caller, versionedKey, call)) {
+            long waiting = entries.stream()
+                    .filter(each -> open.get(each.request()) == RequestState.PENDING)
+                    .count();
+            if (waiting >= MAX_WAITING) {
+                throw Fault.SESSION_COUNT.because(
+                        "this client already has " + MAX_WAITING + " calls waiting for approval");
+            }
+            new CallRoom(kept, request -> governance.standing(caller.token(), request))
+                    .make(entries, call.inputBytes());
         }
         return attempt(caller, kept, versionedKey, call, same, id);
     }

@@ -6,11 +6,14 @@ import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.UUID;
+import org.ferrohsm.core.attribute.AttributeValue;
+import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.profile.Profile;
 import org.ferrohsm.core.secret.SecretBytes;
 import org.ferrohsm.crypto.object.HsmObject;
+import org.ferrohsm.crypto.object.KmipKey;
 import org.ferrohsm.crypto.primitive.Binding;
 import org.ferrohsm.crypto.primitive.Envelope;
 import org.ferrohsm.crypto.primitive.Hkdf;
@@ -38,7 +41,7 @@ public final class ObjectSealer {
      */
     public ObjectRow seal(HsmObject object, TokenKeys keys) {
         Map<IndexColumn, byte[]> columns = BlindIndex.columns(keys, object.attributes()::get);
-        byte[] plaintext = ObjectCodec.encode(object.attributes(), object.secrets());
+        byte[] plaintext = ObjectCodec.encode(withoutCheckOfPassword(object).attributes(), object.secrets());
         byte[] aad = associated(keys.token(), keys, object.id(), object.version(), object.isPrivate(), columns);
         try (SecretBytes key = objectKey(keys, object.id(), object.version(), object.isPrivate())) {
             byte[] sealed = Envelope.seal(key, aad, plaintext, random);
@@ -73,10 +76,19 @@ public final class ObjectSealer {
             plaintext = Envelope.open(key, aad, row.sealed(), "object " + row.id());
         }
         try {
-            return ObjectCodec.decode(row.id(), row.version(), plaintext);
+            return withoutCheckOfPassword(ObjectCodec.decode(row.id(), row.version(), plaintext));
         } finally {
             Arrays.fill(plaintext, (byte) 0);
         }
+    }
+
+    /** A check value would let a user test guesses without a record. Release 1.0.0 has stored one, so reading drops it too. */
+    private static HsmObject withoutCheckOfPassword(HsmObject object) {
+        return KmipKey.mayBePassword(object.attributes())
+                ? object.seenAs(object.attributes().toBuilder()
+                        .put(Cka.CKA_CHECK_VALUE, AttributeValue.empty())
+                        .build())
+                : object;
     }
 
     private static SecretBytes objectKey(TokenKeys keys, UUID id, long version, boolean isPrivate) {

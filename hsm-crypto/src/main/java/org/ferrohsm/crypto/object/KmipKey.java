@@ -7,6 +7,8 @@ import java.time.Instant;
 import org.ferrohsm.core.attribute.AttributeSet;
 import org.ferrohsm.core.attribute.AttributeValue;
 import org.ferrohsm.core.ck.Cka;
+import org.ferrohsm.core.ck.Ckk;
+import org.ferrohsm.core.ck.Cko;
 
 /** The attributes of a key that a KMIP client has created (docs/spec/kmip.md). Only the token sets them, when it makes the key. */
 public final class KmipKey {
@@ -71,5 +73,12 @@ public final class KmipKey {
     /** Whether the client has created or edited this version. It does not know one that a rotation has added. */
     public static boolean isKnownToClient(AttributeSet key) {
         return key.contains(DETAILS);
+    }
+
+    /** Whether the value may be a password: a client's Secret Data, or any key that it has registered. */
+    public static boolean mayBePassword(AttributeSet key) {
+        return isHeld(key)
+                && key.number(Cka.CKA_CLASS, -1) == Cko.CKO_SECRET_KEY
+                && (!key.flag(Cka.CKA_LOCAL) || key.number(Cka.CKA_KEY_TYPE, -1) == Ckk.CKK_GENERIC_SECRET);
     }
 }

@@ -240,6 +240,10 @@ public enum ConfigKey {
             "serve.listen-kmip",
             text(""),
             "HOST:PORT at which the service accepts KMIP clients, with its TLS certificate. KMIP's port is 5696."),
+    SERVE_KMIP_FORWARD_SECRECY(
+            "serve.kmip.forward-secrecy",
+            flag(true),
+            "Whether KMIP clients must use forward secrecy. With false, old appliances can use RSA key exchange, and whoever later gets the service's TLS key can read the keys in recorded traffic."),
     SERVE_LISTEN_SOCKET(
             "serve.listen-socket",
             path(""),

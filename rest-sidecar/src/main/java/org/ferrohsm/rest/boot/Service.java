@@ -190,6 +190,7 @@ final class Service implements AutoCloseable {
                 service,
                 new KmipClients(settings.clientsFolder())::credential,
                 url,
+                settings.kmipForwardSecrecy(),
                 health,
                 metrics,
                 log,

@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import javax.net.ssl.SSLHandshakeException;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSocket;
 import org.ferrohsm.rest.relay.Connection;
@@ -31,7 +32,13 @@ final class KmipConnection extends Connection {
     @Override
     protected void serve(SSLSocket tls) throws IOException {
         tls.setWantClientAuth(true);
-        handshake(tls, "TLSv1.3", "TLSv1.2");
+        tls.setEnabledCipherSuites(server.allowed(tls.getEnabledCipherSuites()));
+        try {
+            handshake(tls, "TLSv1.3", "TLSv1.2");
+        } catch (SSLHandshakeException e) {
+            server.failedHandshake(e);
+            throw e;
+        }
         Optional<X509Certificate> peer = peerOf(tls);
         String client;
         try {

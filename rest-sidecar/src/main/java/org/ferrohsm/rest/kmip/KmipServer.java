@@ -13,6 +13,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLHandshakeException;
 import org.ferrohsm.core.admin.KmipOperations;
 import org.ferrohsm.core.admin.ServiceOperations;
 import org.ferrohsm.core.admin.ServiceOperations.Identity;
@@ -33,6 +35,7 @@ public final class KmipServer implements TlsListener.Protocol {
     private final ServiceOperations service;
     private final Function<X509Certificate, String> credentials;
     private final String url;
+    private final boolean forwardSecrecy;
     private final Health health;
     private final Metrics metrics;
     private final Log log;
@@ -42,12 +45,14 @@ public final class KmipServer implements TlsListener.Protocol {
     /**
      * @param credentials finds the credential of a certificate's holder, or fails
      * @param url the service's own, for links to requests for approval
+     * @param forwardSecrecy whether a client that offers no cipher suite with it is refused
      */
     public KmipServer(
             KmipOperations daemon,
             ServiceOperations service,
             Function<X509Certificate, String> credentials,
             String url,
+            boolean forwardSecrecy,
             Health health,
             Metrics metrics,
             Log log,
@@ -56,6 +61,7 @@ public final class KmipServer implements TlsListener.Protocol {
         this.service = service;
         this.credentials = credentials;
         this.url = url;
+        this.forwardSecrecy = forwardSecrecy;
         this.health = health;
         this.metrics = metrics;
         this.log = log;
@@ -65,6 +71,21 @@ public final class KmipServer implements TlsListener.Protocol {
     @Override
     public Connection connect(TlsListener listener, Socket socket) {
         return new KmipConnection(listener, socket, this);
+    }
+
+    /** Those of Java's cipher suites that clients can use. */
+    String[] allowed(String[] suites) {
+        return Stream.of(suites)
+                .filter(suite -> !forwardSecrecy || suite.matches("TLS_(AES|CHACHA20|ECDHE|DHE|EMPTY)_.*"))
+                .toArray(String[]::new);
+    }
+
+    /** An appliance shows no more than "handshake failure", so the log must name the cause. */
+    void failedHandshake(SSLHandshakeException failure) {
+        if (forwardSecrecy && String.valueOf(failure.getMessage()).contains("no cipher suites in common")) {
+            log.sayRarely("a KMIP client offers no cipher suite with forward secrecy that fits the service's certificate:"
+                    + " enable ECDHE in the client, or set serve.kmip.forward-secrecy = false");
+        }
     }
 
     String credentialOf(Optional<X509Certificate> peer) {

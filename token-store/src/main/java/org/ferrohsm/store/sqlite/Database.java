@@ -80,7 +80,7 @@ final class Database {
 
     /** The connection that changes rows. */
     Session openWriter() {
-        Session session = open(file, BUSY_TIMEOUT_MILLIS, "PRAGMA secure_delete = ON", "PRAGMA foreign_keys = ON");
+        Session session = connect(BUSY_TIMEOUT_MILLIS, "PRAGMA secure_delete = ON", "PRAGMA foreign_keys = ON");
         check(session);
         try {
             protectCompanions();
@@ -93,7 +93,7 @@ final class Database {
 
     /** A connection that only reads. */
     Session openReader() {
-        return open(file, BUSY_TIMEOUT_MILLIS, "PRAGMA query_only = ON", "PRAGMA cache_size = -" + READER_CACHE_KIB);
+        return connect(BUSY_TIMEOUT_MILLIS, "PRAGMA query_only = ON", "PRAGMA cache_size = -" + READER_CACHE_KIB);
     }
 
     /**
@@ -102,14 +102,24 @@ final class Database {
      * @throws StoreException of kind BUSY if others hold theirs for longer than {@code waitMillis}
      */
     Session openAlone(int waitMillis) {
-        return open(file, waitMillis, "PRAGMA locking_mode = EXCLUSIVE");
+        return connect(waitMillis, "PRAGMA locking_mode = EXCLUSIVE");
     }
 
     /** Moves the write-ahead log into the database and empties it; false if others still use it after {@code waitMillis}. */
     boolean truncateLog(int waitMillis) {
-        try (Session session = open(file, waitMillis)) {
+        try (Session session = connect(waitMillis)) {
             return session.value("PRAGMA wal_checkpoint(TRUNCATE)", row -> row.getInt(1)) == 0;
         }
+    }
+
+    /** SQLite looks for a journal whenever a connection is opened, and one may have appeared since the last. */
+    private Session connect(int busyTimeoutMillis, String... pragmas) {
+        try {
+            protectCompanions();
+        } catch (IOException e) {
+            throw SqliteFaults.of(file, e);
+        }
+        return open(file, busyTimeoutMillis, pragmas);
     }
 
     /** Builds the whole database under another name, so that no process ever sees a part of it. */

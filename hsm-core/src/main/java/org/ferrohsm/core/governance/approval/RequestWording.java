@@ -21,7 +21,6 @@ import org.ferrohsm.core.governance.policy.Quorum;
 
 /** The sentences about a request that the command and the pages share. They can hold labels, which a view still has to escape. */
 public final class RequestWording {
-    private static final int LONGEST_LABEL = 64;
     private static final List<String> NUMBERS =
             List.of("one", "two", "three", "four", "five", "six", "seven", "eight", "nine");
 
@@ -44,7 +43,7 @@ public final class RequestWording {
             return JobOrigin.actionIn(request.description());
         }
         GovernedOperation operation = request.subject().operation();
-        String key = "the key " + quoted(request.label());
+        String key = "the key " + ShownText.quoted(request.label());
         if (request.isActivation()) {
             return operation + " any data, up to " + request.uses() + " times, with " + key;
         }
@@ -166,21 +165,11 @@ public final class RequestWording {
 
     private static String groups(SortedMap<String, Integer> counts, String of) {
         return counts.entrySet().stream()
-                .map(each -> number(each.getValue()) + of + quoted(each.getKey()))
+                .map(each -> number(each.getValue()) + of + ShownText.quoted(each.getKey()))
                 .collect(Collectors.joining(" and "));
     }
 
     private static String number(int count) {
         return count <= NUMBERS.size() ? NUMBERS.get(count - 1) : Integer.toString(count);
-    }
-
-    /** A label that ends where its quotes do. */
-    private static String quoted(String label) {
-        String plain = label.replace('"', '\'');
-        return '"'
-                + (plain.codePointCount(0, plain.length()) <= LONGEST_LABEL
-                        ? plain
-                        : plain.substring(0, plain.offsetByCodePoints(0, LONGEST_LABEL)) + "\u2026")
-                + '"';
     }
 }
