@@ -38,7 +38,9 @@ final class Documents {
     private static final String AUTHORITY_RULES = """
             ,
                 {"name": "ca-stays", "keys": {"tags": ["ca"]}, "operations": ["destroy"],
-                 "approvals": [{"group": "admins", "count": %d}]},
+                 "approvals": [{"group": "admins", "count": %1$d}]},
+                {"name": "ca-label", "keys": {"labels": ["root"]}, "operations": ["destroy"],
+                 "approvals": [{"group": "admins", "count": %1$d}]},
                 {"name": "ca-no-export", "keys": {"tags": ["ca"]}, "operations": ["export"], "effect": "deny"}\
             """;
 

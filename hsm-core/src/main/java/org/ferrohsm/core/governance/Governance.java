@@ -52,6 +52,7 @@ public final class Governance {
     private final AuditLog audit;
     private final RequestStore requestStore;
     private final Modules modules;
+    private final SignedCertificates signedCertificates;
     private final Clock clock;
     private final Map<UUID, Seen> seen = new ConcurrentHashMap<>();
 
@@ -73,6 +74,7 @@ public final class Governance {
         this.requestStore = new RequestStore(voteCounter, random);
         this.modules = new Modules(store, ledger);
         this.clock = clock;
+        this.signedCertificates = new SignedCertificates(this, clock);
     }
 
     /**
@@ -221,6 +223,10 @@ public final class Governance {
     boolean hasModules(UUID token) {
         ActivePolicy activePolicy = activePolicy(token);
         return activePolicy != null && !activePolicy.policy().modules().isEmpty();
+    }
+
+    public SignedCertificates signedCertificates() {
+        return signedCertificates;
     }
 
     public Modules modules() {

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.governance;
 
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HexFormat;
@@ -19,6 +20,7 @@ import org.ferrohsm.core.admin.JobOrigin;
 import org.ferrohsm.core.attribute.AttributeSet;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Cko;
+import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.governance.approval.ShownText;
 import org.ferrohsm.core.governance.approval.Subject;
 import org.ferrohsm.core.governance.policy.Ask;
@@ -119,6 +121,7 @@ public record GovernedAction(
     }
 
     private static final int LONGEST_IN_REQUEST = 1024;
+    private static final int LONGEST_DESCRIPTION = 24_000;
 
     /** The same, done to other keys too. */
     public GovernedAction alsoTo(List<HsmObject> keys) {
@@ -277,6 +280,14 @@ public record GovernedAction(
     /** A request's description. An activation does not get the words of its first call: it also serves other data, and the client's other jobs. */
     @Nullable
     String forRequest(boolean opensKey) {
+        String text = describe(opensKey);
+        if (text != null && text.getBytes(StandardCharsets.UTF_8).length > LONGEST_DESCRIPTION) {
+            throw Fault.DATA_LEN_RANGE.because("this is too much to show to approvers in one request: do it in parts");
+        }
+        return text;
+    }
+
+    private @Nullable String describe(boolean opensKey) {
         if (opensKey) {
             return key == null || other == null
                     ? null
@@ -405,6 +416,6 @@ public record GovernedAction(
     }
 
     private static String label(HsmObject key) {
-        return new String(key.attributes().bytes(Cka.CKA_LABEL), java.nio.charset.StandardCharsets.UTF_8);
+        return new String(key.attributes().bytes(Cka.CKA_LABEL), StandardCharsets.UTF_8);
     }
 }

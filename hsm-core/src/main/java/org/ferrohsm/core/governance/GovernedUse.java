@@ -31,6 +31,8 @@ public final class GovernedUse implements Lease {
     private GovernedAction action;
     private final MessageDigest data = Digests.begin(DATA);
     private byte @Nullable [] bound;
+    private final SignedCertificates.Input input = new SignedCertificates.Input();
+    private boolean isCertificate;
     private Runnable guard = () -> {};
     private UnaryOperator<HsmObject> newest = UnaryOperator.identity();
 
@@ -108,6 +110,7 @@ public final class GovernedUse implements Lease {
     @Override
     public void bind(byte[] part) {
         data.update(part);
+        input.add(part);
         if (parts != null) {
             parts.add(part);
         }
@@ -145,6 +148,7 @@ public final class GovernedUse implements Lease {
      */
     public void used(Governance.Work work) {
         byte[] digest = endInput();
+        Optional<RequestRecord> ofCertificate = isCertificate ? approval() : Optional.empty();
         governance.perform(action, digest, message, newest, new Execution.Spend(), tx -> {
             List<AuditEvent.Builder> events = new ArrayList<>();
             Batch batch = action.batch();
@@ -159,6 +163,7 @@ public final class GovernedUse implements Lease {
             events.addAll(work.run(tx));
             return events;
         });
+        ofCertificate.ifPresent(approval -> governance.signedCertificates().remember(action, approval));
     }
 
     /** Refuses, or opens a request, as {@link #used} would, but spends and counts nothing. Empty if the use needs no approval. */
@@ -176,6 +181,9 @@ public final class GovernedUse implements Lease {
             digest = data.digest();
             bound = digest;
             message = parts == null ? null : parts.joined();
+            Optional<String> certificate = input.describe(governance, action);
+            certificate.ifPresent(this::describedAs);
+            isCertificate = certificate.isPresent();
         }
         return digest;
     }

@@ -102,7 +102,9 @@ final class Additions {
         if (!secret.holdsSecret()) {
             throw Fault.TEMPLATE_INCONSISTENT.because("a version must be a private or secret key");
         }
+        // A preview leaves no record, so it must not confirm a guess of a held password.
         Optional<Version> present = key.versions().stream()
+                .filter(version -> !KmipKey.mayBePassword(version.key().attributes()))
                 .filter(version -> ValueIndex.haveSameValue(version.key(), secret))
                 .reduce((older, newer) -> newer);
         if (present.filter(version -> SharedKey.is(version.key().attributes())).isPresent()) {

@@ -26,9 +26,11 @@ final class Approvals {
     private Approvals() {}
 
     /** What the policy must allow; empty if it has no say. */
-    static Optional<GovernedAction> needed(Draft draft, String text) {
+    static Optional<GovernedAction> needed(Draft draft, String effects) {
+        boolean certifies = !draft.certificates.isEmpty();
+        String text = certifies ? effects + ": " + draft.certificates.text() : effects;
         // A destruction that is recorded as a change needs the administration too.
-        AuditAction action = draft.needsAdministration
+        AuditAction action = draft.needsAdministration || certifies
                 ? AuditAction.OBJECT_CHANGE
                 : draft.has(Action.TRASH) ? AuditAction.KEY_STATE : AuditAction.OBJECT_DESTROY;
         Optional<GovernedAction> destruction = governed(draft, action, GovernedOperation.DESTROY, draft.disposed, text);
@@ -38,7 +40,18 @@ final class Approvals {
             throw Fault.FUNCTION_REJECTED.because(
                     "this change both destroys something and needs the policy's administration: make it in two steps");
         }
-        return destruction.or(() -> administration).or(() -> arrival(draft, text));
+        if (!certifies) {
+            return destruction.or(() -> administration).or(() -> arrival(draft, text));
+        }
+        // The policy may except a rotation, which then must not stand for the certificate.
+        return destruction
+                .or(() -> administration.filter(each -> each.operation().isAdministration()))
+                .or(() -> arrival(draft, text))
+                .or(() -> Optional.of(draft.action(
+                        AuditAction.OBJECT_CHANGE,
+                        GovernedOperation.CERTIFICATE,
+                        draft.certificates.storedKey(draft.change.inserted()),
+                        text)));
     }
 
     /** A new key is another object in each attempt, so the request names none. */

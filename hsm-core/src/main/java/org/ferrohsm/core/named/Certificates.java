@@ -132,7 +132,9 @@ final class Certificates {
                 .reduce((older, newer) -> newer);
         List<X509Certificate> others =
                 given.stream().filter(each -> !each.equals(own)).distinct().toList();
-        byte[] issuers = Chains.record(others.isEmpty() ? formerIssuers(own, old) : ordered(own, others));
+        List<X509Certificate> above = others.isEmpty() ? formerIssuers(own, old) : ordered(own, others);
+        draft.chain = Stream.concat(Stream.of(own), above.stream()).toList();
+        byte[] issuers = Chains.record(above);
         Step step = Step.of(Action.CERTIFY, draft.key, key, "");
         share(others, step.parts);
         if (same.isEmpty()) {

@@ -2,11 +2,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.named;
 
-import java.io.ByteArrayInputStream;
 import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
 import java.security.cert.CertificateEncodingException;
-import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -23,6 +21,7 @@ import javax.security.auth.x500.X500Principal;
 import org.ferrohsm.core.attribute.Template;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Cko;
+import org.ferrohsm.core.governance.CertificateWording;
 import org.ferrohsm.core.token.Identities;
 import org.ferrohsm.core.token.TokenAccess;
 import org.ferrohsm.crypto.object.HsmObject;
@@ -159,7 +158,7 @@ public final class Chains {
         return false;
     }
 
-    private static boolean mayIssue(X509Certificate certificate) {
+    static boolean mayIssue(X509Certificate certificate) {
         return certificate.getBasicConstraints() >= 0 || certificate.getVersion() == 1;
     }
 
@@ -206,12 +205,7 @@ public final class Chains {
     }
 
     public static Optional<X509Certificate> parse(byte[] der) {
-        try {
-            return Optional.of((X509Certificate)
-                    CertificateFactory.getInstance("X.509", "SUN").generateCertificate(new ByteArrayInputStream(der)));
-        } catch (GeneralSecurityException | RuntimeException e) {
-            return Optional.empty();
-        }
+        return CertificateWording.parse(der);
     }
 
     static byte[] encode(X509Certificate certificate) {

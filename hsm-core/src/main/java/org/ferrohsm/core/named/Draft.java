@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.named;
 
+import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -75,6 +76,12 @@ final class Draft implements AutoCloseable {
 
     /** The version that the change is mainly about. */
     Optional<UUID> subject = Optional.empty();
+
+    /** The certificate that a key is given, and its issuers. */
+    List<X509Certificate> chain = List.of();
+
+    /** Known once the change is complete. */
+    CertificateChanges certificates = new CertificateChanges();
 
     Draft(NamedKeys named, Session session, Authority authority, NamedKey key, String reason, boolean isPreview) {
         this.named = named;

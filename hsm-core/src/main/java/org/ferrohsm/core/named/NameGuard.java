@@ -23,6 +23,7 @@ import org.ferrohsm.core.governance.GovernedAction;
 import org.ferrohsm.core.governance.policy.GovernedOperation;
 import org.ferrohsm.core.governance.policy.PolicyDocument;
 import org.ferrohsm.core.named.Reservations.Objection;
+import org.ferrohsm.core.service.CertificateApproval;
 import org.ferrohsm.core.service.Gate;
 import org.ferrohsm.core.service.ObjectGuard;
 import org.ferrohsm.core.session.Session;
@@ -181,6 +182,12 @@ public record NameGuard(Gate gate, Governance governance, KeyRecords records, Ob
             throw failure;
         });
         return checking.andThen(noting);
+    }
+
+    @Override
+    public Optional<CertificateApproval> certificateApproval(
+            Session session, AuditAction action, @Nullable HsmObject before, List<HsmObject> after) {
+        return CertificateChanges.approval(this, session, action, before, after);
     }
 
     private static Optional<Objection> objection(Reservations reserved, @Nullable HsmObject before, HsmObject after) {

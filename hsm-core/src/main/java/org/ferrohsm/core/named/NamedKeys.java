@@ -23,6 +23,7 @@ import org.ferrohsm.core.governance.CallBytes;
 import org.ferrohsm.core.governance.Governance;
 import org.ferrohsm.core.governance.GovernedAction;
 import org.ferrohsm.core.governance.GovernedUse;
+import org.ferrohsm.core.service.CertificateApproval;
 import org.ferrohsm.core.service.Gate;
 import org.ferrohsm.core.service.KeyService;
 import org.ferrohsm.core.service.ObjectService;
@@ -188,6 +189,10 @@ public record NamedKeys(
         NameAdmission.check(draft);
         draft.change.dependOn(draft.rows.answers());
 
+        draft.certificates = CertificateChanges.of(draft);
+        if (!draft.certificates.isEmpty()) {
+            draft.terms.with(draft.certificates.values());
+        }
         String text = EffectText.of(draft);
         byte[] digest = CallBytes.digest(Binding.of("ferrohsm key plan")
                 .with(Approvals.digest(draft))
@@ -213,7 +218,9 @@ public record NamedKeys(
     private void commit(Draft draft, String text) {
         Governance.Work work = draft.change.work();
         Optional<GovernedAction> action = Approvals.needed(draft, text);
-        if (action.isPresent()) {
+        if (!draft.certificates.isEmpty()) {
+            commitCertificates(draft, action.orElseThrow(), work);
+        } else if (action.isPresent()) {
             governance.perform(action.get(), Approvals.digest(draft), work);
         } else if (draft.use.orElse(null) instanceof GovernedUse governed) {
             governed.toMake(text).used(work);
@@ -230,6 +237,18 @@ public record NamedKeys(
             });
         }
         draft.change.committed();
+    }
+
+    /** The votes that have just let a certificate be signed can cover storing it, but nothing more. */
+    private void commitCertificates(Draft draft, GovernedAction action, Governance.Work work) {
+        boolean isStored = draft.steps.size() == 1
+                && draft.certificates
+                        .onlyNew()
+                        .filter(content -> governance.signedCertificates().store(action, content, work))
+                        .isPresent();
+        if (!isStored) {
+            new CertificateApproval(governance, action, Approvals.digest(draft)).perform(work);
+        }
     }
 
     private NamedKey keyOf(Session session, NamedChange change) {

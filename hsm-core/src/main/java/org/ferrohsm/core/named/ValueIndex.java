@@ -75,6 +75,11 @@ public final class ValueIndex {
                         || open(access, index.find(access, term, ALL).get(0)).anyMatch(test));
     }
 
+    /** The certificates with this issuer that are not self-signed. The SO gets private ones too. */
+    Stream<HsmObject> issuedBy(TokenAccess access, X500Principal issuer) {
+        return open(access, index.candidates(access, issuer(issuer)));
+    }
+
     /** For private and secret keys, this is what makes them share a state. */
     static boolean haveSameValue(HsmObject one, HsmObject other) {
         if (one.objectClass() != other.objectClass()) {

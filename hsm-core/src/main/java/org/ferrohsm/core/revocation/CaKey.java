@@ -9,6 +9,7 @@ import java.security.Signature;
 import java.security.spec.PSSParameterSpec;
 import java.security.spec.X509EncodedKeySpec;
 import java.util.HexFormat;
+import java.util.Optional;
 import java.util.UUID;
 import org.bouncycastle.asn1.ASN1BitString;
 import org.bouncycastle.asn1.ASN1Sequence;
@@ -53,20 +54,25 @@ public record CaKey(NamedKeys named, Session session, HsmObject key, Engines eng
         return HexFormat.of().formatHex(HostJce.sha256().digest(publicKey()), 0, ID_BYTES);
     }
 
-    /** The CA's own certificate. A program may have stored it without the key's CKA_ID. */
+    /** The CA's own certificate. */
     CertificateFacts certificate() {
-        HsmObject stored = new PartLookup(session.access())
+        return storedCertificate()
+                .orElseThrow(
+                        () -> Fault.OBJECT_HANDLE_INVALID.because(
+                                GovernedAction.version(key)
+                                        + " has no certificate of its own: create one with `ferrohsm cert self-sign --ca`, or use `ferrohsm cert import`"));
+    }
+
+    /** A program may have stored it without the key's CKA_ID. */
+    Optional<CertificateFacts> storedCertificate() {
+        return new PartLookup(session.access())
                 .certificate(key)
                 .or(() -> new KeyLookup(named, session)
                         .withPublicKey(publicKey()).stream()
                                 .filter(each -> each.objectClass() == Cko.CKO_CERTIFICATE)
                                 .filter(each -> !each.ownStatus().state().isHidden())
                                 .reduce((older, newer) -> newer))
-                .orElseThrow(
-                        () -> Fault.OBJECT_HANDLE_INVALID.because(
-                                GovernedAction.version(key)
-                                        + " has no certificate of its own: create one with `ferrohsm cert self-sign --ca`, or use `ferrohsm cert import`"));
-        return CertificateFacts.read(stored.attributes().bytes(Cka.CKA_VALUE));
+                .map(stored -> CertificateFacts.read(stored.attributes().bytes(Cka.CKA_VALUE)));
     }
 
     /** Refuses a certificate or a list in DER that another key has signed. {@code what} names it. */

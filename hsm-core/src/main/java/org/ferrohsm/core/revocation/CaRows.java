@@ -31,6 +31,7 @@ final class CaRows {
     static final String SUMMARY = "ca/summary/";
     static final String LIST = "ca/list/";
     private static final String REVOKED = "ca/revoked/";
+    private static final String ISSUER = "ca/issuer/";
 
     private final Registry.Rows rows;
     private final Map<String, byte[]> changed = new TreeMap<>();
@@ -53,6 +54,37 @@ final class CaRows {
             revoked = rows.get(REVOKED + summary.id()).map(CaRows::decode).orElseGet(TreeMap::new);
         }
         return revoked;
+    }
+
+    /** What the CA's lists must have. Release 1.0.0 records it only in the published list. */
+    Optional<ListIssuer> issuer() {
+        return rows.get(ISSUER + summary.id())
+                .map(ListIssuer::decode)
+                .or(() -> rows.get(LIST + summary.id()).map(ListIssuer::ofList));
+    }
+
+    /** The recorded issuer in words, if it is not {@code wanted}. Without one, the first certificate tells at least the name. */
+    Optional<String> otherIssuer(ListIssuer wanted) {
+        Optional<ListIssuer> recorded = issuer();
+        if (recorded.isPresent() || summary.certificates() == 0) {
+            return recorded.filter(issuer -> !issuer.matches(wanted)).map(ListIssuer::inWords);
+        }
+        return Optional.of(issued(0).issuer())
+                .filter(name -> !name.isEmpty() && !name.equals(wanted.canonicalName()))
+                .map(name -> GovernedAction.quoted(summary.subject()));
+    }
+
+    void put(ListIssuer issuer) {
+        changed.put(ISSUER + summary.id(), issuer.encode());
+    }
+
+    /** Records the issuer, unless the CA has one already. */
+    void offer(ListIssuer issuer) {
+        if (summary.list().isEmpty()
+                && rows.get(ISSUER + summary.id()).isEmpty()
+                && otherIssuer(issuer).isEmpty()) {
+            put(issuer);
+        }
     }
 
     /** The entries of the list that is published. */

@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param owner the subject in words, or else the alternative names
  * @param keyIdentifier as verifiers match it; empty if there is none
  * @param namesList whether it has the URL of a revocation list
+ * @param listIssuer that of the list in which verifiers look for it
  */
 record CertificateFacts(
         BigInteger serial,
@@ -37,7 +38,8 @@ record CertificateFacts(
         boolean signsLists,
         boolean namesList,
         byte[] publicKey,
-        byte[] keyIdentifier) {
+        byte[] keyIdentifier,
+        ListIssuer listIssuer) {
     static CertificateFacts read(byte[] der) {
         return X509.read(der, "the certificate", bytes -> of(Certificate.getInstance(bytes)));
     }
@@ -62,7 +64,8 @@ record CertificateFacts(
                 isAuthority && (usage == null || usage.hasUsages(KeyUsage.cRLSign)),
                 Extensions.getExtension(extensions, Extension.cRLDistributionPoints) != null,
                 X509.encode(certificate.getSubjectPublicKeyInfo()),
-                identifier == null ? new byte[0] : identifier.getKeyIdentifier());
+                identifier == null ? new byte[0] : identifier.getKeyIdentifier(),
+                ListIssuer.of(certificate.getIssuer(), extensions));
     }
 
     private static String names(@Nullable Extensions extensions) {

@@ -19,6 +19,7 @@ import org.ferrohsm.core.admin.AuthorityOperations.Revocation;
 import org.ferrohsm.core.call.MechanismCall;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.core.governance.CertificateWording;
 import org.ferrohsm.core.governance.GovernedAction;
 import org.ferrohsm.core.governance.RowUpdates.Planned;
 import org.ferrohsm.core.service.CryptoService;
@@ -46,11 +47,16 @@ public record RevocationLists(Revocations revocations, CryptoService crypto) {
     private record Draft(byte[] unsigned, ListSignature signature, String description) {}
 
     /** What a list is made from. {@code fresh} has the first entries that no list has had, in words. */
-    private record State(BigInteger number, SortedMap<BigInteger, Revocation> entries, List<String> fresh) {
-        static final State EMPTY = new State(BigInteger.ZERO, Collections.emptySortedMap(), List.of());
-
-        static State of(CaRows rows) {
+    private record State(
+            CertificateFacts own,
+            boolean hasOtherIssuer,
+            BigInteger number,
+            SortedMap<BigInteger, Revocation> entries,
+            List<String> fresh) {
+        static State of(CertificateFacts own, CaRows rows) {
             return new State(
+                    own,
+                    rows.otherIssuer(ListIssuer.ofAuthority(own)).isPresent(),
                     rows.summary().number(),
                     rows.revoked(),
                     rows.revoked().entrySet().stream()
@@ -68,6 +74,9 @@ public record RevocationLists(Revocations revocations, CryptoService crypto) {
             throw Fault.ARGUMENTS_BAD.because("a list can be valid for 1 to " + MAX_DAYS + " days, not " + days);
         }
         State state = state(ca);
+        if (state.hasOtherIssuer) {
+            changeIssuer(ca, state.own);
+        }
         return earlier.flatMap(unsigned -> rebuilt(ca, state, unsigned, OptionalLong.of(days), hash))
                 .orElseGet(() -> draft(ca, state, revocations.clock().millis(), days, hash))
                 .unsigned;
@@ -75,6 +84,9 @@ public record RevocationLists(Revocations revocations, CryptoService crypto) {
 
     public byte[] sign(CaKey ca, byte[] unsigned) {
         State state = state(ca);
+        if (state.hasOtherIssuer) {
+            throw outdated();
+        }
         Draft draft = Stream.of(ListHash.values())
                 .flatMap(hash -> rebuilt(ca, state, unsigned, OptionalLong.empty(), hash).stream())
                 .findFirst()
@@ -97,7 +109,23 @@ public record RevocationLists(Revocations revocations, CryptoService crypto) {
     }
 
     private State state(CaKey ca) {
-        return revocations.read(ca, State::of).orElse(State.EMPTY);
+        CertificateFacts own = ca.certificate();
+        requireSignsLists(own);
+        return revocations
+                .read(ca, rows -> State.of(own, rows))
+                .orElseGet(() -> new State(own, false, BigInteger.ZERO, Collections.emptySortedMap(), List.of()));
+    }
+
+    private void changeIssuer(CaKey ca, CertificateFacts own) {
+        try {
+            revocations.changeIssuer(ca, ListIssuer.ofAuthority(own));
+        } catch (HsmException e) {
+            throw e.request() == null
+                    ? e
+                    : e.withPrefix(
+                            "the CA's certificate has another name or key identifier than its records, so verifiers would"
+                                    + " not match the list: import the earlier certificate. For a change of the issuer, ");
+        }
     }
 
     /** The draft that has exactly these bytes, if the token would still make it for their time. */
@@ -125,8 +153,7 @@ public record RevocationLists(Revocations revocations, CryptoService crypto) {
     }
 
     private static Draft draft(CaKey ca, State state, long time, long days, ListHash hash) {
-        CertificateFacts own = ca.certificate();
-        requireSignsLists(own);
+        CertificateFacts own = state.own;
         long start = time - time % SECOND;
         ListContent content = new ListContent(
                 own.subject(),
@@ -139,7 +166,7 @@ public record RevocationLists(Revocations revocations, CryptoService crypto) {
         return new Draft(
                 content.encode(signature.algorithm(), own.keyIdentifier()),
                 signature,
-                "sign a revocation list of " + GovernedAction.quoted(own.owner()) + " with "
+                "sign a revocation list of " + CertificateWording.name(own.name()) + " with "
                         + GovernedAction.version(ca.key())
                         + ", valid from " + Instant.ofEpochMilli(start) + " until "
                         + Instant.ofEpochMilli(content.nextUpdate()) + ", which " + changes(state));
@@ -164,16 +191,20 @@ public record RevocationLists(Revocations revocations, CryptoService crypto) {
 
     private record Taken(long missing, boolean isPublished) {}
 
-    /** Makes a signed list's entries final. It is published unless that would take an entry or a number back. */
+    /** Makes a signed list's entries final. It is published unless that would take an entry or a number back, or verifiers would match it to other certificates. */
     private Taken take(CaKey ca, byte[] der, String how) {
         ListContent list = ListContent.read(der);
         ca.requireSigned(der, "the revocation list");
+        ListIssuer issuer = ListIssuer.ofList(der);
         return revocations.change(ca, rows -> {
             SortedMap<BigInteger, Revocation> revoked = rows.revoked();
             boolean isNewer = list.number().compareTo(rows.summary().number()) > 0;
             Set<BigInteger> published = rows.published();
-            boolean publishes =
-                    isNewer && list.nextUpdate() > 0 && list.entries().keySet().containsAll(published);
+            boolean publishes = isNewer
+                    && list.nextUpdate() > 0
+                    && list.entries().keySet().containsAll(published)
+                    && ListIssuer.isComplete(der)
+                    && rows.otherIssuer(issuer).isEmpty();
             List<BigInteger> unlisted = list.entries().keySet().stream()
                     .filter(serial -> Optional.ofNullable(revoked.get(serial))
                             .filter(Revocation::listed)

@@ -21,7 +21,6 @@ import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.governance.GovernedAction;
 import org.ferrohsm.core.governance.Registry;
-import org.ferrohsm.core.governance.Requester;
 import org.ferrohsm.core.governance.RowUpdates;
 import org.ferrohsm.core.governance.RowUpdates.Planned;
 import org.ferrohsm.core.governance.policy.GovernedOperation;
@@ -37,6 +36,11 @@ public record Revocations(Registry registry, RowUpdates updates, Clock clock) {
         if (certificate.isRootOf(ca)) {
             return IssuedRow.of(certificate).view(null);
         }
+        // Verifiers match a list's key identifier to the CA's certificate too, so that tells it if this one has none.
+        Optional<ListIssuer> issuer = certificate.listIssuer().keyIdentifier().length > 0
+                ? Optional.of(certificate.listIssuer())
+                : ca.storedCertificate()
+                        .map(own -> new ListIssuer(certificate.listIssuer().name(), own.keyIdentifier()));
         return change(ca, rows -> {
             Optional<IssuedRow> known = rows.issued(certificate.serial());
             // Issuing must not read the revocations, and a new certificate has none.
@@ -46,6 +50,7 @@ public record Revocations(Registry registry, RowUpdates updates, Clock clock) {
             if (known.isPresent() && !known.get().isFromList()) {
                 return new Planned<>(view, Optional.empty());
             }
+            issuer.ifPresent(rows::offer);
             rows.add(certificate);
             return rows.saved(view, about(ca, AuditAction.CERT_ISSUE, IssuedRow.of(certificate)), null);
         });
@@ -80,12 +85,17 @@ public record Revocations(Registry registry, RowUpdates updates, Clock clock) {
             if (before.revocation().isPresent()) {
                 return new Planned<>(before, Optional.empty());
             }
-            if (!row.issuer().equals(IssuedRow.canonical(own.name()))) {
+            // Whoever swaps the CA's certificate must not stop a revocation.
+            if (!row.issuer().equals(IssuedRow.canonical(own.name()))
+                    && rows.issuer()
+                            .filter(issuer -> issuer.canonicalName().equals(row.issuer()))
+                            .isEmpty()) {
                 throw Fault.ACTION_PROHIBITED.because(
                         "the CA issued it under another name than " + GovernedAction.quoted(own.owner())
                                 + ", so verifiers would not look for it in the list: import the CA's earlier certificate");
             }
             long now = clock.instant().truncatedTo(ChronoUnit.SECONDS).toEpochMilli();
+            rows.offer(ListIssuer.ofAuthority(own));
             rows.revoked().put(serial, new Revocation(now, reason, false));
             rows.saveRevoked();
             return rows.saved(
@@ -96,7 +106,6 @@ public record Revocations(Registry registry, RowUpdates updates, Clock clock) {
     /** Without this, one mistaken or hostile revocation would leave approvers the choice of signing it or having no more lists. */
     public Issued unrevoke(CaKey ca, String serialNumber) {
         BigInteger serial = X509.serial(serialNumber);
-        Requester requester = Gate.requester(ca.session());
         return change(ca, rows -> {
             IssuedRow row = rows.issued(serial).orElseThrow(Revocations::unknown);
             Revocation revocation = rows.revoked().remove(serial);
@@ -109,18 +118,43 @@ public record Revocations(Registry registry, RowUpdates updates, Clock clock) {
             rows.saveRevoked();
             String text = "take back the revocation of " + row.inWords(revocation.reason()) + " of "
                     + Instant.ofEpochMilli(revocation.time()) + " by the CA with the list " + ca.id();
-            GovernedAction governedAction = new GovernedAction(
-                    ca.session().access().token(),
-                    requester,
-                    AuditAction.CERT_UNREVOKE,
-                    GovernedOperation.STATE,
-                    null,
-                    null,
-                    null,
-                    null,
-                    text);
-            return rows.saved(row.view(null), about(ca, AuditAction.CERT_UNREVOKE, row), governedAction);
+            return rows.saved(
+                    row.view(null),
+                    about(ca, AuditAction.CERT_UNREVOKE, row),
+                    administered(ca, AuditAction.CERT_UNREVOKE, text));
         });
+    }
+
+    /** Lets the CA's lists have the issuer that its certificate now gives them. That can void every revocation at once. */
+    void changeIssuer(CaKey ca, ListIssuer wanted) {
+        change(ca, rows -> {
+            Optional<String> former = rows.otherIssuer(wanted);
+            if (former.isEmpty()) {
+                return new Planned<>(false, Optional.empty());
+            }
+            rows.put(wanted);
+            String text = "CHANGE THE ISSUER of the revocation list " + ca.id() + " from " + former.get() + " to "
+                    + wanted.inWords() + ", because the certificate of " + GovernedAction.version(ca.key())
+                    + " has changed. Verifiers will then find no list for the certificates that were issued before;"
+                    + " to keep it, import the CA's earlier certificate";
+            return rows.saved(
+                    true,
+                    ca.event(AuditAction.OBJECT_CHANGE).detail("change", text),
+                    administered(ca, AuditAction.OBJECT_CHANGE, text));
+        });
+    }
+
+    private static GovernedAction administered(CaKey ca, AuditAction action, String text) {
+        return new GovernedAction(
+                ca.session().access().token(),
+                Gate.requester(ca.session()),
+                action,
+                GovernedOperation.STATE,
+                null,
+                null,
+                null,
+                null,
+                text);
     }
 
     public AuthorityStatus status(CaKey ca) {

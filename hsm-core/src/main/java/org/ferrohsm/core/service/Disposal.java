@@ -9,6 +9,7 @@ import org.ferrohsm.audit.record.AuditAction;
 import org.ferrohsm.audit.record.AuditEvent;
 import org.ferrohsm.core.fault.Reason;
 import org.ferrohsm.core.governance.ActivePolicy;
+import org.ferrohsm.core.governance.Governance;
 import org.ferrohsm.core.governance.policy.LifecycleRule;
 import org.ferrohsm.core.governance.policy.PolicyDocument;
 import org.ferrohsm.core.session.Session;
@@ -54,12 +55,12 @@ final class Disposal {
                 .object(object.id(), 0)
                 .label(Gate.label(object));
         ObjectWriter writer = access.writer().after(guard.admit(session, AuditAction.OBJECT_DESTROY, object, null));
-        gate.enforcer()
-                .destroy(
-                        session,
-                        object,
-                        tx -> List.of(writer.delete(tx, access.keys(), event, ref)),
-                        () -> writer.delete(access.keys(), event, ref));
+        Governance.Work work = tx -> List.of(writer.delete(tx, access.keys(), event, ref));
+        guard.certificateApproval(session, AuditAction.OBJECT_DESTROY, object, List.of())
+                .ifPresentOrElse(
+                        approval -> approval.perform(work),
+                        () -> gate.enforcer()
+                                .destroy(session, object, work, () -> writer.delete(access.keys(), event, ref)));
     }
 
     private void trash(Session session, HsmObject key) {

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.service;
 
+import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.ferrohsm.audit.record.AuditAction;
@@ -31,6 +33,15 @@ public interface ObjectGuard {
      */
     Consumer<StoreWriter> admit(
             Session session, AuditAction action, @Nullable HsmObject before, @Nullable HsmObject after);
+
+    /**
+     * The approval that a change of stored objects needs because it affects a protected key's certificate or chain.
+     *
+     * @param before null for new objects
+     * @param after empty for one that is destroyed
+     */
+    Optional<CertificateApproval> certificateApproval(
+            Session session, AuditAction action, @Nullable HsmObject before, List<HsmObject> after);
 
     /** What the transaction that erases a token must do first. */
     TokenAdmin.Erasure erasure(TokenDescription token);

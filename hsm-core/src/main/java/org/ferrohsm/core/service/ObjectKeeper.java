@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.ferrohsm.audit.log.Lease;
 import org.ferrohsm.audit.record.AuditAction;
 import org.ferrohsm.audit.record.AuditEvent;
@@ -163,7 +164,12 @@ public final class ObjectKeeper {
                 lease.used();
             }
             if (onToken > 0) {
-                writer.insert(access.keys(), event(session, action, mechanism, stored), stored);
+                AuditEvent.Builder event = event(session, action, mechanism, stored);
+                guard.certificateApproval(session, action, null, List.of(stored))
+                        .ifPresentOrElse(
+                                approval -> approval.perform(
+                                        tx -> List.of(writer.insert(tx, access.keys(), event, stored))),
+                                () -> writer.insert(access.keys(), event, stored));
             }
         }
         if (onToken < objects.length) {
@@ -200,8 +206,14 @@ public final class ObjectKeeper {
             gate.rights().requireStorable(session, AuditAction.OBJECT_CREATE, object);
         }
         TokenAccess access = session.access();
-        admitted(session, AuditAction.OBJECT_CREATE, objects)
-                .insertEach(access.keys(), object -> event(session, AuditAction.OBJECT_CREATE, -1, object), objects);
+        ObjectWriter writer = admitted(session, AuditAction.OBJECT_CREATE, objects);
+        Function<HsmObject, AuditEvent.Builder> event = object -> event(session, AuditAction.OBJECT_CREATE, -1, object);
+        guard.certificateApproval(session, AuditAction.OBJECT_CREATE, null, objects)
+                .ifPresentOrElse(
+                        approval -> approval.perform(tx -> objects.stream()
+                                .map(object -> writer.insert(tx, access.keys(), event.apply(object), object))
+                                .toList()),
+                        () -> writer.insertEach(access.keys(), event, objects));
     }
 
     /** Puts an object's next version in place of {@code before}. */
@@ -231,7 +243,11 @@ public final class ObjectKeeper {
                                 next,
                                 tx -> List.of(writer.update(tx, access.keys(), event, next)));
             } else {
-                writer.update(access.keys(), event, next);
+                guard.certificateApproval(session, AuditAction.OBJECT_CHANGE, before, List.of(next))
+                        .ifPresentOrElse(
+                                approval ->
+                                        approval.perform(tx -> List.of(writer.update(tx, access.keys(), event, next))),
+                                () -> writer.update(access.keys(), event, next));
             }
         } finally {
             access.changed(ref(before), false);

@@ -83,8 +83,9 @@ public final class KmipServer implements TlsListener.Protocol {
     /** An appliance shows no more than "handshake failure", so the log must name the cause. */
     void failedHandshake(SSLHandshakeException failure) {
         if (forwardSecrecy && String.valueOf(failure.getMessage()).contains("no cipher suites in common")) {
-            log.sayRarely("a KMIP client offers no cipher suite with forward secrecy that fits the service's certificate:"
-                    + " enable ECDHE in the client, or set serve.kmip.forward-secrecy = false");
+            log.sayRarely(
+                    "a KMIP client offers no cipher suite with forward secrecy that fits the service's certificate:"
+                            + " enable ECDHE in the client, or set serve.kmip.forward-secrecy = false");
         }
     }
 

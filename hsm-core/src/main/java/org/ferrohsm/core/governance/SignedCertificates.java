@@ -1,0 +1,158 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.core.governance;
+
+import java.io.ByteArrayOutputStream;
+import java.time.Clock;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
+import org.ferrohsm.audit.record.AuditEvent;
+import org.ferrohsm.core.ck.Ckm;
+import org.ferrohsm.core.ck.Cko;
+import org.ferrohsm.core.governance.approval.Request;
+import org.ferrohsm.core.governance.approval.RequestRecord;
+import org.ferrohsm.core.governance.people.People;
+import org.ferrohsm.core.governance.policy.Decision;
+import org.ferrohsm.core.governance.policy.GovernedOperation;
+import org.ferrohsm.core.governance.policy.Quorum;
+import org.ferrohsm.crypto.object.HsmObject;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The certificates that this process has just signed with an approval. Their requests have shown what they say, so the same votes
+ * can count for storing them (ADR 84). One that is forgotten only needs a second request.
+ */
+public final class SignedCertificates {
+    private static final int MAX_BYTES = 16 * 1024;
+    private static final int MAX_KEPT = 1024;
+    private static final byte SEQUENCE = 0x30;
+
+    /** The mechanisms that sign all of their input. The others take a digest, and might sign only the first bytes. */
+    private static final Pattern WHOLE = Pattern.compile("CKM_(.*SHA.*|EDDSA|ML_DSA|SLH_DSA)");
+
+    private record Signer(UUID token, String account) {}
+
+    private record Signed(RequestRecord approval, long until) {}
+
+    private final Governance governance;
+    private final Clock clock;
+    private final Map<Signer, Signed> last = new ConcurrentHashMap<>();
+
+    SignedCertificates(Governance governance, Clock clock) {
+        this.governance = governance;
+        this.clock = clock;
+    }
+
+    /** Collects the data of a signature for as long as they can be a certificate. */
+    static final class Input {
+        private @Nullable ByteArrayOutputStream data = new ByteArrayOutputStream(0);
+
+        void add(byte[] part) {
+            if (data == null || part.length == 0) {
+                return;
+            }
+            if (part.length > MAX_BYTES - data.size() || (data.size() == 0 && part[0] != SEQUENCE)) {
+                data = null;
+            } else {
+                data.writeBytes(part);
+            }
+        }
+
+        /** The description of a request to sign them, if they are a certificate. */
+        Optional<String> describe(Governance governance, GovernedAction action) {
+            HsmObject key = action.key();
+            Long mechanism = action.mechanism();
+            if (data == null
+                    || data.size() == 0
+                    || action.operation() != GovernedOperation.SIGN
+                    || key == null
+                    || key.objectClass() != Cko.CKO_PRIVATE_KEY
+                    || mechanism == null
+                    || !WHOLE.matcher(Ckm.name(mechanism)).matches()) {
+                return Optional.empty();
+            }
+            ActivePolicy active = governance.activePolicy(action.token());
+            return active == null || !active.policy().administered().contains(GovernedOperation.CERTIFICATE)
+                    ? Optional.empty()
+                    : CertificateWording.unsigned(data.toByteArray())
+                            .map(certificate -> "sign with " + GovernedAction.version(key) + " " + certificate
+                                    + "; if the token has that key, this may become its certificate");
+        }
+    }
+
+    void remember(GovernedAction signing, RequestRecord approval) {
+        if (last.size() >= MAX_KEPT) {
+            last.clear();
+        }
+        last.put(
+                signer(signing),
+                new Signed(approval, clock.millis() + approval.request().useWithin()));
+    }
+
+    /**
+     * Stores a certificate if the votes for its signature are also enough for that, and returns whether it did.
+     *
+     * @param content its TBSCertificate
+     */
+    public boolean store(GovernedAction storing, byte[] content, Governance.Work work) {
+        Signed signed = last.get(signer(storing));
+        if (signed == null || signed.until < clock.millis() || !shows(signed.approval.request(), content)) {
+            return false;
+        }
+        boolean isStored = governance.store().write(tx -> {
+            if (governance
+                    .activePolicy(tx, storing.token())
+                    .filter(active -> isEnough(signed.approval, active, storing))
+                    .isEmpty()) {
+                return false;
+            }
+            List<AuditEvent> events = work.run(tx).stream()
+                    .map(event -> event.detail(
+                                    "signed-with-request",
+                                    signed.approval.request().id().toString())
+                            .build())
+                    .toList();
+            governance.audit().append(tx, events);
+            return true;
+        });
+        if (isStored) {
+            last.remove(signer(storing), signed);
+        }
+        return isStored;
+    }
+
+    private static boolean shows(Request request, byte[] content) {
+        return Arrays.equals(request.subject().data(), CallBytes.digest(content))
+                && CertificateWording.unsigned(content)
+                        .filter(Objects.toString(request.description(), "")::contains)
+                        .isPresent();
+    }
+
+    /** The signing key's quorum may be a weaker one, and passkeys do not count for the administration. */
+    private boolean isEnough(RequestRecord approval, ActivePolicy active, GovernedAction storing) {
+        if (!Arrays.equals(approval.request().policyHash(), active.hash())
+                || !(governance.decide(active, storing) instanceof Decision.NeedsApproval needs)
+                || !needs.limits().isEmpty()) {
+            return false;
+        }
+        Quorum quorum = needs.terms().quorum();
+        return quorum.isMetBy(People.groupsByPerson(approval.votes().values().stream()
+                        .flatMap(vote -> governance
+                                .requestStore()
+                                .voteCounter()
+                                .keyFileApproval(approval.request(), vote, quorum, active.people())
+                                .stream())
+                        .toList())
+                .values());
+    }
+
+    private static Signer signer(GovernedAction action) {
+        return new Signer(action.token(), action.requester().account());
+    }
+}
