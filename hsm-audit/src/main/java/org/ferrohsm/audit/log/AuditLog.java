@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.ferrohsm.audit.cbor.CborException;
 import org.ferrohsm.audit.record.AuditAction;
 import org.ferrohsm.audit.record.AuditEvent;
@@ -48,7 +49,7 @@ public final class AuditLog implements AutoCloseable {
     private final Refusals refusals;
     private final LogGuard guard;
     private final CommitQueue queue = new CommitQueue(this::commit);
-    private final Consumer<StoreReader> readHead = this::head;
+    private final Function<StoreReader, AuditHead> readHead = this::head;
 
     /** Guards what follows; taken inside write transactions, so nobody may wait for the store while holding it. */
     private final Object lock = new Object();
@@ -219,7 +220,7 @@ public final class AuditLog implements AutoCloseable {
         head(tx);
     }
 
-    /** The same for a use that writes no record. It reads only after a change of the store. */
+    /** The same for a use that writes no record. It rarely has to read. */
     void requireRunning() {
         guard.requireUncontradicted();
         try {

@@ -4,6 +4,7 @@ package org.ferrohsm.audit.log;
 
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.store.api.StoreReader;
@@ -20,8 +21,12 @@ final class LogGuard {
     private volatile Consumer<String> listener = reason -> {};
     private volatile @Nullable String contradiction;
 
-    /** The store's revision at which the head was last found in order. */
-    private volatile long confirmed = TokenStore.NO_REVISION;
+    /** The store's revision and the size of the longest head when the log was last found in order. */
+    private record Confirmed(long revision, long size) {
+        static final Confirmed NEVER = new Confirmed(TokenStore.NO_REVISION, -1);
+    }
+
+    private volatile Confirmed confirmed = Confirmed.NEVER;
 
     LogGuard(TokenStore store, LongestHead longest) {
         this.store = store;
@@ -52,7 +57,7 @@ final class LogGuard {
 
     /** Reports the failure of a head that cannot be used. Uses under a lease fail too, until it is in order again. */
     HsmException refuse(HsmException failure) {
-        confirmed = TokenStore.NO_REVISION;
+        confirmed = Confirmed.NEVER;
         report(String.valueOf(failure.getMessage()));
         return failure;
     }
@@ -71,16 +76,19 @@ final class LogGuard {
         }
     }
 
-    /** Runs {@code check} only if the store has changed: until then, this process uses nothing that it has not read before. */
-    void ifChanged(Consumer<StoreReader> check) {
+    /**
+     * Runs {@code check} if, since it last passed, this process has seen new records and the store has changed. Only then can something that
+     * it has learned have been undone.
+     */
+    void ifChanged(Function<StoreReader, AuditHead> check) {
+        Confirmed last = confirmed;
+        if (last.size == longest.size()) {
+            return;
+        }
         long recent = store.recentRevision();
         long revision = recent == TokenStore.NO_REVISION ? store.revision() : recent;
-        if (revision != confirmed) {
-            store.read(tx -> {
-                check.accept(tx);
-                return true;
-            });
-            confirmed = revision;
+        if (revision != last.revision) {
+            confirmed = store.read(tx -> new Confirmed(revision, check.apply(tx).count()));
         }
     }
 

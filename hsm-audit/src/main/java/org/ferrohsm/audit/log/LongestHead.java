@@ -61,6 +61,12 @@ public final class LongestHead {
         return result;
     }
 
+    /** How many records it has; 0 before the first. */
+    long size() {
+        AuditHead known = longest.get();
+        return known == null ? 0 : known.count();
+    }
+
     private <T> T run(Transaction transaction, Supplier<T> work) {
         Transaction outer = current.get();
         current.set(transaction);
