@@ -7,15 +7,14 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.BiFunction;
 import org.ferrohsm.audit.log.Lease;
-import org.ferrohsm.audit.record.AuditAction;
 import org.ferrohsm.audit.record.AuditEvent;
 import org.ferrohsm.core.call.MechanismCall;
 import org.ferrohsm.core.call.Output;
-import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.governance.Batch;
 import org.ferrohsm.core.governance.Governance;
 import org.ferrohsm.core.governance.GovernedUse;
+import org.ferrohsm.core.governance.policy.SignedFormat;
 import org.ferrohsm.core.operation.SignOperation;
 import org.ferrohsm.core.session.Session;
 import org.ferrohsm.crypto.mechanism.Mechanism;
@@ -30,11 +29,12 @@ public record BatchSigning(Gate gate, SharedSigning signing, Governance governan
         List<AuditEvent.Builder> store(StoreWriter tx, List<byte[]> signatures);
     }
 
-    /** The signature of each input. */
+    /** The signature of each input, which the token has built in that format. */
     public List<byte[]> sign(
             Session session,
             long handle,
             MechanismCall call,
+            SignedFormat format,
             List<byte[]> inputs,
             Batch batch,
             @Nullable Effect effect) {
@@ -53,7 +53,7 @@ public record BatchSigning(Gate gate, SharedSigning signing, Governance governan
         };
         List<byte[]> signatures = new ArrayList<>();
         for (byte[] input : inputs) {
-            Lease lease = gate.admit(session, AuditAction.SIGN, key, call, Cka.CKA_SIGN);
+            Lease lease = gate.admitFramed(session, key, call, format);
             if (lease instanceof GovernedUse governed) {
                 // If a policy has come into force meanwhile, it decides on all of them.
                 return governed(governed, signer, inputs, batch, effect);

@@ -6,6 +6,7 @@ import org.ferrohsm.audit.log.Lease;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.governance.ActivePolicy;
+import org.ferrohsm.core.governance.content.SignedInput;
 import org.ferrohsm.core.session.Session;
 import org.jspecify.annotations.Nullable;
 
@@ -18,6 +19,7 @@ final class FreeUse implements Lease {
     private final Gate gate;
     private final Session session;
     private final PolicyEnforcer.Use use;
+    private final @Nullable SignedInput input;
     private final @Nullable ActivePolicy activePolicy;
     private final long stamp;
     private final long revision;
@@ -31,6 +33,7 @@ final class FreeUse implements Lease {
             Gate gate,
             Session session,
             PolicyEnforcer.Use use,
+            @Nullable SignedInput input,
             @Nullable ActivePolicy activePolicy,
             long stamp,
             long revision) {
@@ -40,7 +43,20 @@ final class FreeUse implements Lease {
         this.stamp = stamp;
         this.session = session;
         this.use = use;
+        this.input = input;
         this.activePolicy = activePolicy;
+    }
+
+    @Override
+    public void bind(byte[] part) {
+        if (input != null) {
+            input.add(part);
+        }
+    }
+
+    @Override
+    public int held() {
+        return input == null ? 0 : input.held();
     }
 
     @Override
@@ -65,6 +81,9 @@ final class FreeUse implements Lease {
     public void used() {
         try {
             requireStill();
+            if (input != null || session.access().store().revision() != revision) {
+                gate.formats().requireStill(session, use, input);
+            }
         } catch (HsmException e) {
             lease.failed(e.fault());
             throw e;

@@ -25,6 +25,8 @@ import org.ferrohsm.core.governance.Governance;
 import org.ferrohsm.core.governance.GovernedAction;
 import org.ferrohsm.core.governance.GovernedUse;
 import org.ferrohsm.core.governance.Requester;
+import org.ferrohsm.core.governance.content.SignedInput;
+import org.ferrohsm.core.governance.policy.SignedFormat;
 import org.ferrohsm.core.session.Application;
 import org.ferrohsm.core.session.RemoteClient;
 import org.ferrohsm.core.session.Session;
@@ -50,6 +52,7 @@ public final class Gate {
     private final Indicator indicator;
     private final PolicyEnforcer enforcer;
     private final StateGuard states;
+    private final FormatGuard formats = new FormatGuard(this);
     private final ClientRights rights;
     private final Clock clock;
 
@@ -94,29 +97,28 @@ public final class Gate {
      *     DEVICE_MEMORY if it cannot be recorded
      */
     public Lease admit(Session session, AuditAction action, HsmObject key, MechanismCall call, long usage) {
-        return admit(session, action, key, null, call, usage);
+        return admit(session, new PolicyEnforcer.Use(action, key, null, call, usage), null);
+    }
+
+    /** Admits a signature of what the token itself builds in a format. */
+    Lease admitFramed(Session session, HsmObject key, MechanismCall call, SignedFormat format) {
+        return admit(session, new PolicyEnforcer.Use(AuditAction.SIGN, key, null, call, Cka.CKA_SIGN), format);
     }
 
     /** Admits the use of a key to wrap another, of which the policy may say something too. */
     public Lease admitWrap(Session session, HsmObject wrappingKey, HsmObject key, MechanismCall call) {
-        return admit(session, AuditAction.KEY_WRAP, wrappingKey, key, call, Cka.CKA_WRAP);
+        return admit(session, new PolicyEnforcer.Use(AuditAction.KEY_WRAP, wrappingKey, key, call, Cka.CKA_WRAP), null);
     }
 
-    private Lease admit(
-            Session session,
-            AuditAction action,
-            HsmObject key,
-            @Nullable HsmObject other,
-            MechanismCall call,
-            long usage) {
-        check(session, action, key, call, usage);
+    private Lease admit(Session session, PolicyEnforcer.Use use, @Nullable SignedFormat framed) {
+        check(session, use.action(), use.key(), use.call(), use.usage());
         try {
-            session.access().rules().use(key, call, usage, clock);
+            session.access().rules().use(use.key(), use.call(), use.usage(), clock);
         } catch (HsmException e) {
-            throw refuse(session, action, key, call.type(), e);
+            throw refuse(session, use.action(), use.key(), use.call().type(), e);
         }
-        selfTests.before(key);
-        return acquire(session, action, key, other, call, usage);
+        selfTests.before(use.key());
+        return acquire(session, use, framed);
     }
 
     /**
@@ -128,7 +130,7 @@ public final class Gate {
      */
     public Lease admit(Session session, AuditAction action, HsmObject key, long mechanism, long usage) {
         check(session, action, key, MechanismCall.of(mechanism), usage);
-        return acquire(session, action, key, null, MechanismCall.of(mechanism), usage);
+        return acquire(session, new PolicyEnforcer.Use(action, key, null, MechanismCall.of(mechanism), usage), null);
     }
 
     /**
@@ -149,31 +151,29 @@ public final class Gate {
         return admit(session, action, key, call, usage);
     }
 
-    private Lease acquire(
-            Session session,
-            AuditAction action,
-            HsmObject key,
-            @Nullable HsmObject other,
-            MechanismCall call,
-            long usage) {
-        LeaseKey lease = leaseKey(session, action, key, call.type());
-        PolicyEnforcer.Use use = new PolicyEnforcer.Use(action, key, other, call, usage);
+    private Lease acquire(Session session, PolicyEnforcer.Use use, @Nullable SignedFormat framed) {
+        HsmObject key = use.key();
+        LeaseKey lease = leaseKey(session, use.action(), key, use.call().type());
         long revision = session.access().store().revision();
         ActivePolicy activePolicy = enforcer.activePolicy(session);
         long stamp = states.stamp(session);
         KeyState recovery = states.admit(session, use, stamp, activePolicy != null);
         GovernedUse governed = enforcer.governed(session, use, activePolicy, recovery);
+        SignedInput input = formats.admit(session, use, activePolicy, framed);
         return governed == null
                 ? new FreeUse(
                         leases.acquire(lease, () -> GovernedAction.details(key)),
                         this,
                         session,
                         use,
+                        input,
                         activePolicy,
                         stamp,
                         revision)
-                : governed.guardedBy(
-                        session.access()::newest, () -> states.requireStill(session, use, stamp, recovery != null));
+                : governed.guardedBy(session.access()::newest, () -> {
+                    states.requireStill(session, use, stamp, recovery != null);
+                    formats.requireStill(session, use, input);
+                });
     }
 
     /** In every record, so that it still names its key after the record of the key's creation has been archived. */
@@ -221,6 +221,10 @@ public final class Gate {
 
     Indicator indicator() {
         return indicator;
+    }
+
+    FormatGuard formats() {
+        return formats;
     }
 
     StateGuard states() {

@@ -47,6 +47,7 @@ public final class GovernanceService {
     private final Administration administration;
     private final MechanismTable mechanisms;
     private final StateGuard states;
+    private final FormatGuard formats;
     private final boolean officersApplyFirst;
 
     public GovernanceService(Governance governance, MechanismTable mechanisms, Gate gate) {
@@ -60,6 +61,7 @@ public final class GovernanceService {
         this.administration = new Administration(governance);
         this.mechanisms = mechanisms;
         this.states = gate.states();
+        this.formats = gate.formats();
     }
 
     /**
@@ -225,20 +227,19 @@ public final class GovernanceService {
         if (retained.isPresent()) {
             return new Decision.Deny(retained.get());
         }
-        return governance.explain(
-                activePolicy,
-                new GovernedAction(
-                        token,
-                        Gate.requester(session),
-                        AuditAction.OBJECT_CHANGE,
-                        operation,
-                        object,
-                        null,
-                        mechanism,
-                        null,
-                        null,
-                        given(operation, mechanism, choosesNonce),
-                        recovery),
-                message);
+        GovernedAction action = new GovernedAction(
+                token,
+                Gate.requester(session),
+                AuditAction.OBJECT_CHANGE,
+                operation,
+                object,
+                null,
+                mechanism,
+                null,
+                null,
+                given(operation, mechanism, choosesNonce),
+                recovery);
+        return formats.explain(
+                session, activePolicy, action, message, governance.explain(activePolicy, action, message));
     }
 }

@@ -130,6 +130,13 @@ final class PolicyEnforcer {
         }
     }
 
+    /** Whether a use is a signature, or one can be computed from its result. */
+    boolean givesSignature(Session session, Use use) {
+        return use.action == AuditAction.SIGN
+                || use.action == AuditAction.COSIGN
+                || action(session, use).given().operations().contains(GovernedOperation.SIGN);
+    }
+
     private GovernedAction action(Session session, Use use) {
         GovernedOperation operation = OPERATIONS.getOrDefault(use.action, GovernedOperation.DIGEST);
         ImpliedOperations given = operation == GovernedOperation.DIGEST

@@ -5,6 +5,7 @@ package org.ferrohsm.core.service;
 import java.security.SecureRandom;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import org.ferrohsm.audit.log.Lease;
 import org.ferrohsm.core.attribute.Template;
@@ -20,6 +21,7 @@ import org.ferrohsm.core.governance.GovernedUse;
 import org.ferrohsm.core.governance.ImpliedOperations;
 import org.ferrohsm.core.governance.SavedUse;
 import org.ferrohsm.core.governance.module.Message;
+import org.ferrohsm.core.governance.policy.SignedFormat;
 import org.ferrohsm.core.operation.Operation;
 import org.ferrohsm.core.secret.SecretBytes;
 import org.ferrohsm.core.session.AwaitedCall;
@@ -153,6 +155,9 @@ public final class SavedCalls {
                 saved.operation().use().orElseThrow());
         gate.rights().requireStill(session, use);
         gate.states().admit(session, use, gate.states().stamp(session), false);
+        // Its format was checked under this policy, since a new one ends the request. But the key may have got an
+        // OpenPGP certificate.
+        gate.formats().require(session, use, () -> Set.of(SignedFormat.BARE, SignedFormat.X509));
     }
 
     /** Whether the caller chose the nonce is not known any more: it counts as chosen. */

@@ -16,6 +16,7 @@ import org.ferrohsm.core.governance.CallBytes;
 import org.ferrohsm.core.governance.ForeignApproval;
 import org.ferrohsm.core.governance.Governance;
 import org.ferrohsm.core.governance.GovernedAction;
+import org.ferrohsm.core.governance.content.SignedInput;
 import org.ferrohsm.core.governance.policy.GovernedOperation;
 import org.ferrohsm.core.session.Session;
 import org.ferrohsm.core.threshold.Epoch;
@@ -51,6 +52,10 @@ public final class ShareGate {
     /** Counts and records one signature share, which may then leave. */
     public void use(Session session, HsmObject share, SigningCall call, byte[] input) {
         GovernedAction action = admitted(session, share, call);
+        // What the front has framed is only its word here.
+        SignedInput signed = new SignedInput(share, call.mechanism(), null);
+        signed.add(input);
+        gate.formats().requireStill(session, use(share, call), signed);
         if (gate.enforcer().activePolicy(session) == null) {
             audit.append(
                     event(session, share).mechanism(call.mechanism().type()).build());
@@ -70,12 +75,7 @@ public final class ShareGate {
             return share;
         });
         gate.check(session, AuditAction.COSIGN, share, mechanism, Cka.CKA_SIGN);
-        gate.states()
-                .admit(
-                        session,
-                        new PolicyEnforcer.Use(AuditAction.COSIGN, share, null, mechanism, Cka.CKA_SIGN),
-                        gate.states().stamp(session),
-                        false);
+        gate.states().admit(session, use(share, call), gate.states().stamp(session), false);
         return new GovernedAction(
                 session.access().token(),
                 Gate.requester(session),
@@ -86,6 +86,10 @@ public final class ShareGate {
                 mechanism.type(),
                 CallBytes.parameters(mechanism.parameters()),
                 null);
+    }
+
+    private static PolicyEnforcer.Use use(HsmObject share, SigningCall call) {
+        return new PolicyEnforcer.Use(AuditAction.COSIGN, share, null, call.mechanism(), Cka.CKA_SIGN);
     }
 
     private static ForeignApproval approval(HsmObject share, SigningCall call) {

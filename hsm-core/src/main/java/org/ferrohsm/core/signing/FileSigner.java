@@ -29,6 +29,7 @@ import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.governance.Batch;
 import org.ferrohsm.core.governance.GovernedAction;
 import org.ferrohsm.core.governance.approval.FileList;
+import org.ferrohsm.core.governance.policy.SignedFormat;
 import org.ferrohsm.core.openpgp.ClearText;
 import org.ferrohsm.core.openpgp.HashState;
 import org.ferrohsm.core.openpgp.OpenPgpKey;
@@ -91,6 +92,7 @@ public record FileSigner(BatchSigning signing, OpenPgpCertificates certificates,
                 session,
                 session.access().stored(key),
                 method.call(),
+                issuer.isPresent() ? SignedFormat.OPENPGP : SignedFormat.BARE,
                 jobs.stream().map(Job::input).toList(),
                 batch,
                 null);

@@ -26,11 +26,13 @@ import org.ferrohsm.core.fault.Reason;
 import org.ferrohsm.core.governance.Batch;
 import org.ferrohsm.core.governance.GovernedAction;
 import org.ferrohsm.core.governance.approval.Digests;
+import org.ferrohsm.core.governance.policy.SignedFormat;
 import org.ferrohsm.core.openpgp.HashState;
 import org.ferrohsm.core.openpgp.OpenPgpCertificate;
 import org.ferrohsm.core.openpgp.OpenPgpKey;
 import org.ferrohsm.core.openpgp.UnsignedPacket;
 import org.ferrohsm.core.service.BatchSigning;
+import org.ferrohsm.core.service.OpenPgpEntry;
 import org.ferrohsm.core.session.Session;
 import org.ferrohsm.core.text.Printable;
 import org.ferrohsm.core.token.Identities;
@@ -43,14 +45,18 @@ import org.ferrohsm.store.api.StoreReader;
  * again when a destroyed key is imported. Storing one takes a signature, so the rules for signing decide what a key is published as.
  */
 public record OpenPgpCertificates(BatchSigning signing, Clock clock, SecureRandom random) {
-    private static final String PURPOSE = "ferrohsm-approval-openpgp-v1";
+    private static final String PURPOSE = OpenPgpEntry.PURPOSE;
     private static final int LONGEST_USER_ID = 200;
+
+    /** The token cannot tell what the digests that it has signed were of. */
+    private static final String EARLIER =
+            "; any bare signature that the key has made so far can pass for an OpenPGP signature too";
 
     /** 2000-01-01. Some programs take a time of zero for an error. */
     private static final long UNKNOWN_AGE = 946_684_800_000L;
 
     public Optional<OpenPgpCertificate> find(Session session, HsmObject key) {
-        String entry = entry(session, key);
+        String entry = OpenPgpEntry.name(session, key);
         return session.access().store().read(tx -> stored(tx, session, entry)).map(OpenPgpCertificate::read);
     }
 
@@ -160,15 +166,21 @@ public record OpenPgpCertificates(BatchSigning signing, Clock clock, SecureRando
         byte[] replaced = before.map(OpenPgpCertificate::encoded).orElse(new byte[0]);
         byte[] data = Digests.of(PURPOSE, SignFiles.pack(List.of(proposal.content, replaced)));
         Batch batch = new Batch(
-                description,
+                description + (before.isEmpty() ? EARLIER : ""),
                 Digests.of(PURPOSE, new byte[0]),
                 data,
                 new byte[0],
                 List.of(Map.of("format", CertifyOpenPgp.RESULT)));
-        String entry = entry(session, key);
+        String entry = OpenPgpEntry.name(session, key);
         List<byte[]> input = List.of(method.input(proposal.packet.digest()));
-        List<byte[]> signed =
-                signing.sign(session, session.access().stored(key), method.call(), input, batch, (tx, signatures) -> {
+        List<byte[]> signed = signing.sign(
+                session,
+                session.access().stored(key),
+                method.call(),
+                SignedFormat.OPENPGP,
+                input,
+                batch,
+                (tx, signatures) -> {
                     if (!Arrays.equals(replaced, stored(tx, session, entry).orElse(new byte[0]))) {
                         throw Reason.KEY_CHANGED.because(
                                 "somebody else has just stored an OpenPGP certificate for the key: check it and try again");
@@ -206,10 +218,6 @@ public record OpenPgpCertificates(BatchSigning signing, Clock clock, SecureRando
     private Optional<byte[]> stored(StoreReader tx, Session session, String entry) {
         return tx.entry(session.access().token(), entry)
                 .map(row -> RowFields.decode(rows(session).open(entry, row), fields -> fields.anyBytes(2)));
-    }
-
-    private String entry(Session session, HsmObject key) {
-        return "openpgp/" + rows(session).fingerprint(Digests.of(PURPOSE, publicKey(key)));
     }
 
     private PrivateRows rows(Session session) {

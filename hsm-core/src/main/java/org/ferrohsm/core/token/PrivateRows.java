@@ -37,7 +37,11 @@ public record PrivateRows(TokenKeys keys, SecureRandom random) {
 
     /** Identifies a secret in an approval request. It is keyed, so readers of the log cannot test guesses. */
     public String fingerprint(byte[] secret) {
-        try (SecretBytes key = key("fingerprint")) {
+        return fingerprint(keys, secret);
+    }
+
+    public static String fingerprint(TokenKeys keys, byte[] secret) {
+        try (SecretBytes key = key(keys, "fingerprint")) {
             return HexFormat.of().formatHex(HmacSha256.of(key, secret));
         }
     }
@@ -50,10 +54,18 @@ public record PrivateRows(TokenKeys keys, SecureRandom random) {
     }
 
     public SecretBytes tokenKey() {
+        return tokenKey(keys);
+    }
+
+    private static SecretBytes tokenKey(TokenKeys keys) {
         return keys.tokenKey().orElseThrow(() -> Fault.USER_NOT_LOGGED_IN.because("the login has ended"));
     }
 
     private SecretBytes key(String name) {
-        return Hkdf.key(tokenKey(), Binding.of("ferrohsm service row").with(name.getBytes(StandardCharsets.UTF_8)));
+        return key(keys, name);
+    }
+
+    private static SecretBytes key(TokenKeys keys, String name) {
+        return Hkdf.key(tokenKey(keys), Binding.of("ferrohsm service row").with(name.getBytes(StandardCharsets.UTF_8)));
     }
 }

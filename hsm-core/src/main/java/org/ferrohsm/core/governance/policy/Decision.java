@@ -42,6 +42,18 @@ public sealed interface Decision {
     /** What a rule's module is asked about. */
     record Question(PolicyRule rule, RuleModule module, Ask ask) {}
 
+    /** The same with more in its reason. */
+    default Decision noting(String note) {
+        String reason = reason() + "; " + note;
+        if (this instanceof NeedsApproval needs) {
+            return new NeedsApproval(reason, needs.limits(), needs.terms());
+        }
+        if (this instanceof AsksModules asks) {
+            return new AsksModules(asks.questions(), asks.otherwise().noting(note));
+        }
+        return this instanceof Allow allow ? new Allow(reason, allow.limits()) : new Deny(reason);
+    }
+
     /** The same with the approval of more people, unless it denies. */
     default Decision and(ApprovalTerms more, String why) {
         if (this instanceof NeedsApproval needs) {

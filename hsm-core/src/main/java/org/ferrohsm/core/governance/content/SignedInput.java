@@ -1,0 +1,144 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.core.governance.content;
+
+import java.io.ByteArrayOutputStream;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.ferrohsm.core.call.MechanismCall;
+import org.ferrohsm.core.ck.Cka;
+import org.ferrohsm.core.ck.Ckm;
+import org.ferrohsm.core.governance.policy.SignedFormat;
+import org.ferrohsm.core.governance.policy.SigningInput;
+import org.ferrohsm.core.mechanism.parameter.EddsaParameters;
+import org.ferrohsm.core.mechanism.parameter.HashSignContextParameters;
+import org.ferrohsm.core.mechanism.parameter.MechanismParameters;
+import org.ferrohsm.core.mechanism.parameter.PssParameters;
+import org.ferrohsm.core.mechanism.parameter.SignContextParameters;
+import org.ferrohsm.crypto.object.HsmObject;
+import org.jspecify.annotations.Nullable;
+
+/** The input of one signature, as far as the token needs it to tell its format and to describe it to approvers. */
+public final class SignedInput {
+    /** Ends the description of a request that no file matches. The command and the pages look for it. */
+    public static final String UNUSUAL = "(not an ordinary signature)";
+
+    private static final int LONGEST_X509 = 2 << 20;
+    private static final Set<Long> USUAL_HASHES = Set.of(Ckm.CKM_SHA256, Ckm.CKM_SHA384, Ckm.CKM_SHA512);
+    private static final Set<SignedFormat> BARE = Set.of(SignedFormat.BARE);
+    private static final Set<SignedFormat> BARE_OR_X509 = Set.of(SignedFormat.BARE, SignedFormat.X509);
+
+    private final HsmObject key;
+    private final MechanismCall call;
+    private final @Nullable SignedFormat framed;
+    private long length;
+
+    /** All of the input, while that can be DER. */
+    private @Nullable ByteArrayOutputStream der;
+
+    /** {@code framed} is the format in which the token has built the input; null if the caller brings it. */
+    public SignedInput(HsmObject key, MechanismCall call, @Nullable SignedFormat framed) {
+        this.key = key;
+        this.call = call;
+        this.framed = framed;
+    }
+
+    public void add(byte[] part) {
+        if (length == 0 && part.length > 0 && part[0] == Element.SEQUENCE && canBeParsed()) {
+            der = new ByteArrayOutputStream();
+        }
+        length += part.length;
+        if (length > LONGEST_X509) {
+            der = null;
+        } else if (der != null) {
+            der.writeBytes(part);
+        }
+    }
+
+    /** How many bytes it keeps in memory. */
+    public int held() {
+        return der == null ? 0 : der.size();
+    }
+
+    /** What it can turn out to be. */
+    public Set<SignedFormat> possibleFormats() {
+        return framed != null ? Set.of(framed) : canBeParsed() ? BARE_OR_X509 : BARE;
+    }
+
+    /** What it is, once it is whole. It has two formats if it is the key's own certificate or request, which any key may need. */
+    public Set<SignedFormat> formats() {
+        return framed != null
+                ? Set.of(framed)
+                : x509().map(each -> each.isOwn() ? BARE_OR_X509 : Set.of(SignedFormat.X509))
+                        .orElse(BARE);
+    }
+
+    /** What approvers must know beyond the key and the mechanism, once it is whole. */
+    public Optional<String> effect() {
+        if (framed != null) {
+            return Optional.empty();
+        }
+        List<String> effects = new ArrayList<>();
+        x509().ifPresent(each -> effects.add(each.effect()));
+        oddity().ifPresent(each -> effects.add(each + " " + UNUSUAL));
+        return effects.isEmpty() ? Optional.empty() : Optional.of(String.join(", and ", effects));
+    }
+
+    private boolean canBeParsed() {
+        return framed == null && SigningInput.of(call.type()) == SigningInput.MESSAGE;
+    }
+
+    private Optional<UnsignedX509> x509() {
+        return der == null ? Optional.empty() : UnsignedX509.read(der.toByteArray(), publicKey());
+    }
+
+    /** A request has neither the parameters nor the key's size, so only the token can tell this. */
+    private Optional<String> oddity() {
+        MechanismParameters given = call.parameters();
+        byte[] context = given instanceof EddsaParameters eddsa
+                ? eddsa.context()
+                : given instanceof SignContextParameters pure
+                        ? pure.context()
+                        : given instanceof HashSignContextParameters hashed ? hashed.context() : new byte[0];
+        if (context.length > 0) {
+            return Optional.of("add a context that approvers cannot see");
+        }
+        if (SigningInput.of(call.type()) != SigningInput.DIGEST) {
+            return Optional.empty();
+        }
+        long hash = given instanceof PssParameters pss
+                ? pss.hash()
+                : given instanceof HashSignContextParameters hashed ? hashed.hash() : Ckm.CKM_SHA256;
+        if (!USUAL_HASHES.contains(hash)) {
+            return Optional.of("take the digest for one of " + Ckm.name(hash));
+        }
+        int used = usedBytes();
+        return length > used
+                ? Optional.of("use only " + used + " of the digest's " + length + " bytes")
+                : Optional.empty();
+    }
+
+    /** ECDSA and DSA ignore what is longer than their group's order (FIPS 186-5 section 6.4.1). */
+    private int usedBytes() {
+        if (call.type() == Ckm.CKM_DSA) {
+            return new BigInteger(1, key.attributes().bytes(Cka.CKA_SUBPRIME)).bitLength() / Byte.SIZE;
+        }
+        if (call.type() != Ckm.CKM_ECDSA) {
+            return Integer.MAX_VALUE;
+        }
+        // The point follows a byte for unused bits, and one that says that it is not compressed.
+        byte[] info = publicKey();
+        return Element.at(info, 0).stream()
+                .flatMap(whole -> whole.children(info, 2).stream().skip(1))
+                .map(point -> (int) (point.end() - point.content() - 2) / 2)
+                .findFirst()
+                .orElse(Integer.MAX_VALUE);
+    }
+
+    private byte[] publicKey() {
+        return key.attributes().bytes(Cka.CKA_PUBLIC_KEY_INFO);
+    }
+}
