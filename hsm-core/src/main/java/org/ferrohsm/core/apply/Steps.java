@@ -37,6 +37,7 @@ import org.ferrohsm.core.keyring.ClientKeyCalls;
 import org.ferrohsm.core.keyring.KeyKinds;
 import org.ferrohsm.core.named.Authority;
 import org.ferrohsm.core.named.Change;
+import org.ferrohsm.core.named.CleanKeys;
 import org.ferrohsm.core.named.KeyChange;
 import org.ferrohsm.core.named.NamedKey;
 import org.ferrohsm.core.named.Version;
@@ -98,6 +99,13 @@ final class Steps implements Consumer<Changes.Writer>, AutoCloseable {
             });
             writes.add(writer -> line.check(() -> write.accept(writer)));
         }
+        change.newPolicy()
+                .map(PolicyReader::read)
+                .or(() -> plan.held.policy.filter(inForce -> !keys.isEmpty()))
+                .map(policy -> CleanKeys.admit(parts.named().guard(), user, policy, keys))
+                .map(CleanKeys::requiring)
+                .ifPresent(stillClean -> writes.add(
+                        0, writer -> stillClean.accept(writer.state().rows().tx())));
     }
 
     private static SourceLine lineOf(Item item, Plan plan) {

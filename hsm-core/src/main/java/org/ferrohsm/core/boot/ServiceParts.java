@@ -5,12 +5,14 @@ package org.ferrohsm.core.boot;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.ferrohsm.audit.log.AuditLog;
 import org.ferrohsm.audit.log.UsageLeases;
 import org.ferrohsm.core.access.ClientReview;
+import org.ferrohsm.core.apply.PolicyAdmission;
 import org.ferrohsm.core.config.ConfigKey;
 import org.ferrohsm.core.governance.Governance;
 import org.ferrohsm.core.governance.Modules;
@@ -21,6 +23,7 @@ import org.ferrohsm.core.governance.ledger.Ledger;
 import org.ferrohsm.core.lifecycle.Lifecycle;
 import org.ferrohsm.core.named.NameGuard;
 import org.ferrohsm.core.named.NamedKeys;
+import org.ferrohsm.core.named.OutdatedCopies;
 import org.ferrohsm.core.named.Successors;
 import org.ferrohsm.core.named.ValueIndex;
 import org.ferrohsm.core.profile.Profile;
@@ -126,6 +129,8 @@ final class ServiceParts {
 
         modules = governed.modules();
         awaited = new AwaitedCalls(governed, System::nanoTime, config.approvalWait());
+        ValueIndex values = new ValueIndex(random);
+        KeyRecords records = new KeyRecords(root, random);
         gate = new Gate(
                 audit,
                 leases,
@@ -134,14 +139,12 @@ final class ServiceParts {
                 new Indicator(engines.module()),
                 governed,
                 keyStates,
+                new OutdatedCopies(records, values),
                 clock);
-        governance = new GovernanceService(
-                governed, mechanisms, gate, config.values().flag(ConfigKey.DAEMON_OFFICERS_FIRST_POLICY));
         Links links = CosignerParts.links(config, random);
         SharedSigning signing = new SharedSigning(gate, audit, links, engines);
         saved = new SavedCalls(governed, mechanisms, gate, signing, random);
-        ValueIndex values = new ValueIndex(random);
-        NameGuard guard = new NameGuard(gate, governed, new KeyRecords(root, random), new ObjectSealer(random), values);
+        NameGuard guard = new NameGuard(gate, governed, records, new ObjectSealer(random), values);
         ObjectKeeper keeper = new ObjectKeeper(gate, guard, mechanisms, engines, keyStates, clock);
         slots = new SlotService(
                 directory,
@@ -165,6 +168,14 @@ final class ServiceParts {
                         profile -> policies.apply(profile).with(config.gcmIv().forProgram(application.settings())),
                         mechanisms,
                         engines));
+        governance = new GovernanceService(
+                governed,
+                mechanisms,
+                gate,
+                new PolicyAdmission(sessions, guard, random),
+                Optional.of(ConfigKey.DAEMON_OFFICERS_FIRST_POLICY)
+                        .filter(config.values()::isSet)
+                        .map(config.values()::flag));
         objects = new ObjectService(resolver, mechanisms, keeper, random);
         imports = new KeyImport(mechanisms);
         officer = new OfficerService(resolver, keeper, values::candidates);

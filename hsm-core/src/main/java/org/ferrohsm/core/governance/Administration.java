@@ -8,9 +8,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.ferrohsm.audit.record.AuditAction;
 import org.ferrohsm.audit.record.AuditEvent;
 import org.ferrohsm.core.fault.Fault;
@@ -49,9 +51,11 @@ public final class Administration {
     /**
      * Puts a policy in force once its quorum, or that of the policy before, has approved it.
      *
+     * @param check runs in the transaction that puts it in force
      * @throws HsmException ARGUMENTS_BAD if it is not one that this token can have; FUNCTION_REJECTED until it is approved
      */
-    public void apply(UUID token, Requester requester, byte[] text, List<ModuleCode> modules) {
+    public void apply(
+            UUID token, Requester requester, byte[] text, List<ModuleCode> modules, Consumer<StoreReader> check) {
         PolicyDocument policy = PolicyReader.read(text);
         governance.modules().check(token, policy, modules);
         change(token, (tx, state) -> {
@@ -71,6 +75,7 @@ public final class Administration {
             byte[] digest = Digests.ofPolicy(text);
             Optional<RequestRecord> request = governance.requestStore().open(tx, state, governedAction.subject(digest));
             Optional<HsmException> refusal = governance.perform(tx, state, deciding, governedAction, digest, now -> {
+                check.accept(now);
                 ChangeRows.made(now, state, requester, request, change);
                 Modules.put(now, state, policy, modules);
                 return putPolicy(now, state, governedAction, text);
@@ -78,6 +83,15 @@ public final class Administration {
             refusal.ifPresent(waiting -> ChangeRows.keep(tx, state, waiting, change));
             return refusal;
         });
+    }
+
+    /** Whether some token of the store has a policy of format 2. */
+    public boolean anyAdministersEverything() {
+        return governance
+                .slots()
+                .tokens()
+                .flatMap(token -> Stream.ofNullable(governance.activePolicy(token.id())))
+                .anyMatch(inForce -> inForce.policy().administersEverything());
     }
 
     /** Refuses a policy that is not newer than the one in force, or has an older format. */

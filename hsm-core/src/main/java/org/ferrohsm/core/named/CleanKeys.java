@@ -21,6 +21,7 @@ import org.ferrohsm.core.attribute.Template;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.Reason;
+import org.ferrohsm.core.governance.ActivePolicy;
 import org.ferrohsm.core.governance.GovernedAction;
 import org.ferrohsm.core.governance.policy.PolicyDocument;
 import org.ferrohsm.core.profile.Profile;
@@ -99,22 +100,31 @@ public final class CleanKeys {
     /**
      * Refuses a policy, with the changes of keys that come with it, if a key that is not clean would come under one of its rules.
      *
-     * @return what the transaction must do before it changes a key
+     * @return whether that still holds, for the transaction to ask before it changes a key
      */
-    public static Consumer<StoreReader> admit(
+    public static Predicate<StoreReader> admit(
             NameGuard guard, Session user, PolicyDocument policy, List<KeyChange> changes) {
         if (!policy.takesOnlyCleanKeys()) {
-            return tx -> {};
+            return tx -> true;
         }
         requireProfile(policy, user.access().rules().profile());
         CleanKeys check = of(guard, user, policy, Planned.of(changes));
         return check.admitAll(check.keys(check::arrives));
     }
 
+    /** The same for a change by name. The file of a whole change is checked as a whole. */
+    static void admit(Draft draft) {
+        draft.policy
+                .map(ActivePolicy::policy)
+                .filter(policy -> policy.takesOnlyCleanKeys() && draft.authority != Authority.CHANGE)
+                .map(policy -> admit(draft.named.guard(), draft.session, policy, Planned.of(List.of(draft.change))))
+                .ifPresent(draft.change::dependOn);
+    }
+
     /** The same for a change under the policy in force. Only one that gives a key other tags reads every object. */
-    static Consumer<StoreReader> admit(NameGuard guard, Session session, PolicyDocument policy, Planned planned) {
+    static Predicate<StoreReader> admit(NameGuard guard, Session session, PolicyDocument policy, Planned planned) {
         if (!policy.takesOnlyCleanKeys()) {
-            return tx -> {};
+            return tx -> true;
         }
         CleanKeys check = of(guard, session, policy, planned);
         List<HsmObject> keys =
@@ -123,7 +133,16 @@ public final class CleanKeys {
             return check.admitAll(check.keys(check::arrives));
         }
         check.require(check.inspectNearby(keys));
-        return tx -> {};
+        return tx -> true;
+    }
+
+    /** What fails with a conflict, in a transaction, unless the answer of {@code admit} still holds. */
+    public static Consumer<StoreReader> requiring(Predicate<StoreReader> stillClean) {
+        return tx -> {
+            if (!stillClean.test(tx)) {
+                throw NamedKeys.conflict();
+            }
+        };
     }
 
     /** Refuses a profile in which the keys of this policy could not be clean. */
@@ -136,9 +155,7 @@ public final class CleanKeys {
     private static CleanKeys of(NameGuard guard, Session session, PolicyDocument policy, Planned planned) {
         TokenAccess access = session.access();
         return new CleanKeys(
-                new NameInspection(guard, access, policy, planned, false),
-                session,
-                NameInspection.inForce(guard, access).map(NameInspection::policy));
+                new NameInspection(guard, access, policy, planned, false), session, guard.policy(access.token()));
     }
 
     private boolean isProtected(HsmObject key) {
@@ -194,29 +211,23 @@ public final class CleanKeys {
         return position;
     }
 
-    private Consumer<StoreReader> admitAll(List<HsmObject> keys) {
+    private Predicate<StoreReader> admitAll(List<HsmObject> keys) {
         require(inspectAll(keys));
         TokenKeys sealing = access.keys();
         Findings checked = new Findings(keys);
         // Reading a large token takes long enough for a program to add an object in between.
-        return tx -> {
-            boolean isCurrent = rows.answers().entrySet().stream()
-                            .allMatch(answer ->
-                                    Rows.positions(tx, sealing, answer.getKey()).equals(answer.getValue()))
-                    && tx.findObjects(sealing.token(), Map.of(), last, Integer.MAX_VALUE).stream()
-                            .flatMap(row -> tx.object(sealing.token(), row.id()).stream())
-                            .noneMatch(row -> {
-                                try (HsmObject added =
-                                        inspection.guard().sealer().open(row, sealing)) {
-                                    return arrives(added)
-                                            || !checked.concernedBy(added).isEmpty()
-                                            || keys.stream().anyMatch(key -> ValueIndex.haveSameValue(key, added));
-                                }
-                            });
-            if (!isCurrent) {
-                throw NamedKeys.conflict();
-            }
-        };
+        return tx -> rows.answers().entrySet().stream()
+                        .allMatch(answer ->
+                                Rows.positions(tx, sealing, answer.getKey()).equals(answer.getValue()))
+                && tx.findObjects(sealing.token(), Map.of(), last, Integer.MAX_VALUE).stream()
+                        .flatMap(row -> tx.object(sealing.token(), row.id()).stream())
+                        .noneMatch(row -> {
+                            try (HsmObject added = inspection.guard().sealer().open(row, sealing)) {
+                                return arrives(added)
+                                        || !checked.concernedBy(added).isEmpty()
+                                        || keys.stream().anyMatch(key -> ValueIndex.haveSameValue(key, added));
+                            }
+                        });
     }
 
     private Map<String, List<String>> inspectAll(List<HsmObject> keys) {

@@ -30,10 +30,6 @@ record Holders(List<HsmObject> objects, boolean hasUnread) {
 
     /** Looks them up in a transaction, as a change would leave them. */
     record Finder(StoreReader tx, TokenKeys keys, ObjectSealer sealer, Planned planned) {
-        Finder(StoreReader tx, TokenKeys keys, ObjectSealer sealer) {
-            this(tx, keys, sealer, Planned.NOTHING);
-        }
-
         Holders secrets(Template... wanted) {
             return find(List.of(Cko.CKO_PRIVATE_KEY, Cko.CKO_SECRET_KEY), wanted);
         }

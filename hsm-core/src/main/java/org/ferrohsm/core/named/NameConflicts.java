@@ -2,25 +2,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.named;
 
-import java.util.List;
 import java.util.Optional;
 import org.ferrohsm.core.admin.NamedKeyOperations.Action;
 import org.ferrohsm.core.attribute.AttributeValue;
 import org.ferrohsm.core.ck.Cka;
-import org.ferrohsm.core.token.TokenAccess;
 import org.ferrohsm.crypto.object.HsmObject;
 import org.ferrohsm.crypto.object.VersionId;
 
 /** What stands under a protected name without belonging to its key. Earlier releases let it in, or it was there before the policy. */
 final class NameConflicts {
     private NameConflicts() {}
-
-    /** A sentence for the operator on each thing that is wrong. */
-    static List<String> report(NameGuard guard, TokenAccess access, NamedKey key) {
-        return NameInspection.inForce(guard, access)
-                .map(inspection -> inspection.report(key))
-                .orElse(List.of());
-    }
 
     /** Gives the intruders among a name's objects the label {@code NAME@0}, which no version has. */
     static void evict(Draft draft, NamedKey key) {

@@ -23,7 +23,9 @@ import org.ferrohsm.core.governance.GovernedAction;
 import org.ferrohsm.core.governance.policy.GovernedOperation;
 import org.ferrohsm.core.governance.policy.PolicyDocument;
 import org.ferrohsm.core.named.Reservations.Objection;
+import org.ferrohsm.core.profile.Profile;
 import org.ferrohsm.core.service.CertificateApproval;
+import org.ferrohsm.core.service.CopyGuard;
 import org.ferrohsm.core.service.Gate;
 import org.ferrohsm.core.service.ObjectGuard;
 import org.ferrohsm.core.session.Session;
@@ -85,12 +87,12 @@ public record NameGuard(Gate gate, Governance governance, KeyRecords records, Ob
         return before == null || !Arrays.equals(before.bytes(type), after.bytes(type));
     }
 
-    private Optional<PolicyDocument> policy(UUID token) {
+    Optional<PolicyDocument> policy(UUID token) {
         return Optional.ofNullable(governance.activePolicy(token)).map(ActivePolicy::policy);
     }
 
     Reservations reservations(StoreReader tx, TokenKeys keys, PolicyDocument policy) {
-        return new Reservations(new Holders.Finder(tx, keys, sealer), records, policy);
+        return new Reservations(new Holders.Finder(tx, keys, sealer, Planned.NOTHING), records, policy);
     }
 
     /** The answer to a question about protected names; empty if the token has none. */
@@ -123,6 +125,9 @@ public record NameGuard(Gate gate, Governance governance, KeyRecords records, Ob
 
     @Override
     public HsmObject restricted(Session session, AuditAction action, HsmObject made) {
+        if (action == AuditAction.KEY_UNWRAP) {
+            made.firstUse().noteWrapped();
+        }
         // Whoever creates or derives a session key can compute with its value elsewhere, and TLS servers do so for
         // every connection.
         if (action == AuditAction.KEY_GENERATE || (!made.onToken() && action != AuditAction.KEY_UNWRAP)) {
@@ -134,8 +139,12 @@ public record NameGuard(Gate gate, Governance governance, KeyRecords records, Ob
         }
         if (action == AuditAction.OBJECT_COPY) {
             // The rules for copies cover the rest, but a session key may be older than the tags.
-            return made.seenAs(past.keys.stream()
+            HsmObject copy = made.seenAs(past.keys.stream()
                     .reduce(made.attributes(), (key, former) -> Restrictions.withTags(key, PolicyTags.of(former))));
+            if (OutdatedCopies.escapes(policy(session.access().token()).orElseThrow(), copy, past.keys)) {
+                throw gate.refuse(session, action, copy, 0, CopyGuard.refusal());
+            }
+            return copy;
         }
         HsmObject key = past.restrict(made);
         if (past.exempted(policy(session.access().token()).orElseThrow(), key).isPresent()) {
@@ -177,11 +186,13 @@ public record NameGuard(Gate gate, Governance governance, KeyRecords records, Ob
         access.store().read(refusal).ifPresent(failure -> {
             throw gate.refuse(session, action, after, 0, failure);
         });
+        Consumer<StoreReader> stillClean =
+                CleanKeys.requiring(CleanKeys.admit(this, session, policy, Planned.of(before, after)));
         // The name may get its first key before this object is written.
         Consumer<StoreWriter> checking = tx -> refusal.apply(tx).ifPresent(failure -> {
             throw failure;
         });
-        return checking.andThen(noting);
+        return checking.andThen(stillClean).andThen(noting);
     }
 
     @Override
@@ -232,6 +243,11 @@ public record NameGuard(Gate gate, Governance governance, KeyRecords records, Ob
     }
 
     @Override
+    public void requireProfile(TokenDescription token, Profile profile) {
+        policy(token.id()).ifPresent(policy -> CleanKeys.requireProfile(policy, profile));
+    }
+
+    @Override
     public void requireOwnLabel(String label, Stream<TokenDescription> others) {
         String plain = Spellings.plain(label);
         others.filter(other -> Spellings.plain(other.label()).equals(plain)
@@ -254,7 +270,9 @@ public record NameGuard(Gate gate, Governance governance, KeyRecords records, Ob
 
     /** What is wrong with the protected name or CKA_ID that a stored object's key has. */
     public List<String> inspect(Session session, HsmObject object) {
-        return NameConflicts.report(this, session.access(), NamedKey.of(session.access(), object));
+        return NameInspection.inForce(this, session.access())
+                .map(inspection -> inspection.report(NamedKey.of(session.access(), object)))
+                .orElse(List.of());
     }
 
     /** Lets anybody use a protected name again whose keys are gone, once the administration has approved that. */

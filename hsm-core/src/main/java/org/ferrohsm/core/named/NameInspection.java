@@ -28,8 +28,8 @@ import org.ferrohsm.crypto.object.PolicyTags;
 record NameInspection(NameGuard guard, TokenAccess access, PolicyDocument policy, Planned planned, boolean isInForce) {
     /** Empty if the token has no policy. */
     static Optional<NameInspection> inForce(NameGuard guard, TokenAccess access) {
-        return Optional.ofNullable(guard.governance().activePolicy(access.token()))
-                .map(inForce -> new NameInspection(guard, access, inForce.policy(), Planned.NOTHING, true));
+        return guard.policy(access.token())
+                .map(policy -> new NameInspection(guard, access, policy, Planned.NOTHING, true));
     }
 
     /** A sentence for the operator on each thing that is wrong. */

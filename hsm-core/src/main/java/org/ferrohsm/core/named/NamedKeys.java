@@ -187,6 +187,7 @@ public record NamedKeys(
         NameConflicts.clearName(draft);
         RemoteChanges.requireRights(draft);
         NameAdmission.check(draft);
+        CleanKeys.admit(draft);
         draft.change.dependOn(draft.rows.answers());
 
         draft.certificates = CertificateChanges.of(draft);

@@ -2,6 +2,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.operation;
 
+import java.util.HashMap;
+import java.util.Map;
+import java.util.UUID;
 import org.ferrohsm.core.call.Output;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.crypto.mechanism.Digester;
@@ -9,6 +12,9 @@ import org.ferrohsm.crypto.mechanism.Digester;
 /** A digest being made. */
 public final class DigestOperation extends Operation {
     private final Digester digester;
+
+    /** For each key that has gone in, what throws if it may no longer be digested. */
+    private final Map<UUID, Runnable> checks = new HashMap<>();
 
     public DigestOperation(Digester digester) {
         super(null);
@@ -22,6 +28,11 @@ public final class DigestOperation extends Operation {
         digester.update(part, 0, part.length);
     }
 
+    /** Runs {@code check} before the digest is given out, in copies too. */
+    public void dependOn(UUID key, Runnable check) {
+        checks.put(key, check);
+    }
+
     /**
      * An independent operation that has taken in the same.
      *
@@ -33,6 +44,7 @@ public final class DigestOperation extends Operation {
             throw Fault.STATE_UNSAVEABLE.because("the engine cannot copy a running digest");
         }
         DigestOperation copy = new DigestOperation(twin);
+        copy.checks.putAll(checks);
         if (inParts()) {
             copy.takePart();
         }
@@ -42,6 +54,7 @@ public final class DigestOperation extends Operation {
     /** The digest of all parts and {@code last}. */
     public Output finish(byte[] last, int room) {
         return produce(room, digester.length(), true, () -> {
+            checks.values().forEach(Runnable::run);
             digester.update(last, 0, last.length);
             return digester.digest();
         });

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.service;
 
+import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.core.fault.Reason;
 import org.ferrohsm.core.governance.policy.PolicyDocument;
 import org.ferrohsm.core.token.TokenAccess;
 import org.ferrohsm.crypto.object.HsmObject;
@@ -13,4 +15,9 @@ public interface CopyGuard {
      * began. Not to be called inside a transaction.
      */
     boolean isOutdated(TokenAccess access, PolicyDocument policy, HsmObject key);
+
+    static HsmException refusal() {
+        return Reason.POLICY_DENIED.because(
+                "a stored key with this value has come under stricter rules since the program got it: start again with the stored key");
+    }
 }

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.service;
 
+import org.ferrohsm.audit.log.Lease;
 import org.ferrohsm.audit.record.AuditAction;
 import org.ferrohsm.core.call.MechanismCall;
 import org.ferrohsm.core.call.OperationKind;
@@ -296,8 +297,11 @@ public final class CryptoService {
                         Fault.KEY_INDIGESTIBLE.because(
                                 "the key cannot be digested, because its value is not readable"));
             }
-            gate.admit(session, AuditAction.DIGEST_KEY, key, 0, Cka.CKA_EXTRACTABLE)
-                    .used();
+            Lease lease = gate.admit(session, AuditAction.DIGEST_KEY, key, 0, Cka.CKA_EXTRACTABLE);
+            lease.used();
+            if (lease instanceof FreeUse free && key.firstUse().mayHaveStoredCopy()) {
+                operation.dependOn(key.id(), free::requireFree);
+            }
             value.use(bytes -> {
                 operation.update(bytes);
                 return true;

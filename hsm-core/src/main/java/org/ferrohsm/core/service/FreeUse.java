@@ -72,6 +72,11 @@ final class FreeUse implements Lease {
         }
     }
 
+    /** For a key that has gone into a digest, which can be finished or restored much later. */
+    void requireFree() {
+        gate.enforcer().requireFree(session, use, activePolicy);
+    }
+
     @Override
     public void ofNothing() {
         gate.enforcer().requireFreeOfData(session, use);

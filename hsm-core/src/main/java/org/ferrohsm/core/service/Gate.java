@@ -64,13 +64,14 @@ public final class Gate {
             Indicator indicator,
             Governance governance,
             KeyStates states,
+            CopyGuard copies,
             Clock clock) {
         this.audit = audit;
         this.leases = leases;
         this.mechanisms = mechanisms;
         this.selfTests = selfTests;
         this.indicator = indicator;
-        this.enforcer = new PolicyEnforcer(this, governance, mechanisms);
+        this.enforcer = new PolicyEnforcer(this, governance, mechanisms, copies);
         this.states = new StateGuard(this, states, clock);
         this.rights = new ClientRights(this, audit, mechanisms);
         this.clock = clock;
@@ -107,6 +108,7 @@ public final class Gate {
 
     /** Admits the use of a key to wrap another, of which the policy may say something too. */
     public Lease admitWrap(Session session, HsmObject wrappingKey, HsmObject key, MechanismCall call) {
+        key.firstUse().noteWrapped();
         return admit(session, new PolicyEnforcer.Use(AuditAction.KEY_WRAP, wrappingKey, key, call, Cka.CKA_WRAP), null);
     }
 
@@ -172,6 +174,7 @@ public final class Gate {
                         revision)
                 : governed.guardedBy(session.access()::newest, () -> {
                     states.requireStill(session, use, stamp, recovery != null);
+                    enforcer.requireCurrent(session, use, activePolicy);
                     formats.requireStill(session, use, input);
                 });
     }

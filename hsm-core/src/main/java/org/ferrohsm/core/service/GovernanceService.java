@@ -8,6 +8,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.function.Consumer;
 import org.ferrohsm.audit.record.AuditAction;
 import org.ferrohsm.core.ck.Ckm;
 import org.ferrohsm.core.fault.Fault;
@@ -29,10 +30,12 @@ import org.ferrohsm.core.governance.policy.GovernedOperation;
 import org.ferrohsm.core.governance.policy.PolicyDocument;
 import org.ferrohsm.core.governance.policy.PolicyReader;
 import org.ferrohsm.core.profile.StateRules;
+import org.ferrohsm.core.session.Caller;
 import org.ferrohsm.core.session.Session;
 import org.ferrohsm.core.token.Role;
 import org.ferrohsm.crypto.mechanism.MechanismTable;
 import org.ferrohsm.crypto.object.HsmObject;
+import org.ferrohsm.store.api.StoreReader;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,14 +51,23 @@ public final class GovernanceService {
     private final MechanismTable mechanisms;
     private final StateGuard states;
     private final FormatGuard formats;
-    private final boolean officersApplyFirst;
+    private final KeyAdmission keys;
+    private final Optional<Boolean> officersApplyFirst;
 
-    public GovernanceService(Governance governance, MechanismTable mechanisms, Gate gate) {
-        this(governance, mechanisms, gate, true);
+    /** Keeps keys that are not clean from coming under a new policy. */
+    public interface KeyAdmission {
+        /** Runs {@code change} if all is well, and gives it what its transaction must do first. */
+        void admit(Session officer, PolicyDocument policy, Consumer<Consumer<StoreReader>> change);
     }
 
-    /** {@code officersApplyFirst} is the setting {@code daemon.officers.first-policy}. */
-    public GovernanceService(Governance governance, MechanismTable mechanisms, Gate gate, boolean officersApplyFirst) {
+    /** {@code officersApplyFirst} is the setting {@code daemon.officers.first-policy}, empty if it is not set. */
+    public GovernanceService(
+            Governance governance,
+            MechanismTable mechanisms,
+            Gate gate,
+            KeyAdmission keys,
+            Optional<Boolean> officersApplyFirst) {
+        this.keys = keys;
         this.officersApplyFirst = officersApplyFirst;
         this.governance = governance;
         this.administration = new Administration(governance);
@@ -82,16 +94,27 @@ public final class GovernanceService {
     /** See {@link Administration#apply}; the SO proposes it. */
     public void apply(Session session, byte[] text, ModuleCode... modules) {
         requirePolicyProposer(session);
-        check(text);
-        administration.apply(session.access().token(), Gate.requester(session), text, List.of(modules));
+        keys.admit(
+                session,
+                check(text),
+                stillClean -> administration.apply(
+                        session.access().token(), Gate.requester(session), text, List.of(modules), stillClean));
     }
 
     /** A first policy names its own approvers, so whoever applies it can gain a veto over the store's seals and backups. */
     public void requirePolicyProposer(Session session) {
         requireOfficer(session);
-        if (!officersApplyFirst && activePolicy(session.access().token()).isEmpty()) {
-            session.application().caller().requireOwner("give a token its first policy (daemon.officers.first-policy)");
+        Caller caller = session.application().caller();
+        if (!caller.isOwner() && activePolicy(session.access().token()).isEmpty() && !officersApplyFirst()) {
+            caller.requireOwner("give a token its first policy"
+                    + (officersApplyFirst.isEmpty() ? " once another has one of version 2" : "")
+                    + " (daemon.officers.first-policy)");
         }
+    }
+
+    /** Whether an officer can give a token its first policy now. */
+    public boolean officersApplyFirst() {
+        return officersApplyFirst.orElseGet(() -> !administration.anyAdministersEverything());
     }
 
     /** See {@link org.ferrohsm.core.governance.Modules#check}; for the SO. */

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.ferrohsm.audit.record.AuditAction;
+import org.ferrohsm.core.profile.Profile;
 import org.ferrohsm.core.session.Session;
 import org.ferrohsm.core.token.TokenAdmin;
 import org.ferrohsm.core.token.TokenDescription;
@@ -45,6 +46,9 @@ public interface ObjectGuard {
 
     /** What the transaction that erases a token must do first. */
     TokenAdmin.Erasure erasure(TokenDescription token);
+
+    /** Refuses to initialise a token with a profile in which its policy could not protect keys. */
+    void requireProfile(TokenDescription token, Profile profile);
 
     /** Refuses a label by which programs would take a new or erased token for one of {@code others} that protects names. */
     void requireOwnLabel(String label, Stream<TokenDescription> others);

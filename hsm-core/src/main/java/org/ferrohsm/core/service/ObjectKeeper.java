@@ -19,6 +19,7 @@ import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.core.governance.Governance;
 import org.ferrohsm.core.governance.GovernedAction;
 import org.ferrohsm.core.governance.GovernedUse;
 import org.ferrohsm.core.session.Session;
@@ -46,6 +47,7 @@ public final class ObjectKeeper {
     private final SecureRandom random;
     private final Completion completion;
     private final Disposal disposal;
+    private final OfficerApprovals officer;
 
     public ObjectKeeper(
             Gate gate, ObjectGuard guard, MechanismTable mechanisms, Engines engines, KeyStates states, Clock clock) {
@@ -53,6 +55,7 @@ public final class ObjectKeeper {
         this.guard = guard;
         this.clock = clock;
         this.disposal = new Disposal(gate, guard, states, clock);
+        this.officer = new OfficerApprovals(gate);
         this.random = engines.random();
         this.completion = new Completion(mechanisms, engines);
     }
@@ -143,6 +146,9 @@ public final class ObjectKeeper {
             requireWritable(session, object.onToken(), object.isPrivate());
             session.application().quota().requireSize(object.footprint());
             gate.rights().requireStorable(session, action, object);
+            if (action != AuditAction.OBJECT_COPY) {
+                officer.requireNoNewTrust(session, action, null, object);
+            }
             onToken += object.onToken() ? 1 : 0;
         }
         if (onToken > 0) {
@@ -234,8 +240,7 @@ public final class ObjectKeeper {
             if (isTrusted != before.attributes().flag(Cka.CKA_TRUSTED)) {
                 event.detail("change", isTrusted ? "trust it" : "stop trusting it");
             }
-            Optional<GovernedAction> governedAction =
-                    gate.enforcer().ofUses(session, AuditAction.OBJECT_CHANGE, before, next);
+            Optional<GovernedAction> governedAction = officer.ofChange(session, before, next);
             if (governedAction.isPresent()) {
                 gate.enforcer()
                         .perform(
@@ -279,6 +284,9 @@ public final class ObjectKeeper {
         boolean done = false;
         try {
             gate.enforcer().requireSameRules(session, action, before, after);
+            if (action == AuditAction.OBJECT_COPY || !before.onToken()) {
+                officer.requireNoNewTrust(session, action, before, after);
+            }
             done = true;
         } finally {
             if (!done) {
@@ -312,11 +320,18 @@ public final class ObjectKeeper {
     }
 
     /** Puts the next versions of all stored copies of a key in place, which have a template more; {@code text} is for the log. */
-    void impose(Session session, long attribute, AttributeValue template, String text, List<HsmObject> copies) {
+    void impose(
+            Session session,
+            long attribute,
+            AttributeValue template,
+            String text,
+            HsmObject key,
+            List<HsmObject> copies) {
         TokenAccess access = session.access();
         try {
-            access.writer()
+            Governance.Work work = tx -> access.writer()
                     .bindAll(
+                            tx,
                             access.keys(),
                             copy -> event(session, AuditAction.OBJECT_CHANGE, -1, copy)
                                     .detail("bound-by", Cka.name(attribute))
@@ -324,6 +339,7 @@ public final class ObjectKeeper {
                             attribute,
                             template,
                             copies);
+            officer.impose(session, key, attribute, template, text, work);
         } finally {
             copies.forEach(copy -> {
                 access.changed(ref(copy), false);

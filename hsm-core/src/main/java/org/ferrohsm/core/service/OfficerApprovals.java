@@ -4,10 +4,13 @@ package org.ferrohsm.core.service;
 
 import java.util.Optional;
 import org.ferrohsm.audit.record.AuditAction;
+import org.ferrohsm.core.attribute.AttributeValue;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Cko;
+import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.Reason;
 import org.ferrohsm.core.governance.ActivePolicy;
+import org.ferrohsm.core.governance.Governance;
 import org.ferrohsm.core.governance.GovernedAction;
 import org.ferrohsm.core.governance.policy.GovernedOperation;
 import org.ferrohsm.core.session.Session;
@@ -16,8 +19,22 @@ import org.jspecify.annotations.Nullable;
 
 /** The approvals for what the SO says of keys: trust, and templates. Only a policy of format 2 asks for them. */
 record OfficerApprovals(Gate gate) {
-    /** The change by which a stored object becomes trusted, if it must be approved. Withdrawing trust never waits. */
-    Optional<GovernedAction> ofTrust(Session session, HsmObject before, HsmObject after) {
+    private static final int LONGEST_DESCRIPTION = 1000;
+
+    /** The approval that the change of a stored object's attributes needs, if any. */
+    Optional<GovernedAction> ofChange(Session session, HsmObject before, HsmObject after) {
+        Optional<GovernedAction> uses = gate.enforcer().ofUses(session, AuditAction.OBJECT_CHANGE, before, after);
+        Optional<GovernedAction> trust = ofTrust(session, before, after);
+        // A request has one operation, and neither approval stands for the other.
+        if (uses.isPresent() && trust.isPresent()) {
+            throw Fault.FUNCTION_REJECTED.because(
+                    "this change both trusts a key and changes its uses or dates: make it in two steps");
+        }
+        return trust.or(() -> uses);
+    }
+
+    /** Withdrawing trust never waits. */
+    private Optional<GovernedAction> ofTrust(Session session, HsmObject before, HsmObject after) {
         if (isTrusted(before) || !isTrusted(after)) {
             return Optional.empty();
         }
@@ -32,14 +49,27 @@ record OfficerApprovals(Gate gate) {
                         + (isCertificate ? "" : ", so that it can wrap keys that only a trusted key may wrap"));
     }
 
-    /** The same for a template, which can never be removed. */
-    Optional<GovernedAction> ofTemplate(Session session, HsmObject key, long attribute, String template) {
-        return of(
-                session,
-                GovernedOperation.TEMPLATE,
-                key,
-                "give " + GovernedAction.version(key) + " and its copies the " + Cka.name(attribute) + " " + template
-                        + ", for good");
+    /** Does {@code work}, which gives a key a template that can never be removed, with approval if that is needed. */
+    void impose(
+            Session session,
+            HsmObject key,
+            long attribute,
+            AttributeValue template,
+            String text,
+            Governance.Work work) {
+        String what = "give " + GovernedAction.version(key) + " and its copies the " + Cka.name(attribute) + " " + text
+                + ", for good";
+        Optional<GovernedAction> action = of(session, GovernedOperation.TEMPLATE, key, what);
+        if (action.isEmpty()) {
+            gate.enforcer().performUngoverned(work);
+            return;
+        }
+        if (what.length() > LONGEST_DESCRIPTION) {
+            throw Fault.ARGUMENTS_BAD.because("the template is too long for approvers to read: use fewer attributes");
+        }
+        HsmObject after =
+                key.seenAs(key.attributes().toBuilder().put(attribute, template).build());
+        gate.enforcer().perform(action.get(), after, work);
     }
 
     /** Refuses trust for a new object or a session object, which has no row that approvers could be asked about. */

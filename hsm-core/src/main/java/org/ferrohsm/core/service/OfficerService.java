@@ -109,7 +109,7 @@ public final class OfficerService {
                 changed.add(copy.changed(resolver.impose(copy.attributes(), attribute, value)));
             }
         }
-        keeper.impose(session, attribute, value, TemplateDescription.of(resolver, template), changed);
+        keeper.impose(session, attribute, value, TemplateDescription.of(resolver, template), key, changed);
     }
 
     /** Fails if a key of that class and type is damaged, since it may be one of them. */

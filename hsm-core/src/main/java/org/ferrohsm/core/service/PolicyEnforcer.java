@@ -24,6 +24,7 @@ import org.ferrohsm.core.governance.policy.Decision;
 import org.ferrohsm.core.governance.policy.GovernedOperation;
 import org.ferrohsm.core.mechanism.parameter.MessageParameters;
 import org.ferrohsm.core.profile.Rule;
+import org.ferrohsm.core.secret.ClosedSecretException;
 import org.ferrohsm.core.session.Session;
 import org.ferrohsm.core.token.TokenAdmin;
 import org.ferrohsm.crypto.mechanism.MechanismTable;
@@ -48,11 +49,13 @@ final class PolicyEnforcer {
     private final Gate gate;
     private final Governance governance;
     private final MechanismTable mechanisms;
+    private final CopyGuard copies;
 
-    PolicyEnforcer(Gate gate, Governance governance, MechanismTable mechanisms) {
+    PolicyEnforcer(Gate gate, Governance governance, MechanismTable mechanisms, CopyGuard copies) {
         this.gate = gate;
         this.governance = governance;
         this.mechanisms = mechanisms;
+        this.copies = copies;
     }
 
     /**
@@ -82,6 +85,12 @@ final class PolicyEnforcer {
         if (activePolicy == null && !use.isTagged()) {
             return null;
         }
+        if (!use.key.onToken()) {
+            requireCurrent(session, use, activePolicy);
+        }
+        if (use.other != null && !use.other.onToken()) {
+            requireCurrent(session, use.withKey(use.other), activePolicy);
+        }
         GovernedAction governedAction =
                 recovery == null ? action(session, use) : action(session, use).asRecovery(recovery);
         return isFree(session, activePolicy, governedAction, use.key)
@@ -91,15 +100,22 @@ final class PolicyEnforcer {
 
     /**
      * Refuses to go on with what was let go under {@code before}, if what is in force now asks for more. Each change of a token's
-     * governance, of a key's tags too, gives another object, so that nothing is asked where nothing has changed.
+     * governance gives another object, so that nothing is asked where neither that nor the key has changed.
      */
     @SuppressWarnings("ReferenceEquality")
     void requireFree(Session session, Use use, @Nullable ActivePolicy before) {
         ActivePolicy now = activePolicy(session);
-        if (now == before) {
+        if (now == null && before == null) {
             return;
         }
         HsmObject key = session.access().newest(use.key);
+        boolean isUnchanged = key.version() == use.key.version();
+        if (isUnchanged) {
+            requireCurrent(session, use, before);
+        }
+        if (isUnchanged && now == before) {
+            return;
+        }
         if (governed(session, use.withKey(key), now, null) != null) {
             throw gate.refuse(
                     session,
@@ -111,7 +127,23 @@ final class PolicyEnforcer {
         }
     }
 
-    /** The same of a use that turns out to be one on no data, if that gives more. */
+    /** Refuses a key that is held in memory since {@code before} was in force, if its value has come under stricter rules. */
+    @SuppressWarnings("ReferenceEquality")
+    void requireCurrent(Session session, Use use, @Nullable ActivePolicy before) {
+        ActivePolicy now = activePolicy(session);
+        boolean isOutdated;
+        try {
+            isOutdated = now != null && copies.isOutdated(session.access(), now.policy(), use.key);
+        } catch (ClosedSecretException e) {
+            // The program has destroyed the key during its operation, so there is no value left to compare.
+            isOutdated = use.key.firstUse().isStored() || now != before;
+        }
+        if (isOutdated) {
+            throw gate.refuse(session, use.action, use.key, use.call.type(), CopyGuard.refusal());
+        }
+    }
+
+    /** Like {@link #requireFree}, for a use that turns out to be one on no data, if that gives more. */
     void requireFreeOfData(Session session, Use use) {
         ActivePolicy now = activePolicy(session);
         if (now == null) {
@@ -191,6 +223,9 @@ final class PolicyEnforcer {
         if (activePolicy == null) {
             return true;
         }
+        if (copies.isOutdated(session.access(), activePolicy.policy(), key)) {
+            return false;
+        }
         GovernedAction leaving = new GovernedAction(
                 session.access().token(),
                 Gate.requester(session),
@@ -257,6 +292,14 @@ final class PolicyEnforcer {
                 : change -> governance.perform(governedAction, data, tx -> List.of(change.make(tx)));
     }
 
+    /** What approvers must know of initialising a token again, beyond the loss of its objects. */
+    String remarkOnErasing(UUID token) {
+        ActivePolicy activePolicy = governance.activePolicy(token);
+        return activePolicy != null && activePolicy.policy().administersEverything()
+                ? "; while it is empty, it then has no say in seals, backups and pruning"
+                : "";
+    }
+
     /** Does {@code work} if the key may be destroyed. */
     void destroy(Session session, HsmObject key, Governance.Work work) {
         destroy(session, key, work, () -> governance.performUngoverned(work));
@@ -314,6 +357,11 @@ final class PolicyEnforcer {
                         null,
                         null,
                         what));
+    }
+
+    /** Does {@code work}, which the policy has no say in. */
+    void performUngoverned(Governance.Work work) {
+        governance.performUngoverned(work);
     }
 
     /** Does {@code work} with the approval to give a key these attributes. */

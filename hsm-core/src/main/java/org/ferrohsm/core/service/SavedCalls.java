@@ -155,6 +155,7 @@ public final class SavedCalls {
                 saved.operation().use().orElseThrow());
         gate.rights().requireStill(session, use);
         gate.states().admit(session, use, gate.states().stamp(session), false);
+        gate.enforcer().requireCurrent(session, use.withKey(key), null);
         // Its format was checked under this policy, since a new one ends the request. But the key may have got an
         // OpenPGP certificate.
         gate.formats().require(session, use, () -> Set.of(SignedFormat.BARE, SignedFormat.X509));

@@ -157,26 +157,20 @@ public final class ObjectWriter {
     }
 
     /** Puts the next versions of all copies of a key in place, and binds those in the memory of programs alike. */
-    public void bindAll(
+    public List<AuditEvent.Builder> bindAll(
+            StoreWriter tx,
             TokenKeys keys,
             Function<HsmObject, AuditEvent.Builder> event,
             long attribute,
             AttributeValue value,
             List<HsmObject> copies) {
-        store.write(tx -> {
-            HsmObject key = copies.get(0);
-            AttributeSet known = bindings.of(tx, keys.token(), key);
-            bindings.put(
-                    tx,
-                    keys.token(),
-                    key,
-                    known.toBuilder().put(attribute, value).build());
-            List<AuditEvent> records = new ArrayList<>();
-            for (HsmObject copy : copies) {
-                records.add(update(tx, keys, event.apply(copy), copy).build());
-            }
-            return audit.append(tx, records);
-        });
+        HsmObject key = copies.get(0);
+        AttributeSet known = bindings.of(tx, keys.token(), key);
+        bindings.put(
+                tx, keys.token(), key, known.toBuilder().put(attribute, value).build());
+        return copies.stream()
+                .map(copy -> update(tx, keys, event.apply(copy), copy))
+                .toList();
     }
 
     /** Removes an object. */

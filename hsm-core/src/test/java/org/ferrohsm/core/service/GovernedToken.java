@@ -65,6 +65,12 @@ final class GovernedToken implements AutoCloseable {
         fixture.hsm.sessions().close(officer);
     }
 
+    /** The token's second policy, which has the same rules, in this version of the format. */
+    static String next(int format) {
+        return POLICY.replace(
+                "\"ferrohsm-policy\": 1, \"version\": 1", "\"ferrohsm-policy\": " + format + ", \"version\": 2");
+    }
+
     GovernanceService governance() {
         return fixture.hsm.governance();
     }
