@@ -35,7 +35,7 @@ final class RecordFilter {
     private static final Pattern VERIFIED_FACT = Pattern.compile("\\b(uid[: ]|pid |as )");
     /** The operations that leave nothing to repeat. Any other counts as a change, so that a new one cannot be overlooked. */
     private static final Pattern NO_CHANGE =
-            Pattern.compile("LOG_.*|TOKEN_STATE|CLOCK_SET|CHECKPOINT.*|ANCHOR_.*|APPROVAL_.*"
+            Pattern.compile("LOG_.*|TOKEN_STATE|ENTRY_STATE|CLOCK_SET|CHECKPOINT.*|ANCHOR_.*|APPROVAL_.*"
                     + "|LOGIN|LOGOUT|SIGN_IN|SIGN_OUT|UNSEAL|BACKUP|OBJECT_DAMAGED|CLIENT_CALL|CLIENT_TRACE|JWT_CHECK|RESULT_READ"
                     + "|SIGN|VERIFY|ENCRYPT|DECRYPT|DIGEST_KEY|KEY_WRAP|KEY_READ|KEY_FETCH|KEY_RELEASE|KEY_USE_.*");
 

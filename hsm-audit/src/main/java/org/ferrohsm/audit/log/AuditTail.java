@@ -3,9 +3,14 @@
 package org.ferrohsm.audit.log;
 
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Predicate;
 import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.store.api.StoreReader;
 
 /**
@@ -13,10 +18,13 @@ import org.ferrohsm.store.api.StoreReader;
  * reads only the records since the last checkpoint or the last call, and authenticates them by their chain to the head.
  */
 public final class AuditTail {
+    /** Threads read snapshots of different ages, and a summary cannot be turned back. */
+    private static final int KEPT = 8;
+
     private final AuditLog log;
 
-    /** Never changed once they are here, so that threads need no lock. */
-    private final Map<UUID, LogSummary> known = new ConcurrentHashMap<>();
+    /** By the number of records that they cover. Never changed once they are here, so that threads need no lock. */
+    private final NavigableMap<Long, LogSummary> known = new ConcurrentSkipListMap<>();
 
     public AuditTail(AuditLog log) {
         this.log = log;
@@ -28,24 +36,67 @@ public final class AuditTail {
      * @throws HsmException DEVICE_ERROR if damage to the log could hide a change to the token's governance
      */
     public TokenSummary of(StoreReader tx, UUID token) {
-        AuditHead head = log.head(tx);
-        LogSummary before = known.get(token);
-        LogSummary summary =
-                before == null || head.count() - before.next() > Checkpoints.MAX_RECORDS ? null : before.copyFor(token);
-        // What is cached can come from a later snapshot, or from a transaction that was rolled back.
-        if (summary == null || !advance(summary, tx, head, token)) {
-            summary = log.savedSummary(tx);
-            if (!advance(summary, tx, head, token)) {
-                throw Fault.DEVICE_ERROR.because("the audit log is damaged, so the state of token " + token
-                        + " cannot be confirmed: run `ferrohsm audit verify`");
-            }
-        }
-        known.put(token, summary.copyFor(token));
-        return summary.of(token);
+        return summary(tx, each -> each.isComplete() || each.of(token).change() > 0)
+                .orElseThrow(() -> damaged("the state of token " + token))
+                .of(token);
     }
 
-    private static boolean advance(LogSummary summary, StoreReader tx, AuditHead head, UUID token) {
-        return summary.advanceTo(tx, head)
-                && (summary.isComplete() || summary.of(token).change() > 0);
+    /**
+     * The same for a token that seems to have no governance; empty if the log has never heard of it. Release 1.0.0 saved the summary
+     * of a damaged log and went on with such tokens, so what it has forgotten counts as known and without governance.
+     */
+    public Optional<TokenSummary> find(StoreReader tx, UUID token) {
+        LogSummary summary = unbroken(tx).orElseThrow(() -> damaged("whether token " + token + " has a policy"));
+        return Optional.of(summary.of(token)).filter(found -> !found.isEmpty() || !summary.isComplete());
+    }
+
+    /** The tokens whose governance the log records. It fails as {@link #of} does. */
+    public Set<UUID> governed(StoreReader tx) {
+        return unbroken(tx)
+                .orElseThrow(() -> damaged("which tokens have a policy"))
+                .governed();
+    }
+
+    /** Whether the log has a head, and a chain to it from what is known. */
+    public boolean isSound(StoreReader tx) {
+        try {
+            return summary(tx, LogSummary::isComplete).isPresent();
+        } catch (HsmException e) {
+            return false;
+        }
+    }
+
+    private Optional<LogSummary> unbroken(StoreReader tx) {
+        return summary(tx, each -> !each.isBroken());
+    }
+
+    private Optional<LogSummary> summary(StoreReader tx, Predicate<LogSummary> isEnough) {
+        AuditHead head = log.head(tx);
+        Map.Entry<Long, LogSummary> nearest = known.floorEntry(head.count());
+        if (nearest != null && head.count() - nearest.getKey() <= Checkpoints.MAX_RECORDS) {
+            LogSummary before = nearest.getValue();
+            LogSummary summary = before.endsAt(head) ? before : before.copy();
+            // What is cached can come from a transaction that was rolled back.
+            if (summary.advanceTo(tx, head) && isEnough.test(summary)) {
+                return Optional.of(keep(summary));
+            }
+            known.remove(nearest.getKey());
+        }
+        return Optional.of(log.savedSummary(tx))
+                .filter(saved -> saved.advanceTo(tx, head) && isEnough.test(saved))
+                .map(this::keep);
+    }
+
+    private LogSummary keep(LogSummary summary) {
+        if (known.put(summary.next(), summary) == null && known.size() > KEPT) {
+            known.pollFirstEntry();
+        }
+        return summary;
+    }
+
+    private static HsmException damaged(String what) {
+        return Fault.DEVICE_ERROR.because("the audit log is damaged, so " + what
+                + " cannot be confirmed: `ferrohsm audit verify` names the record; put it back, or run"
+                + " `ferrohsm backup restore` into a new store");
     }
 }

@@ -7,8 +7,10 @@ import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import org.ferrohsm.audit.cbor.RecordFields;
 import org.ferrohsm.audit.record.AuditAction;
 import org.ferrohsm.audit.record.AuditEvent;
@@ -38,6 +40,9 @@ final class LogSummary {
 
     /** False after a break in the chain: the head does not vouch for the records before it. */
     private boolean complete;
+
+    /** Whether the break was met while reading. Such a summary is not saved, so that putting the record back mends all. */
+    private boolean broken;
 
     private LogSummary(long next, byte[] last, boolean complete) {
         this.loadedAt = next;
@@ -78,7 +83,7 @@ final class LogSummary {
 
     /** Saves it once there are as many new records as tokens, which keeps the cost per record constant. */
     void saveIfDue(StoreWriter tx, UUID log, SecretBytes root, SecureRandom random) {
-        if (next - loadedAt < tokens.size()) {
+        if (broken || next - loadedAt < tokens.size()) {
             return;
         }
         ByteBuffer rows = ByteBuffer.allocate(HEADER + tokens.size() * ROW);
@@ -91,11 +96,24 @@ final class LogSummary {
         ENTRY.saveBytes(tx, log, Arrays.copyOf(rows.array(), rows.position()), root, random);
     }
 
-    /** A copy that can only be asked about {@code token}. */
-    LogSummary copyFor(UUID token) {
+    LogSummary copy() {
         LogSummary copy = new LogSummary(next, last, complete);
-        copy.tokens.put(token, of(token));
+        copy.broken = broken;
+        copy.tokens.putAll(tokens);
         return copy;
+    }
+
+    Set<UUID> governed() {
+        return tokens.keySet().stream().filter(token -> of(token).change() > 0).collect(Collectors.toSet());
+    }
+
+    boolean isBroken() {
+        return broken;
+    }
+
+    /** Whether it covers the log up to this head, and no more. */
+    boolean endsAt(AuditHead head) {
+        return next == head.count() && Arrays.equals(last, head.last());
     }
 
     TokenSummary of(UUID token) {
@@ -127,7 +145,7 @@ final class LogSummary {
             }
             page.forEach(this::add);
         }
-        return next == head.count() && Arrays.equals(last, head.last());
+        return endsAt(head);
     }
 
     private void add(AuditRow row) {
@@ -136,6 +154,7 @@ final class LogSummary {
         if (startsSegment || record == null || !Arrays.equals(record.previous(), last)) {
             tokens.clear();
             complete = startsSegment;
+            broken = !startsSegment;
         }
         next = row.seq() + 1;
         last = TreeHash.leaf(row.record());

@@ -17,6 +17,7 @@ final class NewWork {
                     AuditAction.KEY_USE_CLOSE,
                     AuditAction.CHECKPOINT_KEY,
                     AuditAction.TALLY,
+                    AuditAction.ENTRY_STATE,
                     AuditAction.ANCHOR_BACK)
             .map(AuditAction::name)
             .collect(Collectors.toUnmodifiableSet());

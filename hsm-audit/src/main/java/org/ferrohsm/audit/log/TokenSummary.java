@@ -23,7 +23,9 @@ public record TokenSummary(byte[] stateRoot, long change, long changeSeq) {
     /** The detail in which TOKEN_STATE repeats that number. */
     public static final String LAST_CHANGE = "last-change";
 
-    static final TokenSummary NONE = new TokenSummary(new byte[0], 0, 0);
+    /** That of a token about which the log says nothing. */
+    public static final TokenSummary NONE = new TokenSummary(new byte[0], 0, 0);
+
     private static final String LAST_CHANGE_SEQ = "last-change-record";
 
     /** The summary after one more record about the token. */

@@ -12,6 +12,8 @@ public enum AuditAction {
     LOG_SEGMENT,
     /** Repeats, at the start of a segment, what earlier records last said about a token. */
     TOKEN_STATE,
+    /** The transaction that ends with this record has changed entries of a token that its policy covers. */
+    ENTRY_STATE,
     /** The records before a segment were moved to an archive. */
     LOG_PRUNE,
     /** The machine's clock was set back. */

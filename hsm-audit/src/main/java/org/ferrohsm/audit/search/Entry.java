@@ -73,6 +73,7 @@ record Entry(long seq, byte[] encoded, long time, @Nullable UUID boot, byte[] pr
             "LOG_SEGMENT",
             "LOG_PRUNE",
             "TOKEN_STATE",
+            "ENTRY_STATE",
             "CLOCK_SET",
             "SELF_TEST",
             "CHECKPOINT",

@@ -73,6 +73,7 @@ final class Verbs {
             LOG_SEGMENT      began        begin       a new segment of the log
             LOG_PRUNE        archived     archive     the records before number {before} in {archive}
             TOKEN_STATE      recorded     record      the state of the token
+            ENTRY_STATE      recorded     record      the state of the token's entries
             CLOCK_SET        found        find        that the clock was set back by {back-ms} ms
             SELF_TEST        passed       pass        a self-test[ at {failed-at}]
             CHECKPOINT_KEY   created      create      the keys that sign checkpoints

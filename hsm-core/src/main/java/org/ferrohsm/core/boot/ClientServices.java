@@ -55,7 +55,6 @@ import org.ferrohsm.core.service.HeldKeys;
 import org.ferrohsm.core.token.ObjectSealer;
 import org.ferrohsm.core.token.PinGuard;
 import org.ferrohsm.core.token.Slots;
-import org.ferrohsm.core.token.Transactions;
 import org.ferrohsm.core.webhook.Webhooks;
 import org.ferrohsm.crypto.engine.Engines;
 
@@ -125,7 +124,7 @@ public record ClientServices(
                 slots,
                 runtime.governance(),
                 new Challenges(root, log, clock, random),
-                new Transactions(runtime.store()),
+                runtime.transactions(),
                 runtime.auditLog(),
                 engines);
         RequestViews requests = new RequestViews(runtime.governance(), clock);
@@ -135,7 +134,7 @@ public record ClientServices(
                 new ClientReview(registry, pins),
                 claims,
                 new ClientLogins(registry, slots, runtime.sessions(), gate, runtime.auditLog(), clock, random),
-                new RemoteLogins(registry, slots, new Transactions(runtime.store()), runtime.auditLog(), clock),
+                new RemoteLogins(registry, slots, runtime.transactions(), runtime.auditLog(), clock),
                 signIns,
                 new Invitations(persons, slots, runtime.governance(), signIns, log, random),
                 versionedKeys,

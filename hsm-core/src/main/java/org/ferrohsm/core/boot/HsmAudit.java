@@ -2,18 +2,27 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.boot;
 
+import java.security.SecureRandom;
+import java.time.Clock;
 import java.util.OptionalLong;
+import org.ferrohsm.audit.log.AuditLog;
 import org.ferrohsm.audit.log.LogEntries;
 import org.ferrohsm.audit.search.EventLog;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.core.governance.ledger.Coverage;
+import org.ferrohsm.core.governance.ledger.GovernanceTime;
+import org.ferrohsm.core.governance.ledger.Ledger;
 import org.ferrohsm.core.maintenance.AuditService;
 import org.ferrohsm.core.seal.RootKey;
 import org.ferrohsm.core.seal.RootLabel;
 import org.ferrohsm.core.seal.rotation.LayeredStore;
 import org.ferrohsm.core.token.StateRoot;
+import org.ferrohsm.core.token.TokenStates;
 import org.ferrohsm.core.token.Transactions;
 import org.ferrohsm.crypto.engine.Engines;
+import org.ferrohsm.platform.Host;
+import org.ferrohsm.store.api.Scopes;
 import org.ferrohsm.store.api.StoreException;
 import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.TokenStore;
@@ -26,6 +35,7 @@ public final class HsmAudit implements AutoCloseable {
     private final @Nullable HsmException unopened;
     private final AuditService service;
     private final EventLog events;
+    private @Nullable AuditLog log;
 
     private HsmAudit(HsmConfig config, TokenStore store, @Nullable RootKey root, @Nullable HsmException unopened) {
         this.store = store;
@@ -33,8 +43,20 @@ public final class HsmAudit implements AutoCloseable {
         this.unopened = unopened;
         this.events = EventLog.readOnly(
                 store, root == null ? null : new LogEntries(root.key(RootLabel.AUDIT), new Engines().random()));
-        this.service = new AuditService(
-                store, root == null ? null : new StateRoot(root, new Engines().random()), config.auditKeyFolder());
+        this.service = new AuditService(store, root == null ? null : states(config, root), config.auditKeyFolder());
+    }
+
+    /** Without a head, only the state roots are compared: opening the log would begin a new one. */
+    private TokenStates states(HsmConfig config, RootKey root) {
+        SecureRandom random = new Engines().random();
+        if (store.read(tx -> tx.entry(Scopes.STORE, "audit.head")).isEmpty()) {
+            return new StateRoot(root, random);
+        }
+        Clock clock = Machine.clock();
+        AuditLog opened = AuditLog.open(store, config.auditSettings(root, clock, System::nanoTime, random));
+        log = opened;
+        GovernanceTime time = new GovernanceTime(clock, System::nanoTime, Host.boot());
+        return new Coverage(new Ledger(root, opened, time, random), root, random);
     }
 
     /**
@@ -95,6 +117,9 @@ public final class HsmAudit implements AutoCloseable {
 
     @Override
     public void close() {
+        if (log != null) {
+            log.close();
+        }
 
         store.close();
     }

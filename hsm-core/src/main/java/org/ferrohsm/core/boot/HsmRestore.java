@@ -31,6 +31,7 @@ import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.governance.Requester;
 import org.ferrohsm.core.governance.Restoration;
 import org.ferrohsm.core.governance.approval.VoteCounter;
+import org.ferrohsm.core.governance.ledger.Coverage;
 import org.ferrohsm.core.governance.ledger.GovernanceTime;
 import org.ferrohsm.core.governance.ledger.Ledger;
 import org.ferrohsm.core.seal.RootKey;
@@ -165,6 +166,7 @@ public final class HsmRestore {
         Ledger ledger = new Ledger(root, audit, new GovernanceTime(clock, nanos, Host.boot()), random);
         Restoration restoration = new Restoration(ledger, audit, new VoteCounter(engines), random);
         StateRoot stateRoot = new StateRoot(root, random);
+        Coverage coverage = new Coverage(ledger, root, random);
         byte[] digest = manifest.record().event().requestHash();
         if (digest == null) {
             throw new IllegalStateException("the manifest has no digest");
@@ -177,6 +179,7 @@ public final class HsmRestore {
                             event.detail("state-in-old-log", HexFormat.of().formatHex(state)));
             restoration.adopt(
                     tx, token.id(), requester, event, digest, "backup " + manifest.id() + " of " + manifest.madeAt());
+            coverage.restored(tx, token.id());
         }
         audit.append(
                 tx,

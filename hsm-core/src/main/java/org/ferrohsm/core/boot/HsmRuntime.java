@@ -46,6 +46,7 @@ import org.ferrohsm.core.session.Caller;
 import org.ferrohsm.core.session.SlotWatch;
 import org.ferrohsm.core.signing.FileSigner;
 import org.ferrohsm.core.token.StateRoot;
+import org.ferrohsm.core.token.TokenStates;
 import org.ferrohsm.core.token.Transactions;
 import org.ferrohsm.crypto.engine.Engines;
 import org.ferrohsm.crypto.mechanism.family.SelfTests;
@@ -198,6 +199,7 @@ public final class HsmRuntime implements AutoCloseable {
         return computing.report();
     }
 
+    /** The store without the checks that the services make. */
     public TokenStore store() {
         return store;
     }
@@ -241,6 +243,15 @@ public final class HsmRuntime implements AutoCloseable {
 
     public StateRoot stateRoot() {
         return parts.stateRoot;
+    }
+
+    /** What a verifier compares with the log. */
+    public TokenStates tokenStates() {
+        return parts.coverage;
+    }
+
+    Transactions transactions() {
+        return parts.transactions;
     }
 
     public SlotService slots() {

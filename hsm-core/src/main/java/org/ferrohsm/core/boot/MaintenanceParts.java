@@ -42,6 +42,7 @@ record MaintenanceParts(SealService seals, BackupService backups, StagedBackups 
                 store,
                 () -> keyOfBackup(store.keys(), config.seals()),
                 tokens.stateRoot,
+                tokens.coverage,
                 random,
                 auditing.checkpoints(),
                 StorePolicyEnforcer.toBackup(governance, erased, audit),

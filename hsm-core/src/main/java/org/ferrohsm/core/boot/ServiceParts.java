@@ -18,6 +18,7 @@ import org.ferrohsm.core.governance.Governance;
 import org.ferrohsm.core.governance.Modules;
 import org.ferrohsm.core.governance.Registry;
 import org.ferrohsm.core.governance.approval.VoteCounter;
+import org.ferrohsm.core.governance.ledger.Coverage;
 import org.ferrohsm.core.governance.ledger.GovernanceTime;
 import org.ferrohsm.core.governance.ledger.Ledger;
 import org.ferrohsm.core.lifecycle.Lifecycle;
@@ -74,6 +75,8 @@ final class ServiceParts {
     final AuditParts auditing;
     final Gate gate;
     final StateRoot stateRoot;
+    final Coverage coverage;
+    final Transactions transactions;
     final SlotService slots;
     final SessionService sessions;
     final ObjectService objects;
@@ -115,16 +118,18 @@ final class ServiceParts {
         auditing = AuditParts.open(config, store, config.auditSettings(root, clock, nanos, random), engines);
         AuditLog audit = auditing.log();
         leases = auditing.leases();
-        TokenParts tokens = new TokenParts(config, store, root, audit, clock, random);
-        Transactions transactions = tokens.transactions;
+        time = new GovernanceTime(clock, nanos, Host.boot());
+        Ledger ledger = new Ledger(root, audit, time, random);
+        TokenParts tokens = new TokenParts(config, store, root, audit, ledger, clock, random);
+        transactions = tokens.transactions;
+        Transactions unchecked = new Transactions(store);
+        coverage = tokens.coverage;
         directory = tokens.directory;
         KeyStates keyStates = tokens.keyStates;
         stateRoot = tokens.stateRoot;
         MechanismTable mechanisms = computing.mechanisms();
         ObjectResolver resolver = new ObjectResolver();
         VoteCounter voteCounter = new VoteCounter(engines);
-        time = new GovernanceTime(clock, nanos, Host.boot());
-        Ledger ledger = new Ledger(root, audit, time, random);
         governed = new Governance(transactions, directory, ledger, audit, voteCounter, random, clock);
 
         modules = governed.modules();
@@ -185,7 +190,7 @@ final class ServiceParts {
         lifecycle = new Lifecycle(
                 new NamedKeys(gate, governed, keyStates, objects, keys, successors, values, guard, clock, random),
                 audit,
-                new RowCheck(new ObjectSealer(random), stateRoot));
+                new RowCheck(unchecked, new ObjectSealer(random), stateRoot));
         cosigners = CosignerParts.of(lifecycle.named(), resolver, directory, links, audit, engines, nanos);
         crypto = new CryptoService(engines, gate, nonces, signing);
         BatchSigning batches = new BatchSigning(gate, signing, governed);
@@ -193,7 +198,7 @@ final class ServiceParts {
         states = new OperationStateService(random);
         messages = new MessageService(gate, nonces);
         messageSigning = new MessageSigningService(gate, signing);
-        health = new HealthService(transactions, directory, stateRoot);
+        health = new HealthService(unchecked, directory, stateRoot, coverage);
         maintenance = MaintenanceParts.of(config, store, tokens, governed, auditing, clock, nanos, random);
     }
 

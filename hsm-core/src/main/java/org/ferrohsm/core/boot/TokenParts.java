@@ -7,6 +7,9 @@ import java.time.Clock;
 import java.util.UUID;
 import java.util.function.Function;
 import org.ferrohsm.audit.log.AuditLog;
+import org.ferrohsm.core.governance.ledger.CheckedStore;
+import org.ferrohsm.core.governance.ledger.Coverage;
+import org.ferrohsm.core.governance.ledger.Ledger;
 import org.ferrohsm.core.profile.Profile;
 import org.ferrohsm.core.profile.ProfileRules;
 import org.ferrohsm.core.quota.Quota;
@@ -33,6 +36,7 @@ final class TokenParts {
     final Transactions transactions;
     final Slots directory;
     final StateRoot stateRoot;
+    final Coverage coverage;
     final KeyStates keyStates;
     final TokenAdmin admin;
 
@@ -41,16 +45,25 @@ final class TokenParts {
     private final ObjectWriter writer;
     private final LastRows rows;
 
-    TokenParts(HsmConfig config, TokenStore store, RootKey root, AuditLog audit, Clock clock, SecureRandom random) {
+    TokenParts(
+            HsmConfig config,
+            TokenStore unchecked,
+            RootKey root,
+            AuditLog audit,
+            Ledger ledger,
+            Clock clock,
+            SecureRandom random) {
         this.root = root;
         stateRoot = new StateRoot(root, random);
+        coverage = new Coverage(ledger, root, random);
+        TokenStore store = new CheckedStore(unchecked, coverage);
         transactions = new Transactions(store);
         sealer = new ObjectSealer(random);
-        directory = new Slots(transactions, root, random);
+        directory = new Slots(transactions, new Transactions(unchecked), root, random);
         KeyBindings bindings = new KeyBindings(root, random);
         keyStates = new KeyStates(transactions, bindings, random);
         writer = new ObjectWriter(transactions, directory, sealer, stateRoot, bindings, audit, Quota.NONE);
-        rows = new LastRows(transactions, directory, stateRoot, audit);
+        rows = new LastRows(transactions, directory, stateRoot, ledger.tail());
         PinGuard pins = new PinGuard(store, root, new PinKdf(root, config.pinCost(), random), config.pinTries(), clock);
         admin = new TokenAdmin(transactions, directory, pins, stateRoot, audit, random);
     }

@@ -29,7 +29,7 @@ import org.ferrohsm.audit.verify.ProofService;
 import org.ferrohsm.audit.verify.VerifyReport;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
-import org.ferrohsm.core.token.StateRoot;
+import org.ferrohsm.core.token.TokenStates;
 import org.ferrohsm.store.api.AuditRow;
 import org.ferrohsm.store.api.TokenStore;
 import org.jspecify.annotations.Nullable;
@@ -57,11 +57,11 @@ public final class AuditService {
     /**
      * Over {@code store}, which stays the caller's.
      *
-     * @param stateRoot compares the tokens with what the log tells of them; null where the root key is not to be had
+     * @param states compares the tokens with what the log tells of them; null where the root key is not to be had
      * @param keyFolder where a verification key is looked for
      */
-    public AuditService(TokenStore store, @Nullable StateRoot stateRoot, Path keyFolder) {
-        this(new StoredLog(store, stateRoot, keyFolder));
+    public AuditService(TokenStore store, @Nullable TokenStates states, Path keyFolder) {
+        this(new StoredLog(store, states, keyFolder));
     }
 
     public AuditService(LogAccess log) {

@@ -31,6 +31,7 @@ import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.governance.Requester;
 import org.ferrohsm.core.governance.StorePolicyEnforcer;
+import org.ferrohsm.core.governance.ledger.Coverage;
 import org.ferrohsm.core.seal.RootKey;
 import org.ferrohsm.core.seal.SealKeySource;
 import org.ferrohsm.core.service.Gate;
@@ -55,6 +56,7 @@ public final class BackupService {
     private final Supplier<RootKey> root;
 
     private final StateRoot stateRoot;
+    private final Coverage coverage;
     private final SecureRandom random;
     private final Checkpoints checkpoints;
     private final StorePolicyEnforcer enforcer;
@@ -64,6 +66,7 @@ public final class BackupService {
             TokenStore store,
             Supplier<RootKey> root,
             StateRoot stateRoot,
+            Coverage coverage,
             SecureRandom random,
             Checkpoints checkpoints,
             StorePolicyEnforcer enforcer,
@@ -72,6 +75,7 @@ public final class BackupService {
         this.root = root;
 
         this.stateRoot = stateRoot;
+        this.coverage = coverage;
         this.random = random;
         this.checkpoints = checkpoints;
         this.enforcer = enforcer;
@@ -139,7 +143,9 @@ public final class BackupService {
     }
 
     private BackupFile.Written snapshot(StoreReader tx, OutputStream out, Progress progress) {
+        coverage.requireTokens(tx);
         for (TokenRow token : tx.tokens()) {
+            coverage.verify(tx, token.id());
             stateRoot.verify(tx, token.id());
         }
         try (AuditSource log = new StoreSource(store, null)) {

@@ -15,7 +15,7 @@ import org.ferrohsm.audit.log.StoreSource;
 import org.ferrohsm.audit.log.VerificationKey;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
-import org.ferrohsm.core.token.StateRoot;
+import org.ferrohsm.core.token.TokenStates;
 import org.ferrohsm.core.token.Transactions;
 import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.TokenRow;
@@ -25,10 +25,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * The audit log in a store, which stays the caller's.
  *
- * @param stateRoot null if the root key is not available
+ * @param states null if the root key is not available
  * @param keyFolder where to look for the verification key
  */
-public record StoredLog(TokenStore store, @Nullable StateRoot stateRoot, Path keyFolder) implements LogAccess {
+public record StoredLog(TokenStore store, @Nullable TokenStates states, Path keyFolder) implements LogAccess {
     @Override
     public long first() {
         return new Transactions(store).read(Segments::first);
@@ -50,17 +50,17 @@ public record StoredLog(TokenStore store, @Nullable StateRoot stateRoot, Path ke
 
     @Override
     public AuditSource open(long seq, boolean withStates) {
-        StateRoot roots = withStates ? stateRoot : null;
+        TokenStates roots = withStates ? states : null;
         return new StoreSource(store, roots == null ? null : reader -> stateRoots(roots, reader), seq);
     }
 
     /** A damaged token gets an empty root, which matches no record. */
-    private static Map<UUID, byte[]> stateRoots(StateRoot stateRoot, StoreReader reader) {
+    private static Map<UUID, byte[]> stateRoots(TokenStates states, StoreReader reader) {
         Map<UUID, byte[]> roots = new HashMap<>();
         for (TokenRow token : reader.tokens()) {
             byte[] root = new byte[0];
             try {
-                root = stateRoot.current(reader, token.id());
+                root = states.current(reader, token.id());
             } catch (HsmException e) {
                 if (e.fault() != Fault.DEVICE_ERROR) {
                     throw e;

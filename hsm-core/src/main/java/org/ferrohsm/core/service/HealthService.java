@@ -5,6 +5,7 @@ package org.ferrohsm.core.service;
 import java.util.ArrayList;
 import java.util.List;
 import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.core.governance.ledger.Coverage;
 import org.ferrohsm.core.session.Session;
 import org.ferrohsm.core.token.Slots;
 import org.ferrohsm.core.token.StateRoot;
@@ -28,8 +29,11 @@ public final class HealthService {
     private final Transactions store;
     private final Slots slots;
     private final StateRoot stateRoot;
+    private final Coverage coverage;
 
-    public HealthService(Transactions store, Slots slots, StateRoot stateRoot) {
+    /** {@code store} is the one that nothing checks. */
+    public HealthService(Transactions store, Slots slots, StateRoot stateRoot, Coverage coverage) {
+        this.coverage = coverage;
         this.store = store;
         this.slots = slots;
         this.stateRoot = stateRoot;
@@ -41,7 +45,10 @@ public final class HealthService {
         for (long slot : slots.ids(true)) {
             all.add(token(slot));
         }
-        return all;
+        return store.read(tx -> {
+            coverage.requireTokens(tx);
+            return all;
+        });
     }
 
     /**
@@ -58,7 +65,11 @@ public final class HealthService {
         try {
             TokenDescription token = slots.token(slot).orElseThrow();
             label = token.label();
-            return new TokenHealth(slot, label, store.read(tx -> stateRoot.verify(tx, token.id())), null);
+            long objects = store.read(tx -> {
+                coverage.verify(tx, token.id());
+                return stateRoot.verify(tx, token.id());
+            });
+            return new TokenHealth(slot, label, objects, null);
         } catch (HsmException e) {
             return new TokenHealth(slot, label, 0, String.valueOf(e.getMessage()));
         }

@@ -260,7 +260,7 @@ public final class SlotService {
             throw Fault.SESSION_EXISTS.because("the token has open sessions");
         }
         if (slots.token(slot).filter(token -> token.label().equals(label)).isEmpty()) {
-            guard.requireOwnLabel(label, slots.tokens().filter(other -> other.slot() != slot));
+            guard.requireOwnLabel(label, slots.labelled().filter(other -> other.slot() != slot));
         }
         Requester requester = Gate.requester(application);
         String what = "destroy everything in the token and initialise it again with the label \"" + label
@@ -315,7 +315,7 @@ public final class SlotService {
         application.caller().requireOfficer("create a token");
         if (slots.tokens().noneMatch(token -> token.label().equals(label))) {
             guard.requireOwnLabel(
-                    label, slots.tokens().filter(other -> !other.label().equals(label)));
+                    label, slots.labelled().filter(other -> !other.label().equals(label)));
         }
         return admin.createIfMissing(application.caller().actor(), label, profile.orElse(byDefault), soPin, userPin);
     }

@@ -11,10 +11,12 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.crypto.primitive.HostJce;
 import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.StoreWriter;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Small values by name among a token's entries, which all hang on one digest: whoever keeps that notices each value that is
@@ -33,10 +35,20 @@ public final class HashTree {
 
     private static final byte[] NOTHING = new byte[0];
 
+    private static final int MOST_REMEMBERED = 4096;
+
+    /** A tree that {@linkplain #remembering remembers} has met a page that is not the one its digest speaks of. */
+    public static final class Broken extends RuntimeException {
+        private static final long serialVersionUID = 1;
+    }
+
     private final String prefix;
 
     /** Levels of pages above those that have the values; each leads on by four bits of the name. */
     private final int levels;
+
+    /** Pages by their digests, which makes them right in every transaction; null if none are kept. */
+    private final @Nullable Map<ByteBuffer, byte[]> remembered;
 
     /** {@code prefix} begins the names of the entries. */
     public HashTree(String prefix) {
@@ -45,8 +57,18 @@ public final class HashTree {
 
     /** A tree with fewer and larger pages. */
     HashTree(String prefix, int levels) {
+        this(prefix, levels, null);
+    }
+
+    private HashTree(String prefix, int levels, @Nullable Map<ByteBuffer, byte[]> remembered) {
         this.prefix = prefix;
         this.levels = levels;
+        this.remembered = remembered;
+    }
+
+    /** A tree that is read at every call, and keeps pages in memory for that. Its owner can build it again, so it throws {@link Broken}. */
+    public static HashTree remembering(String prefix) {
+        return new HashTree(prefix, MOST_LEVELS, new ConcurrentHashMap<>());
     }
 
     /** Values by name, for {@link #put}. */
@@ -97,11 +119,9 @@ public final class HashTree {
         SortedMap<byte[], byte[]> page = decode(page(tx, token, place, digest));
         SortedMap<byte[], byte[]> changes = level == levels ? values : values();
         if (level < levels) {
-            Map<byte[], SortedMap<byte[], byte[]>> parts = new TreeMap<>(Arrays::compareUnsigned);
-            values.forEach((name, value) ->
-                    parts.computeIfAbsent(key(name, level), key -> values()).put(name, value));
-            parts.forEach(
-                    (key, part) -> changes.put(key, put(tx, token, page.getOrDefault(key, NOTHING), part, level + 1)));
+            parts(values, level)
+                    .forEach((key, part) ->
+                            changes.put(key, put(tx, token, page.getOrDefault(key, NOTHING), part, level + 1)));
         }
         page.putAll(changes);
         page.values().removeIf(value -> value.length == 0);
@@ -114,6 +134,29 @@ public final class HashTree {
         return digest(bytes);
     }
 
+    /** The digest of a tree with these values and no others. */
+    public byte[] digestOf(SortedMap<byte[], byte[]> values) {
+        return digestOf(values, 0);
+    }
+
+    private byte[] digestOf(SortedMap<byte[], byte[]> values, int level) {
+        SortedMap<byte[], byte[]> page = values();
+        if (level == levels) {
+            page.putAll(values);
+        } else {
+            parts(values, level).forEach((key, part) -> page.put(key, digestOf(part, level + 1)));
+        }
+        page.values().removeIf(value -> value.length == 0);
+        return page.isEmpty() ? NOTHING : digest(encode(page));
+    }
+
+    private static Map<byte[], SortedMap<byte[], byte[]>> parts(SortedMap<byte[], byte[]> values, int level) {
+        Map<byte[], SortedMap<byte[], byte[]>> parts = new TreeMap<>(Arrays::compareUnsigned);
+        values.forEach((name, value) ->
+                parts.computeIfAbsent(key(name, level), key -> values()).put(name, value));
+        return parts;
+    }
+
     /** Removes all pages. */
     public void clear(StoreWriter tx, UUID token) {
         tx.entryNames(token).stream()
@@ -121,15 +164,34 @@ public final class HashTree {
                 .forEach(name -> tx.removeEntry(token, name));
     }
 
-    private static byte[] page(StoreReader tx, UUID token, String place, byte[] digest) {
+    private byte[] page(StoreReader tx, UUID token, String place, byte[] digest) {
         if (digest.length == 0) {
             return NOTHING;
+        }
+        if (remembered != null) {
+            return rememberedPage(tx, token, place, digest, remembered);
         }
         byte[] page = tx.entry(token, place).orElse(NOTHING);
         if (!Arrays.equals(digest(page), digest)) {
             throw Fault.DEVICE_ERROR.because("entry " + place + " of token " + token
                     + " is not the one that was written last: the store has been changed or damaged; restore it from a"
                     + " backup");
+        }
+        return page;
+    }
+
+    private static byte[] rememberedPage(
+            StoreReader tx, UUID token, String place, byte[] digest, Map<ByteBuffer, byte[]> remembered) {
+        byte[] page = remembered.get(ByteBuffer.wrap(digest));
+        if (page == null) {
+            page = tx.entry(token, place).orElse(NOTHING);
+            if (!Arrays.equals(digest(page), digest)) {
+                throw new Broken();
+            }
+            if (remembered.size() >= MOST_REMEMBERED) {
+                remembered.clear();
+            }
+            remembered.put(ByteBuffer.wrap(digest), page);
         }
         return page;
     }

@@ -5,7 +5,6 @@ package org.ferrohsm.core.token;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.UUID;
-import org.ferrohsm.audit.log.AuditLog;
 import org.ferrohsm.audit.log.AuditTail;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.store.api.ObjectRow;
@@ -24,11 +23,11 @@ public final class LastRows {
 
     private record Found(Optional<ObjectRow> row, boolean isCertain) {}
 
-    public LastRows(Transactions store, Slots slots, StateRoot stateRoot, AuditLog audit) {
+    public LastRows(Transactions store, Slots slots, StateRoot stateRoot, AuditTail tail) {
         this.store = store;
         this.slots = slots;
         this.stateRoot = stateRoot;
-        this.tail = new AuditTail(audit);
+        this.tail = tail;
     }
 
     /**

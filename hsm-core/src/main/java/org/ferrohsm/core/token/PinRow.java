@@ -30,7 +30,7 @@ import org.ferrohsm.store.api.StoreWriter;
  * all of that.
  */
 final class PinRow {
-    private static final String ENTRY = "pins";
+    static final String ENTRY = "pins";
     private static final byte ROLES_ALONE = 1;
     private static final byte WITH_NAMES = 2;
 
@@ -80,7 +80,26 @@ final class PinRow {
             throw Fault.DEVICE_ERROR.because("the PINs of token " + token
                     + " failed their integrity check: the store has been changed or damaged; restore it from a backup");
         }
-        ByteBuffer in = ByteBuffer.wrap(bytes, 1, body - 1);
+        return decode(bytes);
+    }
+
+    /** A stored row without its counters and its code. One that is malformed stays as it is, and equals no such result. */
+    static byte[] withoutTries(byte[] stored) {
+        try {
+            Binding fields = Binding.of("ferrohsm pins without tries");
+            decode(stored)
+                    .pins
+                    .forEach((holder, pin) -> fields.with(holder.role() == Role.SO)
+                            .with(holder.name().getBytes(StandardCharsets.US_ASCII))
+                            .with(pin.wrapped));
+            return fields.bytes();
+        } catch (RuntimeException malformed) {
+            return stored;
+        }
+    }
+
+    private static PinRow decode(byte[] bytes) {
+        ByteBuffer in = ByteBuffer.wrap(bytes, 1, bytes.length - 1 - HmacSha256.LENGTH);
         PinRow row = empty();
         row.pins.put(Holder.SO, pin(in));
         row.pins.put(Holder.USER, pin(in));
@@ -95,7 +114,7 @@ final class PinRow {
 
     private static Pin pin(ByteBuffer in) {
         int tries = in.getInt();
-        byte[] wrapped = new byte[in.getInt()];
+        byte[] wrapped = new byte[Math.min(in.getInt(), in.remaining())];
         in.get(wrapped);
         return new Pin(tries, wrapped);
     }

@@ -9,15 +9,19 @@ import org.ferrohsm.crypto.object.HsmObject;
 import org.ferrohsm.store.api.IndexColumn;
 import org.ferrohsm.store.api.ObjectRow;
 
-/** Checks what is in the store now, whatever the caches hold. */
-public record RowCheck(ObjectSealer sealer, StateRoot stateRoot) {
+/**
+ * Checks what is in the store now, whatever the caches hold.
+ *
+ * @param unchecked gives a row with wrong columns too, so that they can be repaired
+ */
+public record RowCheck(Transactions unchecked, ObjectSealer sealer, StateRoot stateRoot) {
     /** An object for the caller to close and, if its index columns are wrong, the row as it was written. */
     public record Checked(HsmObject object, Optional<ObjectRow> repaired) {}
 
     /** Empty if the object is gone; DEVICE_ERROR if it cannot be decrypted. */
     public Optional<Checked> check(TokenAccess access, UUID id) {
         TokenKeys keys = access.keys();
-        return access.store().read(tx -> tx.object(keys.token(), id)).map(row -> {
+        return unchecked.read(tx -> tx.object(keys.token(), id)).map(row -> {
             HsmObject object = sealer.decrypt(row, keys);
             Map<IndexColumn, byte[]> columns = BlindIndex.columns(keys, object.attributes()::get);
             return new Checked(

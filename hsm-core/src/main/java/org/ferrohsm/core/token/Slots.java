@@ -67,6 +67,10 @@ public final class Slots {
     }
 
     private final Transactions store;
+
+    /** For the list of slots, which must not fail for all because the row of one token is gone. */
+    private final Transactions unchecked;
+
     private final RootKey root;
     private final SecureRandom random;
     private final Map<UUID, Seen> seen = new ConcurrentHashMap<>();
@@ -75,8 +79,9 @@ public final class Slots {
     /** The last answer of {@link #token}: many programs open a session for each operation, always with the same token. */
     private volatile @Nullable Seen lastAsked;
 
-    public Slots(Transactions store, RootKey root, SecureRandom random) {
+    public Slots(Transactions store, Transactions unchecked, RootKey root, SecureRandom random) {
         this.store = store;
+        this.unchecked = unchecked;
         this.root = root;
         this.random = random;
     }
@@ -126,10 +131,36 @@ public final class Slots {
 
     /** The tokens whose rows are not damaged. */
     public Stream<TokenDescription> tokens() {
-        return list().contents.values().stream()
-                .flatMap(Optional::stream)
-                .flatMap(id -> Stream.ofNullable(look(id)))
-                .flatMap(found -> Stream.ofNullable(found.slot.token));
+        return list().contents.values().stream().flatMap(Optional::stream).flatMap(this::ifSound);
+    }
+
+    private Stream<TokenDescription> ifSound(UUID token) {
+        try {
+            return Stream.ofNullable(look(token)).flatMap(found -> Stream.ofNullable(found.slot.token));
+        } catch (HsmException e) {
+            if (Transactions.isDamagedRow(e) || Transactions.isDamagedStore(e)) {
+                return Stream.empty();
+            }
+            throw e;
+        }
+    }
+
+    /**
+     * The tokens whose labels are taken.
+     *
+     * @throws HsmException DEVICE_ERROR if the row of a governed token is missing or damaged, since its label is not free
+     */
+    public Stream<TokenDescription> labelled() {
+        return store.read(this::labelled).stream();
+    }
+
+    private List<TokenDescription> labelled(StoreReader reader) {
+        return reader.tokens().stream()
+                .map(this::open)
+                .filter(slot -> slot.token != null
+                        || reader.entry(slot.row.id(), GOVERNANCE).isPresent())
+                .map(Slot::sound)
+                .toList();
     }
 
     boolean isFree(StoreReader tx, long slot) {
@@ -152,9 +183,7 @@ public final class Slots {
 
     /** Returns a label that the token in a slot can get. It can always keep its own, which may be older than this rule. */
     String requireDistinct(StoreReader reader, long slot, String label) {
-        List<TokenDescription> tokens = reader.tokens().stream()
-                .flatMap(row -> Stream.ofNullable(open(row).token()))
-                .toList();
+        List<TokenDescription> tokens = labelled(reader);
         if (tokens.stream()
                 .noneMatch(token -> token.slot() == slot && token.label().equals(label))) {
             TokenAdmin.requireDistinct(
@@ -198,7 +227,7 @@ public final class Slots {
                 : found.slot.sound().initialisation();
     }
 
-    /** The sealed book of a token's governance, not to be changed; null if nothing governs it. */
+    /** The sealed book of a token's governance, not to be changed; null if the log confirms that nothing governs it. */
     public byte @Nullable [] governance(UUID token) {
         Seen found = look(token);
         return found == null ? null : found.governance;
@@ -237,7 +266,7 @@ public final class Slots {
     }
 
     private @Nullable Seen read(UUID token, long revision) {
-        return store.lookup(reader -> reader.token(token)
+        return store.read(reader -> reader.token(token)
                         .map(row -> new Seen(
                                 revision,
                                 open(row),
@@ -251,7 +280,7 @@ public final class Slots {
         if (last != null && last.revision == revision) {
             return last;
         }
-        Listing now = store.lookup(reader -> last != null && last.storedFree == storedFree(reader)
+        Listing now = unchecked.lookup(reader -> last != null && last.storedFree == storedFree(reader)
                 ? new Listing(revision, last.storedFree, last.contents)
                 : list(reader, revision));
         listing = now;

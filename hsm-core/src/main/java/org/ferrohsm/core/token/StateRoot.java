@@ -28,7 +28,10 @@ import org.ferrohsm.store.api.StoreWriter;
  * <p>Each row has a code under the root's state key; the codes are added modulo 2^256. Their sum is sealed, because who
  * saw sums could look for another set of old rows with the same one (docs/adr/0004-state-root.md).
  */
-public final class StateRoot {
+public final class StateRoot implements TokenStates {
+
+    /** Its name among a token's entries. */
+    public static final String ENTRY = StateRow.ENTRY;
 
     private final RootKey root;
     private final SecureRandom random;
@@ -96,6 +99,7 @@ public final class StateRoot {
      *
      * @throws HsmException DEVICE_ERROR if the entry has been changed, damaged or removed
      */
+    @Override
     public byte[] current(StoreReader reader, UUID token) {
         return value(token, read(reader, token));
     }
@@ -111,7 +115,8 @@ public final class StateRoot {
         return verify(reader, token, row -> {});
     }
 
-    private long verify(StoreReader reader, UUID token, Consumer<ObjectRow> visitor) {
+    /** The same, and shows each row to {@code visitor} before it is known to be right. */
+    public long verify(StoreReader reader, UUID token, Consumer<ObjectRow> visitor) {
         AtomicReference<StateRow> sum = new AtomicReference<>(StateRow.EMPTY);
         try (HmacSha256 mac = HmacSha256.keyed(key())) {
             reader.forEachObject(token, row -> {

@@ -280,7 +280,7 @@ public final class TokenAccess implements AutoCloseable {
         try {
             return cache.get(id, keys());
         } catch (HsmException e) {
-            if (Transactions.isDamagedRow(e) && damaged.add(id)) {
+            if ((Transactions.isDamagedRow(e) || Transactions.isDamagedStore(e)) && damaged.add(id)) {
                 writer.recordDamage(actor(), token, id);
             }
             throw e;

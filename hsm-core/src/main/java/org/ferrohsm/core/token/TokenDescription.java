@@ -27,6 +27,9 @@ public record TokenDescription(UUID id, int slot, String label, Initialisation i
 
     private static final int SECOND_HEADER = 2 + Long.BYTES;
 
+    /** Added to the profile's number under version 2 of the policy. Release 1.0.0 knows no such profile, and refuses the token. */
+    private static final int COVERED = 64;
+
     /** Sixteen hexadecimal digits of the identity (CK_TOKEN_INFO serialNumber), by which equal labels are told apart. */
     public String serial() {
         return HexFormat.of()
@@ -40,10 +43,19 @@ public record TokenDescription(UUID id, int slot, String label, Initialisation i
     }
 
     TokenRow seal(SecretBytes key, SecureRandom random) {
+        return seal(key, 0, random);
+    }
+
+    /** The same token in a row that says that its policy has version 2. */
+    public static TokenRow markCovered(TokenRow row, SecretBytes key, SecureRandom random) {
+        return open(row, key).seal(key, COVERED, random);
+    }
+
+    private TokenRow seal(SecretBytes key, int flags, SecureRandom random) {
         byte[] text = label.getBytes(StandardCharsets.UTF_8);
         byte[] plain = ByteBuffer.allocate(SECOND_HEADER + text.length)
                 .put(SECOND_FORMAT)
-                .put((byte) profile().code())
+                .put((byte) (profile().code() | flags))
                 .putLong(initialisation.number())
                 .put(text)
                 .array();
@@ -62,7 +74,7 @@ public record TokenDescription(UUID id, int slot, String label, Initialisation i
             return new TokenDescription(row.id(), row.slot(), label, Initialisation.FIRST);
         }
         ByteBuffer fields = ByteBuffer.wrap(plain, 1, plain.length - 1);
-        Profile profile = Profile.of(fields.get());
+        Profile profile = Profile.of(fields.get() & ~COVERED);
         long number = fields.getLong();
         String label = StandardCharsets.UTF_8.decode(fields).toString();
         return new TokenDescription(row.id(), row.slot(), label, new Initialisation(profile, number));

@@ -106,6 +106,11 @@ public final class Transactions {
         return failure.fault() == Fault.DEVICE_ERROR && !(failure.getCause() instanceof StoreException);
     }
 
+    /** Whether the store as a whole is not as it was written, so that no caller may pass over the row. */
+    static boolean isDamagedStore(HsmException failure) {
+        return failure.getCause() instanceof StoreException store && store.kind() == StoreException.Kind.DAMAGED;
+    }
+
     /** Whether the store could not be reached, which another node may be able to. */
     public static boolean isUnreachable(HsmException failure) {
         return failure.getCause() instanceof StoreException store

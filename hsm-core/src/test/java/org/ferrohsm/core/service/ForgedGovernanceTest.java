@@ -149,10 +149,7 @@ class ForgedGovernanceTest {
             rows.keySet().forEach(name -> tx.removeEntry(governed.token, "governance/" + name));
             return true;
         });
-        assertFault(Fault.FUNCTION_REJECTED, () -> governed.sign(session, key, "data"), "no policy is in force");
-        governed.fixture.hsm.sessions().close(session);
-        Session officer = governed.officer();
-        assertFault(
-                Fault.DEVICE_ERROR, () -> governed.governance().enroll(officer, governed.alice.approver()), "is gone");
+        assertFault(Fault.DEVICE_ERROR, () -> governed.sign(session, key, "data"), "its governance has been removed");
+        assertFault(Fault.DEVICE_ERROR, governed::officer, "its governance has been removed");
     }
 }

@@ -3,6 +3,8 @@
 package org.ferrohsm.core.token;
 
 import java.security.SecureRandom;
+import org.ferrohsm.audit.record.AuditAction;
+import org.ferrohsm.audit.record.AuditEvent;
 import org.ferrohsm.core.boot.HsmRuntime;
 import org.ferrohsm.core.profile.Profile;
 import org.ferrohsm.core.seal.RootKey;
@@ -16,11 +18,20 @@ public final class ManyTokens {
         SecureRandom random = hsm.engines().random();
         try (RootKey root =
                 RootKey.open(hsm.store(), new SealKeyFile(hsm.config().sealKeyFile()), random)) {
-            Slots slots = new Slots(new Transactions(hsm.store()), root, random);
+            Slots slots = new Slots(new Transactions(hsm.store()), new Transactions(hsm.store()), root, random);
             long free = slots.contents().lastKey();
             hsm.store().write(tx -> {
                 for (int i = 0; i < count; i++) {
-                    slots.take(tx, slots.prepare(free + i, "token " + i, Profile.DEFAULT));
+                    TokenDescription token = slots.prepare(free + i, "token " + i, Profile.DEFAULT);
+                    slots.take(tx, token);
+                    hsm.stateRoot().start(tx, token.id());
+                    hsm.auditLog()
+                            .append(
+                                    tx,
+                                    AuditEvent.of(AuditAction.TOKEN_INIT)
+                                            .token(token.id())
+                                            .stateRoot(hsm.stateRoot().current(tx, token.id()))
+                                            .build());
                 }
                 return true;
             });

@@ -3,9 +3,11 @@
 package org.ferrohsm.store.postgres;
 
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -39,6 +41,7 @@ public final class PostgresStore implements TokenStore {
     private final History history = new History();
     private final Primary primary;
     private final SessionPool readers;
+    private final Map<RowKey, List<RowKey>> readTogether = new ConcurrentHashMap<>();
     private final SessionPool writer;
     private final Semaphore snapshots = new Semaphore(READERS, true);
     private final SharedQuery refresh;
@@ -132,7 +135,7 @@ public final class PostgresStore implements TokenStore {
         }
         requireOpen();
         Timeouts.acquire(snapshots);
-        try (SnapshotReader reader = new SnapshotReader(url, primary, readers, history.revision())) {
+        try (SnapshotReader reader = new SnapshotReader(url, primary, readers, history.revision(), readTogether)) {
             return transaction.run(reader, work);
         } finally {
             snapshots.release();

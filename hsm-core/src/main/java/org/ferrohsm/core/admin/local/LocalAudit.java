@@ -82,7 +82,7 @@ record LocalAudit(LocalAdministration hsm) implements AuditOperations {
     private LogAccess log() {
         HsmRuntime runtime = hsm.asOfficer("read the audit log");
         return new StoredLog(
-                runtime.store(), runtime.stateRoot(), runtime.config().auditKeyFolder());
+                runtime.store(), runtime.tokenStates(), runtime.config().auditKeyFolder());
     }
 
     @Override

@@ -8,6 +8,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import org.ferrohsm.audit.cbor.CborException;
@@ -32,6 +33,14 @@ public final class Ledger {
     /** The detail of an audit record that holds the change's number. */
     public static final String CHANGE = TokenSummary.CHANGE;
 
+    static final String BOOK_ENTRY = RowSealer.PREFIX + BOOK;
+
+    /** The row of the book whose hint is the digest of the token's {@link EntryTree}. */
+    static final String ENTRIES = "entries";
+
+    static final String WAY_OUT =
+            "nothing has been erased: undo what was done to the store, or run `ferrohsm backup restore` into a new one";
+
     private final AuditLog audit;
     private final GovernanceTime time;
     private final RowSealer sealer;
@@ -54,17 +63,57 @@ public final class Ledger {
     /**
      * The book of a token, empty if it has none.
      *
-     * @throws org.ferrohsm.core.fault.HsmException DEVICE_ERROR if it is not as it was written, or not the last one
+     * @throws org.ferrohsm.core.fault.HsmException DEVICE_ERROR if it is not as it was written, is not the last one, or is missing
+     *     although the log records it
      */
     public Optional<GovernanceState> read(StoreReader tx, UUID token) {
-        return stored(tx, token).map(state -> {
-            TokenSummary logged = tail.of(tx, token);
-            if (logged.change() != state.changes() || logged.changeSeq() != state.recorded()) {
-                throw Fault.DEVICE_ERROR.because("the governance of token " + token
-                        + " is not what the audit log says: an earlier state has been put back, or the log is damaged");
-            }
-            return state;
-        });
+        Optional<Decoded> book = stored(tx, token);
+        logged(tx, token, book);
+        return book.map(known -> known.state.reopened(time));
+    }
+
+    /** Like {@link #read}, for what a {@link CheckedStore} has to know. */
+    Confirmed confirm(StoreReader tx, UUID token) {
+        Optional<Decoded> book = stored(tx, token);
+        return new Confirmed(
+                book.map(Decoded::row).orElse(new byte[0]),
+                book.flatMap(known -> known.state.hint(ENTRIES)).orElse(null),
+                logged(tx, token, book).stateRoot());
+    }
+
+    /** The tokens that have a book, by what the log says. */
+    Set<UUID> governed(StoreReader tx) {
+        return tail.governed(tx);
+    }
+
+    /** What reads the log for this ledger. Sharing it saves reading each record again. */
+    public AuditTail tail() {
+        return tail;
+    }
+
+    private TokenSummary logged(StoreReader tx, UUID token, Optional<Decoded> book) {
+        if (book.isEmpty()) {
+            return loggedWithoutBook(tx, token);
+        }
+        TokenSummary logged = tail.of(tx, token);
+        GovernanceState state = book.get().state;
+        if (logged.change() != state.changes() || logged.changeSeq() != state.recorded()) {
+            throw Fault.DEVICE_ERROR.because("the governance of token " + token
+                    + " is not what the audit log says: an earlier state has been put back, or the log is damaged; "
+                    + WAY_OUT);
+        }
+        return logged;
+    }
+
+    private TokenSummary loggedWithoutBook(StoreReader tx, UUID token) {
+        Optional<TokenSummary> logged = tail.find(tx, token);
+        if (logged.isEmpty() && tx.token(token).isPresent()) {
+            throw Coverage.tampered(token, "the log that recorded it");
+        }
+        if (logged.filter(summary -> summary.change() > 0).isPresent()) {
+            throw Coverage.tampered(token, "its governance");
+        }
+        return logged.orElse(TokenSummary.NONE);
     }
 
     /**
@@ -72,10 +121,10 @@ public final class Ledger {
      * begins anew in this one.
      */
     public Optional<GovernanceState> restored(StoreReader tx, UUID token) {
-        return stored(tx, token).map(GovernanceState::renumbered);
+        return stored(tx, token).map(known -> known.state.reopened(time).renumbered());
     }
 
-    private Optional<GovernanceState> stored(StoreReader tx, UUID token) {
+    private Optional<Decoded> stored(StoreReader tx, UUID token) {
         return sealer.stored(tx, token, BOOK).map(row -> {
             try {
                 Decoded known = decoded.get(token);
@@ -83,7 +132,7 @@ public final class Ledger {
                     known = new Decoded(row, GovernanceState.decode(token, sealer, sealer.open(token, BOOK, row)));
                     decoded.put(token, known);
                 }
-                return known.state.reopened(time);
+                return known;
             } catch (CborException e) {
                 throw Fault.DEVICE_ERROR.because("the governance of token " + token + " is damaged", e);
             }
@@ -96,13 +145,7 @@ public final class Ledger {
      * @throws org.ferrohsm.core.fault.HsmException DEVICE_ERROR if it is not as it was written, or has been taken away
      */
     public GovernanceState readOrBegin(StoreReader tx, UUID token) {
-        return read(tx, token).orElseGet(() -> {
-            if (tail.of(tx, token).change() > 0) {
-                throw Fault.DEVICE_ERROR.because("the governance of token " + token
-                        + " is gone, although the audit log records it: restore the store from a backup");
-            }
-            return GovernanceState.empty(token, sealer, time);
-        });
+        return read(tx, token).orElseGet(() -> GovernanceState.empty(token, sealer, time));
     }
 
     /** Saves a book that has been changed, with the records of that. */

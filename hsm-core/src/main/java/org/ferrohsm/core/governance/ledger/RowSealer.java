@@ -20,7 +20,7 @@ import org.ferrohsm.store.api.StoreWriter;
 
 /** Seals governance rows, each bound to its token and its name, under a key of the token alone. */
 final class RowSealer {
-    private static final String PREFIX = "governance/";
+    static final String PREFIX = "governance/";
 
     private final RootKey root;
     private final SecureRandom random;

@@ -1,0 +1,150 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.core.governance.ledger;
+
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import org.ferrohsm.store.api.StoreReader;
+import org.ferrohsm.store.api.StoreWriter;
+import org.ferrohsm.store.api.TokenStore;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The store as the token model sees it: what it says of a token has been compared with the log. Every service reads and writes through
+ * it, so a new kind of entry needs no check of its own (ADR 79).
+ */
+public final class CheckedStore implements TokenStore {
+    private record Remembered(long revision, Confirmed confirmed) {}
+
+    final Coverage coverage;
+    private final TokenStore raw;
+    private final Map<UUID, Remembered> remembered = new ConcurrentHashMap<>();
+
+    // Not static: a thread may be in a transaction of one store and read another.
+    @SuppressWarnings("ThreadLocalUsage")
+    private final ThreadLocal<@Nullable CheckedReader> transaction = new ThreadLocal<>();
+
+    public CheckedStore(TokenStore raw, Coverage coverage) {
+        this.raw = raw;
+        this.coverage = coverage;
+    }
+
+    /** What was confirmed at this revision of the store, so that reads need not ask the log each time. */
+    @Nullable
+    Confirmed recall(UUID token, long revision) {
+        Remembered known = remembered.get(token);
+        return known != null && known.revision == revision ? known.confirmed : null;
+    }
+
+    void remember(UUID token, long revision, Confirmed confirmed) {
+        remembered.put(token, new Remembered(revision, confirmed));
+    }
+
+    @Override
+    public <T> T read(Function<? super StoreReader, T> work) {
+        return reading(work, false);
+    }
+
+    @Override
+    public <T> T lookup(Function<? super StoreReader, T> work) {
+        return reading(work, true);
+    }
+
+    private <T> T reading(Function<? super StoreReader, T> work, boolean isLookup) {
+        CheckedReader joined = transaction.get();
+        if (joined != null) {
+            return work.apply(joined);
+        }
+        Function<StoreReader, T> checked = tx -> run(new CheckedReader(this, tx), work);
+        try {
+            return isLookup ? raw.lookup(checked) : raw.read(checked);
+        } catch (CheckedReader.NeedsRepair e) {
+            // A writer builds the missing pages as it goes.
+            return write(work);
+        }
+    }
+
+    @Override
+    public <T> T write(Function<? super StoreWriter, T> work) {
+        return raw.write(tx -> run(new CheckedWriter(this, tx), writer -> {
+            T result = work.apply(writer);
+            writer.finish();
+            return result;
+        }));
+    }
+
+    private <R extends CheckedReader, T> T run(R tx, Function<? super R, T> work) {
+        transaction.set(tx);
+        try {
+            return work.apply(tx);
+        } finally {
+            // After remove(), the next get() would allocate.
+            transaction.set(null);
+        }
+    }
+
+    @Override
+    public long revision() {
+        return raw.revision();
+    }
+
+    @Override
+    public long recentRevision() {
+        return raw.recentRevision();
+    }
+
+    @Override
+    public boolean isKnownUnchanged(long from, long to, String entry) {
+        return raw.isKnownUnchanged(from, to, entry);
+    }
+
+    @Override
+    public void beginCall() {
+        raw.beginCall();
+    }
+
+    @Override
+    public void endCall() {
+        raw.endCall();
+    }
+
+    @Override
+    public Optional<Path> bell() {
+        return raw.bell();
+    }
+
+    @Override
+    public ByteBuffer shared(String name, int size) {
+        return raw.shared(name, size);
+    }
+
+    @Override
+    public Map<String, Object> status() {
+        return raw.status();
+    }
+
+    @Override
+    public void discardOldRows() {
+        raw.discardOldRows();
+    }
+
+    @Override
+    public Optional<String> remnants() {
+        return raw.remnants();
+    }
+
+    @Override
+    public String location() {
+        return raw.location();
+    }
+
+    @Override
+    public void close() {
+        raw.close();
+    }
+}

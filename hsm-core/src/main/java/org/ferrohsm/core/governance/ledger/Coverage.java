@@ -1,0 +1,149 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.core.governance.ledger;
+
+import java.security.SecureRandom;
+import java.util.Arrays;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.UUID;
+import org.ferrohsm.audit.record.AuditAction;
+import org.ferrohsm.audit.record.AuditEvent;
+import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.core.governance.policy.PolicyReader;
+import org.ferrohsm.core.seal.RootKey;
+import org.ferrohsm.core.seal.RootLabel;
+import org.ferrohsm.core.token.ObjectListing;
+import org.ferrohsm.core.token.StateRoot;
+import org.ferrohsm.core.token.TokenDescription;
+import org.ferrohsm.core.token.TokenStates;
+import org.ferrohsm.core.token.Transactions;
+import org.ferrohsm.store.api.StoreException;
+import org.ferrohsm.store.api.StoreReader;
+import org.ferrohsm.store.api.StoreWriter;
+import org.ferrohsm.store.api.TokenRow;
+
+/**
+ * The state that covers all rows of a token that decide, once its policy has version 2 (ADR 79). The book has the digest of the
+ * entries, and the log says which book is the last. {@link CheckedStore} applies it to every transaction.
+ *
+ * <p>The transactions that it is given are those of the store itself, unchecked.
+ */
+public final class Coverage implements TokenStates {
+    private static final String POLICY = "policy";
+
+    /** The entry whose change can bring a token under this state. */
+    static final String POLICY_ENTRY = RowSealer.PREFIX + POLICY;
+
+    final Ledger ledger;
+    final StateRoot stateRoot;
+    final EntryTree entries = new EntryTree();
+    final ObjectListing objects;
+
+    private final RootKey root;
+    private final SecureRandom random;
+
+    public Coverage(Ledger ledger, RootKey root, SecureRandom random) {
+        this.ledger = ledger;
+        this.root = root;
+        this.random = random;
+        this.stateRoot = new StateRoot(root, random);
+        this.objects = new ObjectListing(root, stateRoot);
+    }
+
+    /**
+     * Compares a token's book with the log, and reads every row that the book stands for.
+     *
+     * @throws HsmException DEVICE_ERROR if one has been changed, removed or put back
+     */
+    public void verify(StoreReader tx, UUID token) {
+        Confirmed confirmed = ledger.confirm(tx, token);
+        ledger.read(tx, token).ifPresent(state -> state.forEach((name, hint) -> state.row(tx, name)));
+        if (confirmed.isCovered()) {
+            requireObjects(tx, token, confirmed.objects());
+            verifiedItems(tx, token, tx.entryNames(token), confirmed);
+        }
+    }
+
+    /** Fails if the log records the governance of a token that has no row. */
+    public void requireTokens(StoreReader tx) {
+        for (UUID token : ledger.governed(tx)) {
+            if (tx.token(token).isEmpty()) {
+                throw tampered(token, "its row");
+            }
+        }
+    }
+
+    /** A verifier reports a damaged log by itself, so that is not held against the token. */
+    @Override
+    public byte[] current(StoreReader reader, UUID token) {
+        if (ledger.tail().isSound(reader)) {
+            verify(reader, token);
+        }
+        return stateRoot.current(reader, token);
+    }
+
+    /** Takes up the entries of a restored token again, since the restore has changed some. The backup vouches for them. */
+    public void restored(StoreWriter tx, UUID token) {
+        if (ledger.confirm(tx, token).isCovered()) {
+            cover(tx, token);
+        }
+    }
+
+    /** Begins to cover a token if the policy that the transaction has stored asks for that. */
+    void begin(StoreWriter tx, UUID token) {
+        boolean isDue = ledger.read(tx, token)
+                .flatMap(state -> state.row(tx, POLICY))
+                .filter(text -> PolicyReader.read(text).administersEverything())
+                .isPresent();
+        if (isDue) {
+            objects.build(tx, token);
+            tx.updateToken(marked(tx.token(token).orElseThrow()));
+            cover(tx, token);
+        }
+    }
+
+    private void cover(StoreWriter tx, UUID token) {
+        record(tx, token, entries.build(tx, token, EntryTree.items(tx, token, tx.entryNames(token))));
+    }
+
+    /** The row in the form that release 1.0.0 refuses, whose writes would not keep this state. */
+    TokenRow marked(TokenRow row) {
+        return TokenDescription.markCovered(row, root.key(RootLabel.STATE), random);
+    }
+
+    /** Puts the digest of the entries into the book, with a record of that. */
+    void record(StoreWriter tx, UUID token, byte[] digest) {
+        GovernanceState state = ledger.read(tx, token).orElseThrow();
+        state.put(tx, Ledger.ENTRIES, new byte[0], digest);
+        ledger.save(tx, state, List.of(AuditEvent.of(AuditAction.ENTRY_STATE)));
+    }
+
+    /** Writes the pages of the entries' tree again, if the entries themselves are right. */
+    void repairEntries(StoreWriter tx, UUID token, Confirmed confirmed) {
+        entries.build(tx, token, verifiedItems(tx, token, tx.entryNames(token), confirmed));
+    }
+
+    SortedMap<byte[], byte[]> verifiedItems(StoreReader tx, UUID token, List<String> names, Confirmed confirmed) {
+        SortedMap<byte[], byte[]> items = EntryTree.items(tx, token, names);
+        if (!Arrays.equals(entries.digestOf(items), confirmed.entries())) {
+            throw tampered(token, "one of its entries");
+        }
+        return items;
+    }
+
+    void requireObjects(StoreReader tx, UUID token, byte[] state) {
+        if (!Arrays.equals(stateRoot.current(tx, token), state)) {
+            throw tampered(token, "the state of its objects");
+        }
+    }
+
+    /** It is a failure of the store, so that no caller passes over the row as it would over one damaged object. */
+    static HsmException tampered(UUID token, String what) {
+        return Transactions.fault(new StoreException(
+                StoreException.Kind.DAMAGED,
+                "token " + token + " is not what the audit log says: " + what
+                        + " has been removed, changed or put back; " + Ledger.WAY_OUT,
+                null));
+    }
+}

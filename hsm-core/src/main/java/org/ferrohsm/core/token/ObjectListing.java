@@ -1,0 +1,169 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.core.token;
+
+import static org.ferrohsm.core.token.ListingItems.ENDS;
+
+import java.nio.ByteBuffer;
+import java.security.MessageDigest;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import org.ferrohsm.core.seal.RootKey;
+import org.ferrohsm.core.seal.RootLabel;
+import org.ferrohsm.crypto.primitive.Binding;
+import org.ferrohsm.crypto.primitive.HmacSha256;
+import org.ferrohsm.store.api.IndexColumn;
+import org.ferrohsm.store.api.ObjectPosition;
+import org.ferrohsm.store.api.ObjectRow;
+import org.ferrohsm.store.api.StoreReader;
+import org.ferrohsm.store.api.StoreWriter;
+
+/**
+ * Which objects a token has, in which order and with which index columns, so that the store cannot leave one out of an answer
+ * (docs/spec/seal.md). It is good for one state root, and is built from the verified rows where there is none for the present one.
+ *
+ * <p>Every method throws {@link HashTree.Broken} if the listing has to be built.
+ */
+public final class ObjectListing {
+    private static final String ENTRY = "listing";
+
+    /** Each listing that is built has higher positions than those of earlier states, so an old cursor skips nothing. */
+    private static final int POSITION_BITS = 24;
+
+    /** With more objects that have a value, going through all is cheaper than checking these again for each page. */
+    private static final int MOST_BY_COLUMN = 10_000;
+
+    private final HashTree tree = HashTree.remembering(ENTRY + "/");
+    private final RootKey root;
+    private final StateRoot stateRoot;
+
+    public ObjectListing(RootKey root, StateRoot stateRoot) {
+        this.root = root;
+        this.stateRoot = stateRoot;
+    }
+
+    /** An object of the token in the state with this root, empty if it has none with that id. */
+    public Optional<ListedObject> get(StoreReader tx, UUID token, byte[] state, UUID id) {
+        return items(tx, token, digest(tx, token, state)).object(id);
+    }
+
+    /** As {@link StoreReader#findObjects}, with positions of its own. Empty if the store hides or adds a row. */
+    public Optional<List<ObjectPosition>> find(
+            StoreReader tx, UUID token, byte[] state, Map<IndexColumn, byte[]> equals, long after, int limit) {
+        ListingItems items = items(tx, token, digest(tx, token, state));
+        Optional<Map.Entry<IndexColumn, byte[]>> rarest = equals.entrySet().stream()
+                .min(Comparator.comparingLong(each -> items.count(each.getKey(), each.getValue())));
+        long count =
+                rarest.map(each -> items.count(each.getKey(), each.getValue())).orElse(Long.MAX_VALUE);
+        if (count > MOST_BY_COLUMN) {
+            return Optional.of(walk(items, equals, after, limit));
+        }
+        Map<IndexColumn, byte[]> column = Map.ofEntries(rarest.orElseThrow());
+        List<ListedObject> found = count == 0
+                ? List.of()
+                : tx.findObjects(token, column, 0, (int) count).stream()
+                        .map(ObjectPosition::id)
+                        .distinct()
+                        .flatMap(id -> items.object(id).stream())
+                        .filter(object -> object.has(column))
+                        .toList();
+        return found.size() < count
+                ? Optional.empty()
+                : Optional.of(found.stream()
+                        .filter(object -> object.has(equals) && object.place().position() > after)
+                        .map(ListedObject::place)
+                        .sorted(Comparator.comparingLong(ObjectPosition::position))
+                        .limit(limit)
+                        .toList());
+    }
+
+    private static List<ObjectPosition> walk(
+            ListingItems items, Map<IndexColumn, byte[]> equals, long after, int limit) {
+        List<ObjectPosition> found = new ArrayList<>();
+        for (long at = firstAfter(items, after); at != ENDS && found.size() < limit; ) {
+            ListingItems.Link link = items.link(at);
+            items.object(link.id()).filter(object -> object.has(equals)).ifPresent(object -> found.add(object.place()));
+            at = link.next();
+        }
+        return found;
+    }
+
+    private static long firstAfter(ListingItems items, long after) {
+        ListingItems.Link ends = items.link(ENDS);
+        if (after < ends.next()) {
+            return ends.next();
+        }
+        if (items.findLink(after + 1).isPresent()) {
+            return after + 1;
+        }
+        return items.findLink(after).map(ListingItems.Link::next).orElseGet(() -> {
+            long first = ENDS;
+            for (long at = ends.previous(); at > after; at = items.link(at).previous()) {
+                first = at;
+            }
+            return first;
+        });
+    }
+
+    /** Brings it from the state {@code before} to the one in this transaction. An object without a row has been removed. */
+    public void follow(StoreWriter tx, UUID token, byte[] before, Map<UUID, Optional<ObjectRow>> rows) {
+        byte[] digest = digest(tx, token, before);
+        ListingItems items = items(tx, token, digest);
+        rows.forEach((id, row) -> row.ifPresentOrElse(items::enter, () -> items.leave(id)));
+        write(tx, token, tree.put(tx, token, digest, items.changed));
+    }
+
+    /**
+     * Builds it for the state in this transaction.
+     *
+     * @throws org.ferrohsm.core.fault.HsmException DEVICE_ERROR if the rows do not match that state
+     */
+    public void build(StoreWriter tx, UUID token) {
+        long changes = StateRow.read(tx, token, root.key(RootLabel.STATE)).changes();
+        ListingItems items = ListingItems.startingAfter((changes + 1) << POSITION_BITS);
+        stateRoot.verify(tx, token, items::enter);
+        tree.clear(tx, token);
+        write(tx, token, tree.put(tx, token, new byte[0], items.changed));
+    }
+
+    /** Has it built again before its next use. */
+    public void discard(StoreWriter tx, UUID token) {
+        tx.removeEntry(token, ENTRY);
+    }
+
+    private ListingItems items(StoreReader tx, UUID token, byte[] digest) {
+        return new ListingItems(name -> tree.get(tx, token, digest, name));
+    }
+
+    private byte[] digest(StoreReader tx, UUID token, byte[] state) {
+        byte[] entry = tx.entry(token, ENTRY).orElse(new byte[0]);
+        byte[] digest = Arrays.copyOf(entry, HashTree.DIGEST);
+        if (!MessageDigest.isEqual(entry, sealed(token, state, digest))) {
+            throw new HashTree.Broken();
+        }
+        return digest;
+    }
+
+    private void write(StoreWriter tx, UUID token, byte[] digest) {
+        tx.putEntry(token, ENTRY, sealed(token, stateRoot.current(tx, token), digest));
+    }
+
+    private byte[] sealed(UUID token, byte[] state, byte[] digest) {
+        byte[] code = HmacSha256.of(
+                root.key(RootLabel.STATE),
+                Binding.of("ferrohsm listing")
+                        .with(token)
+                        .with(state)
+                        .with(digest)
+                        .bytes());
+        return ByteBuffer.allocate(digest.length + code.length)
+                .put(digest)
+                .put(code)
+                .array();
+    }
+}
