@@ -29,6 +29,7 @@ test  sqlite3          sqlite3
 test  python3          python3
 test  git              git
 test  gpgv             gpgv
+test  node             nodejs
 test  clang            clang
 test  wasm-ld          lld
 test  wat2wasm         wabt

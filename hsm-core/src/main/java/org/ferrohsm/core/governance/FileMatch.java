@@ -7,54 +7,99 @@ import java.io.InputStream;
 import java.security.MessageDigest;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import org.ferrohsm.core.ck.Ckm;
 import org.ferrohsm.core.governance.approval.Digests;
+import org.ferrohsm.core.governance.approval.Request;
+import org.ferrohsm.core.governance.approval.Subject;
+import org.ferrohsm.core.governance.content.FileEnds;
+import org.ferrohsm.core.governance.content.SignedInput;
+import org.ferrohsm.core.governance.policy.GovernedOperation;
+import org.ferrohsm.core.governance.policy.SigningInput;
 import org.ferrohsm.crypto.engine.Engines;
 import org.ferrohsm.crypto.mechanism.Hash;
 
 /**
- * Whether a file is what a request is about. Many programs hash what they sign themselves and hand over the digest alone, or
- * the DigestInfo of RSA signatures (RFC 8017 section 9.2) around it: that is the file too. SHA-1 is not looked for, since two
- * files may have one.
+ * Whether a file is what a request is about (docs/spec/approval.md). For a signature, that must be one of the whole file, and of nothing
+ * else. The pages have the same in {@code match.js}.
+ *
+ * @param form in which way it is, in words; empty if it is not
+ * @param why what an approver should know if it is not; empty if it is simply another file
  */
-public final class FileMatch {
+public record FileMatch(Optional<String> form, String why) {
     private static final int PART = 1 << 16;
 
-    private FileMatch() {}
+    /** SHA-1 is not among them, since two files may have one. */
+    private static final List<Hash> HASHES =
+            Hash.all().stream().filter(hash -> hash != Hash.SHA1).toList();
 
-    /**
-     * In which form a file is what a request is about, in words; empty if it is not.
-     *
-     * @param data the request's digest of its data
-     */
-    public static Optional<String> of(byte[] data, InputStream file, Engines engines) throws IOException {
-        MessageDigest itself = Digests.begin(GovernedUse.DATA);
-        MessageDigest policy = Digests.begin(Digests.POLICY);
+    /** For a mechanism whose parameters name the hash. The token marks a request that has another. */
+    private static final List<Hash> USUAL_HASHES = List.of(Hash.SHA256, Hash.SHA384, Hash.SHA512);
+
+    /** {@code name} is the last part of the file's path. */
+    public static FileMatch of(Request request, String name, InputStream file, Engines engines) throws IOException {
+        Subject subject = request.subject();
+        byte[] data = subject.data();
+        if (data == null) {
+            return no("it is for any data");
+        }
+        long mechanism = Objects.requireNonNullElse(subject.mechanism(), -1L);
+        boolean signs = subject.operation() == GovernedOperation.SIGN;
+        SigningInput input = signs || subject.operation() == GovernedOperation.VERIFY || mechanism == Ckm.CKM_RSA_X_509
+                ? SigningInput.of(mechanism)
+                : SigningInput.MESSAGE;
+        if (input == SigningInput.NONE) {
+            return no("with " + Ckm.name(mechanism) + ", the result could be the signature of another file");
+        }
+        if (Objects.toString(request.description(), "").contains(SignedInput.UNUSUAL)) {
+            return no(
+                    "it is not for an ordinary signature of a file. That has no context, and its digest is of SHA-256, SHA-384"
+                            + " or SHA-512, and no longer than the key");
+        }
+        MessageDigest itself =
+                Digests.begin(subject.operation() == GovernedOperation.POLICY ? Digests.POLICY : GovernedUse.DATA);
         Map<Hash, MessageDigest> hashes = new LinkedHashMap<>();
-        Hash.all().stream()
-                .filter(hash -> hash != Hash.SHA1)
-                .forEach(hash -> hashes.put(hash, engines.digest(hash.digestName())));
+        if (input != SigningInput.MESSAGE) {
+            (subject.parameters() == null ? HASHES : USUAL_HASHES)
+                    .forEach(hash -> hashes.put(hash, engines.digest(hash.digestName())));
+        }
+        FileEnds ends = new FileEnds();
         byte[] part = new byte[PART];
         for (int length = file.read(part); length >= 0; length = file.read(part)) {
             itself.update(part, 0, length);
-            policy.update(part, 0, length);
+            ends.write(part, 0, length);
             for (MessageDigest hash : hashes.values()) {
                 hash.update(part, 0, length);
             }
         }
-        if (Arrays.equals(data, itself.digest()) || Arrays.equals(data, policy.digest())) {
-            return Optional.of("byte by byte");
+        boolean isItself = Arrays.equals(data, itself.digest());
+        if (isItself && input != SigningInput.MESSAGE) {
+            return no(Ckm.name(mechanism)
+                    + " takes this file for a digest, so the signature would be one of another file");
         }
+        Optional<String> form = isItself ? Optional.of("byte by byte") : byDigest(data, hashes, input);
+        return form.isPresent() && signs
+                ? ends.objection(name, mechanism).map(FileMatch::no).orElse(new FileMatch(form, ""))
+                : new FileMatch(form, "");
+    }
+
+    private static Optional<String> byDigest(byte[] data, Map<Hash, MessageDigest> hashes, SigningInput input) {
         for (Map.Entry<Hash, MessageDigest> each : hashes.entrySet()) {
-            byte[] digest = each.getValue().digest();
-            byte[] prefix = each.getKey().digestInfoPrefix();
-            byte[] info = Arrays.copyOf(prefix, prefix.length + digest.length);
-            System.arraycopy(digest, 0, info, prefix.length, digest.length);
-            if (Arrays.equals(data, CallBytes.digest(digest)) || Arrays.equals(data, CallBytes.digest(info))) {
+            MessageDigest given = Digests.begin(GovernedUse.DATA);
+            if (input == SigningInput.DIGEST_INFO) {
+                given.update(each.getKey().digestInfoPrefix());
+            }
+            if (Arrays.equals(data, given.digest(each.getValue().digest()))) {
                 return Optional.of("by its " + each.getKey().digestName());
             }
         }
         return Optional.empty();
+    }
+
+    private static FileMatch no(String why) {
+        return new FileMatch(Optional.empty(), why);
     }
 }

@@ -1,22 +1,25 @@
 // SPDX-FileCopyrightText: The FerroHSM authors
 // SPDX-License-Identifier: Apache-2.0
 // Compares the files of a request with the approver's own files, folders or checksums. Nothing leaves the browser.
+// The command has the same in ListCheck.java.
 
 import { toHex } from './api.js';
+import { objectionInSet } from './meaning.js';
 
 /**
  * @typedef {{ name: string, checksum: string }} Item
- * @typedef {{ hash: string, items: Item[] }} FileList
+ * @typedef {{ hash: string, format?: string, mechanism: string, items: Item[] }} FileList
  * @typedef {{ file: File, isInFolder: boolean }} Given
- * @typedef {{ name?: string, checksum: string, needsName: boolean, isListed?: boolean }} Known what the approver has; a listed checksum is from a file of checksums
- * @typedef {'matches' | 'differs' | 'missing'} Result
+ * @typedef {{ kind: 'picked' | 'in folder' | 'listed', source?: File, name: string, checksums: string[], objection?: string }} Known
+ *   something that the approver has: a file, or the lines for one name in a file of checksums
+ * @typedef {'matches' | 'differs' | 'missing' | 'unsafe'} Result
  */
 
 /** A larger file is not read as a file of checksums. */
-const LARGEST_LIST = 4 << 20;
+const LARGEST_LIST = 1 << 20;
 
 /** @param {string} path */
-const lastSegment = path => path.slice(path.lastIndexOf('/') + 1);
+const lastSegment = path => path.slice(Math.max(path.lastIndexOf('/'), path.lastIndexOf('\\')) + 1);
 
 /**
  * Such as SHA-256.
@@ -30,25 +33,39 @@ export const contentOf = file => file.arrayBuffer().catch(() => {
 });
 
 /**
- * The lines that sha256sum writes, with or without --tag. A checksum alone stands for a file of any name.
+ * A line that sha256sum writes, with or without --tag.
+ * @param {string} line
+ */
+const parsed = line => (/^\\?(?<hex>[0-9a-f]{32,128})(?:\s+\*?(?<name>.+))?$/i.exec(line) ?? /^[a-z0-9-]+ ?\((?<name>.+)\) ?= (?<hex>[0-9a-f]{32,128})$/i.exec(line))?.groups;
+
+/** @param {string} text */
+const linesOf = text => text.split(/[\r\n]/).map(line => line.trim()).filter(line => line && !line.startsWith('#'));
+
+/**
+ * The checksums in a text. One without a name stands for a file of any name, and one of another hash says nothing about any.
+ * @param {FileList} list
  * @param {string} text
  * @returns {Known[]}
  */
-export const checksumsIn = text => text.split(/\r?\n/).flatMap(line => {
-  const found = /^\s*(?<hex>[0-9a-f]{64,128})(?:\s*$| [ *]?(?<name>.+))/i.exec(line) ?? /^SHA2?-?\d+ ?\((?<name>.+)\) ?= (?<hex>[0-9a-f]{64,128})\s*$/i.exec(line);
-  const { hex, name } = found?.groups ?? {};
-  return hex ? [{ name: name && lastSegment(name), checksum: hex.toLowerCase(), needsName: Boolean(name) }] : [];
-});
+export function checksumsIn(list, text) {
+  /** @type {Map<string, string[]>} */
+  const found = new Map();
+  for (const { hex, name = '' } of linesOf(text).flatMap(line => parsed(line) ?? [])) {
+    const key = hex.length === list.items[0].checksum.length ? lastSegment(name) : '';
+    found.set(key, (found.get(key) ?? []).concat(hex.toLowerCase()));
+  }
+  return Array.from(found, ([name, checksums]) => ({ kind: 'listed', name, checksums }));
+}
 
 /**
  * A file with any other line is no file of checksums. Otherwise a line that somebody has slipped into a true artifact could vouch
  * for a false one.
- * @param {ArrayBuffer} bytes
+ * @param {FileList} list
+ * @param {Uint8Array} bytes
  */
-function listedIn(bytes) {
-  const text = bytes.byteLength <= LARGEST_LIST ? new TextDecoder().decode(bytes) : '';
-  const found = checksumsIn(text);
-  return found.length === text.split('\n').filter(line => line.trim()).length ? found.map(each => ({ ...each, isListed: true })) : [];
+function listedIn(list, bytes) {
+  const text = bytes.length <= LARGEST_LIST ? new TextDecoder().decode(bytes) : '';
+  return !text.includes('\ufffd') && linesOf(text).every(parsed) ? checksumsIn(list, text) : [];
 }
 
 /**
@@ -61,25 +78,40 @@ export async function checksumsOf(list, given) {
   /** @type {Known[][]} */
   const known = [];
   for (const { file, isInFolder } of given.filter(each => !each.isInFolder || names.has(each.file.name))) {
-    const bytes = await contentOf(file);
-    known.push([{ name: file.name, checksum: toHex(await crypto.subtle.digest(hashName(list), bytes)), needsName: isInFolder }]);
-    if (!isInFolder) known.push(listedIn(bytes));
+    const bytes = new Uint8Array(await contentOf(file));
+    const checksums = [toHex(await crypto.subtle.digest(hashName(list), bytes))];
+    known.push([{ kind: isInFolder ? 'in folder' : 'picked', source: file, name: file.name, checksums, objection: objectionInSet(bytes, list) }]);
+    if (!isInFolder) known.push(listedIn(list, bytes).map(each => ({ ...each, source: file })));
   }
   return known.flat();
 }
 
 /**
- * The result for each item, in the list's order.
+ * @param {Known} known
+ * @param {Item} item
+ */
+export const fits = ({ kind, name, checksums }, item) => checksums.includes(item.checksum) && (kind === 'picked' || !name || name === lastSegment(item.name));
+
+/**
+ * The result for each item, in the list's order. One witness for a file is not enough if another contradicts it.
  * @param {FileList} list
  * @param {Known[]} known
  * @returns {Result[]}
  */
 export function compare({ items }, known) {
-  const accepted = new Set(known.map(({ name, checksum, needsName }) => needsName ? `${checksum}/${name}` : checksum));
-  const names = new Set(known.map(each => each.name));
-  return items.map(({ name, checksum }) => {
-    if (accepted.has(checksum) || accepted.has(`${checksum}/${lastSegment(name)}`)) return 'matches';
-    return names.has(lastSegment(name)) ? 'differs' : 'missing';
+  const lists = new Set(known.filter(each => each.kind === 'listed').map(each => each.source));
+  // The requester chooses the names, so a checksum could stand in for a picked file under a name that only looks like its own.
+  const hasStray = known.some(each => each.kind === 'picked' && !lists.has(each.source) && !items.some(item => fits(each, item)));
+  return items.map(item => {
+    const name = lastSegment(item.name);
+    const namesakes = known.filter(each => each.name === name);
+    const files = namesakes.filter(each => each.kind !== 'listed');
+    const wanted = items.filter(each => lastSegment(each.name) === name);
+    const isContradicted = namesakes.some(each => !wanted.some(other => fits(each, other)));
+    if (isContradicted || (files.length > 0 && !files.some(each => fits(each, item)))) return 'differs';
+    const witnesses = known.filter(each => fits(each, item) && !(hasStray && each.kind === 'listed'));
+    if (witnesses.length === 0) return 'missing';
+    return witnesses.some(each => each.objection) ? 'unsafe' : 'matches';
   });
 }
 

@@ -2,51 +2,14 @@
 // SPDX-License-Identifier: Apache-2.0
 // Compares a file or its checksum with the data of a request. Nothing leaves the browser.
 
-import { fromHex, sha256, toHex } from './api.js';
-import { contentOf } from './checksums.js';
+import { fromHex } from './api.js';
 import { action, fill, h, note, quoted } from './dom.js';
-
-/** @import { Approval } from './request.js' */
-
-/**
- * What RSA signatures put before a digest (RFC 8017, section 9.2).
- * @type {Record<string, string>}
- */
-const DIGEST_INFO = {
-  'SHA-256': '3031300d060960864801650304020105000420',
-  'SHA-384': '3041300d060960864801650304020205000430',
-  'SHA-512': '3051300d060960864801650304020305000440',
-};
-const SIGN_A_DIGEST = ['CKM_ECDSA', 'CKM_RSA_PKCS', 'CKM_RSA_PKCS_PSS'];
+import { matchChecksum, matchFile, takesDigest } from './match.js';
 
 /**
- * @param {Approval} request
- * @param {(ArrayBuffer | Uint8Array)[]} parts
+ * @import { Match } from './match.js'
+ * @import { Approval } from './request.js'
  */
-async function hasData(request, ...parts) {
-  const purpose = request.operation === 'policy' ? 'ferrohsm-policy-v1\0' : 'ferrohsm-approval-data-v1\0';
-  return toHex(await sha256(purpose, ...parts)) === request.dataDigest;
-}
-
-/**
- * @param {Approval} request
- * @param {ArrayBuffer | Uint8Array} digest
- */
-const hasDigest = async (request, digest) =>
-  await hasData(request, digest) || hasData(request, fromHex(DIGEST_INFO[`SHA-${8 * digest.byteLength}`]), digest);
-
-/**
- * Programs sign a file, its digest, or the DigestInfo around that.
- * @param {Approval} request
- * @param {File} file
- */
-async function isAbout(request, file) {
-  const bytes = await contentOf(file);
-  for (const hash of Object.keys(DIGEST_INFO)) {
-    if (await hasDigest(request, await crypto.subtle.digest(hash, bytes))) return true;
-  }
-  return hasData(request, bytes);
-}
 
 /**
  * The controls for the comparison. `doubt` is told true when one begins, and false once the data has matched, or the approver
@@ -61,19 +24,19 @@ export function fileCheck(request, doubt) {
   let latest = 0;
 
   /**
-   * @param {Promise<boolean>} comparison
+   * @param {Promise<Match>} comparison
    * @param {unknown} what
    */
   async function report(comparison, what) {
     const turn = ++latest;
     doubt(true);
-    const matches = await comparison;
+    const { matches, why } = await comparison;
     if (turn !== latest) return;
     doubt(!matches);
     fill(outcome, matches
       ? note('done', '✓ The data matches ', what, '.')
-      : note('failed', '✗ The data does not match ', what, '. Approve stays off until it does: choose the right file, ask the requester, or deny.'),
-    !matches && request.operation === 'sign' && !request.job && h('details.fine', h('summary', 'A program such as gpg may be the reason'),
+      : note('failed', '✗ The data does not match ', what, '. ', why && `${why} `, 'Approve stays off until it does: choose the right file, ask the requester, or deny.'),
+    !matches && !why && request.operation === 'sign' && !request.job && h('details.fine', h('summary', 'A program such as gpg may be the reason'),
       h('p', 'gpg, and the signers of CMS, Authenticode and jars, sign more than the file, so their data never matches it. ',
         'If the requester confirms that they used one, you can only take their word.'),
       h('button.small', { onclick: forget }, 'Decide without comparing')));
@@ -88,17 +51,17 @@ export function fileCheck(request, doubt) {
   }
 
   // A second file must be compared even while the first is still being read, so this is not an `action`.
-  file.onchange = () => file.files[0] && report(isAbout(request, file.files[0]), quoted(file.files[0].name, 60))
+  file.onchange = () => file.files[0] && report(matchFile(request, file.files[0]), quoted(file.files[0].name, 60))
     .catch(error => fill(outcome, note('failed', error.message)));
   const onsubmit = action(outcome, () => {
     const hex = checksum.value.match(/\b([0-9a-f]{32}){2,4}\b/i)?.[0];
     if (!hex) throw new Error('A checksum has 64, 96 or 128 hexadecimal digits.');
-    return report(hasDigest(request, fromHex(hex)), 'this checksum');
+    return report(matchChecksum(request, fromHex(hex)), 'this checksum');
   });
   return [
     h('label', 'Drop or choose the file you expect. It is not uploaded.', file),
     // On a phone, the checksum from a build log is easier to get than the file.
-    SIGN_A_DIGEST.includes(request.mechanism) && h('details.fine', h('summary', 'I only have its checksum'),
+    takesDigest(request) && h('details.fine', h('summary', 'I only have its checksum'),
       h('form', { onsubmit }, h('label', 'Checksum, such as SHA-256', checksum), h('button', 'Compare'))),
     outcome,
   ];

@@ -2,18 +2,18 @@
 // SPDX-License-Identifier: Apache-2.0
 // The files that a request signs, and the controls that compare them with the approver's own.
 
-import { checksumsIn, checksumsOf, compare, dropped, hashName } from './checksums.js';
+import { checksumsIn, checksumsOf, compare, dropped, fits, hashName } from './checksums.js';
 import { badge, fill, grouped, h, note, quoted, section } from './dom.js';
 import { count } from './words.js';
 
 /**
  * @import { FileList, Item, Known, Result } from './checksums.js'
- * @typedef {FileList & { format?: string, fingerprint?: string }} Files
+ * @typedef {FileList & { fingerprint?: string }} Files
  */
 
 const FIRST_ROWS = 5;
 /** @type {Record<Result, [string, string]>} In the order of the rows after a comparison. */
-const RESULTS = { differs: ['failed', 'Differs'], missing: ['failed', 'Not among yours'], matches: ['done', 'Matches'] };
+const RESULTS = { unsafe: ['failed', 'Do not sign'], differs: ['failed', 'Differs'], missing: ['failed', 'Not among yours'], matches: ['done', 'Matches'] };
 /** @type {Record<string, string>} */
 const FORMATS = { openpgp: 'A detached OpenPGP signature', 'openpgp-binary': 'A detached OpenPGP signature', 'openpgp-clear': 'A clear OpenPGP signature' };
 
@@ -50,12 +50,14 @@ function rows(items, results, most = FIRST_ROWS) {
 function verdict(list, known, results, source) {
   const [all, wrong] = [results.length, results.filter(result => result !== 'matches').length];
   if (wrong === 0) {
-    const isDirect = compare(list, known.filter(each => !each.isListed)).every(result => result === 'matches');
+    const isDirect = list.items.every(item => known.some(each => each.kind !== 'listed' && fits(each, item)));
     return note('done', all === 1 ? '✓ The file matches ' : `✓ All ${count(all, 'file')} match `, !isDirect && 'the checksums in ', source, '.');
   }
   const length = list.items[0].checksum.length;
+  const why = known.find(each => each.objection && list.items.some(item => fits(each, item)))?.objection;
   return note('failed', all === 1 ? '✗ The file does not match ' : `✗ ${wrong.toLocaleString('en')} of ${count(all, 'file')} ${wrong === 1 ? 'does' : 'do'} not match `, source, '. ',
-    known.some(each => each.checksum.length !== length) && `Only ${hashName(list)} checksums count. `,
+    why && `${why} `,
+    known.some(each => each.checksums.some(checksum => checksum.length !== length)) && `Only ${hashName(list)} checksums count. `,
     `Approve stays off until ${all === 1 ? 'it does: choose the right file' : 'all do: choose all of them at once'}, ask the requester, or deny.`);
 }
 
@@ -84,7 +86,7 @@ function controls(report, list) {
   folder.onchange = () => onChoice(folder);
   const onsubmit = (/** @type {Event} */ event) => {
     event.preventDefault();
-    report(Promise.resolve(checksumsIn(pasted.value)), isOne ? 'this checksum' : 'these checksums');
+    report(Promise.resolve(checksumsIn(list, pasted.value)), isOne ? 'this checksum' : 'these checksums');
   };
   return [
     h('p.fine', isOne ? 'Drop the file that you expect here, or a file with its checksum.' : 'Drop the files that you expect here, their folder, or a file of checksums.', ' Nothing is uploaded.'),

@@ -18,7 +18,7 @@ import { backLink, capital, count, difference, said, sentence } from './words.js
  * @typedef {keyof typeof VERDICTS} Verdict
  * @typedef {{
  *   id: string, state: keyof typeof STATES, role: 'requester' | 'approver' | 'voted' | 'onlooker',
- *   headline: string, askedBy: string, origin?: string, job?: Job, missing: string, purpose: string, reason: string, requester: string,
+ *   headline: string, description: string, askedBy: string, origin?: string, job?: Job, missing: string, purpose: string, reason: string, requester: string,
  *   operation: string, key: string, tags: string[], mechanism: string, digest: string, dataDigest?: string,
  *   opened: string, until: string, usableFor: number, difference: DifferenceLine[], unreadable?: string,
  *   votes: { approver: string, verdict: Verdict, time: string, comment?: string }[],
@@ -189,14 +189,14 @@ const mayBeAboutAFile = ({ dataDigest, operation, headline, difference: lines })
  * @param {Approval} request
  * @param {(isInDoubt: boolean) => void} doubt
  */
-async function filesOf({ id, operation }, doubt) {
+async function filesOf({ id, operation, mechanism }, doubt) {
   if (operation !== 'sign') return false;
   /** @type {Files | undefined} */
   const files = await api(`requests/${id}/files`).catch(error => {
     if (error.status !== 404) throw error;
   });
   if (!files) return h('p.quiet', 'The token no longer keeps the list of this request’s files.');
-  return files.items.length > 0 && fileList(files, doubt);
+  return files.items.length > 0 && fileList({ ...files, mechanism }, doubt);
 }
 
 /**

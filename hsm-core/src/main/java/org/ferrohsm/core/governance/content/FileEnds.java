@@ -49,7 +49,7 @@ public final class FileEnds extends OutputStream {
     public Optional<String> objection(String name, long mechanism) {
         if (isX509() && !name.endsWith(UNSIGNED)) {
             return Optional.of(
-                    "it is an unsigned certificate or revocation list, which its signature would issue. If you mean that,"
+                    "the file is an unsigned certificate or revocation list, which its signature would issue. If you mean that,"
                             + " end its name with " + UNSIGNED);
         }
         return passesForOpenPgp(mechanism);
@@ -58,23 +58,24 @@ public final class FileEnds extends OutputStream {
     /** The same for a file of a set. */
     public Optional<String> objectionInSet(SignatureFormat format, long mechanism) {
         if (isX509()) {
-            return Optional.of("it is an unsigned certificate or revocation list, which its signature would issue");
+            return Optional.of(
+                    "the file is an unsigned certificate or revocation list, which its signature would issue");
         }
         return format.isOpenPgp() ? Optional.empty() : passesForOpenPgp(mechanism);
     }
 
-    public boolean isX509() {
+    private boolean isX509() {
         return UnsignedX509.resembles(start.toByteArray(), length);
     }
 
     private Optional<String> passesForOpenPgp(long mechanism) {
         if (hasTrailer() || isOldKeySignature()) {
             return Optional.of(
-                    "it ends with an OpenPGP trailer, so its signature would be an OpenPGP signature of something else");
+                    "the file ends with an OpenPGP trailer, so its signature would be an OpenPGP signature of something else");
         }
         return mechanism == Ckm.CKM_EDDSA && isLikeDigest()
                 ? Optional.of(
-                        "it has the length of a digest, so its Ed25519 signature could be an OpenPGP signature of something else")
+                        "the file has the length of a digest, so its Ed25519 signature could be an OpenPGP signature of something else")
                 : Optional.empty();
     }
 
