@@ -145,7 +145,7 @@ test("a mistake is named before anybody is asked to vote", async (t) => {
   const folder = folderWith(t, { "a.jar": "", "b.jar": "", "b.jar.sig": "" });
   const usual = { "key": "guarded", "public-key": (await hsm.key("guarded")).publicPem, "files": "a.jar" };
   for (const [inputs, cause] of [
-    [{ "public-key": (await hsm.key("ec")).publicPem }, /is not the key in public-key/],
+    [{ "public-key": (await hsm.key("ec")).publicPem }, /is not the key in public-key: that matches no version, so the key was replaced/],
     [{ "public-key": "" }, /public-key is missing/],
     [{ files: "*.jar" }, /b\.jar\.sig already exists/],
     [{ files: "*.jar", output: "one" }, /matches 2 files/],

@@ -48,7 +48,7 @@ class ProtectedCertificatesTest extends LineTest {
                 {"ferrohsm-policy": 2, "version": 2, "default": "allow",
                  "administration": {"approvals": [{"group": "board", "count": 1}]}, %s}
                 """.formatted(rules));
-        voted("policy apply %policy --so-pin env:SO_PIN --pin env:PIN");
+        voted("policy apply %policy --so-pin env:SO_PIN");
     }
 
     /** Returns what the approver has read. */
@@ -84,7 +84,7 @@ class ProtectedCertificatesTest extends LineTest {
 
         String shown = voted("cert import %web.pem --pin env:PIN");
         assertContains(shown, "also named \"web.example\"");
-        assertContains(shown, "Example-Corporation,C=DE");
+        assertContains(shown.replaceAll("\\s", ""), NAME + "DE");
         assertContains(voted("cert destroy web --yes --pin env:PIN"), "remove, for the key \"web\"");
     }
 
@@ -96,6 +96,9 @@ class ProtectedCertificatesTest extends LineTest {
         Template issuer = CertificateTemplate.of(certificate("root.pem"), new byte[0], "newer");
         Template unrelated = CertificateTemplate.of(certificate("forged.pem"), new byte[0], "unrelated");
         Template label = Template.builder().put(Cka.CKA_LABEL, "moved").build();
+        Template serial = Template.builder()
+                .put(Cka.CKA_SERIAL_NUMBER, new byte[] {2, 1, 1})
+                .build();
 
         try (Hsm hsm = Hsm.open(HsmConfig.load(operator.environment()));
                 SecretBytes pin = TestTokens.pin(Operator.PIN)) {
@@ -105,8 +108,8 @@ class ProtectedCertificatesTest extends LineTest {
                         .put(Cka.CKA_CLASS, Cko.CKO_CERTIFICATE)
                         .put(Cka.CKA_LABEL, name)
                         .build())[0];
-                assertWaits(() -> session.change(stored, label));
-                assertWaits(() -> session.copy(stored, label));
+                assertWaits(() -> session.change(stored, name.equals("root") ? label : serial));
+                assertWaits(() -> session.copy(stored, name.equals("root") ? label : serial));
                 assertWaits(() -> session.destroy(stored));
             }
             assertWaits(() -> session.create(issuer));
@@ -140,9 +143,17 @@ class ProtectedCertificatesTest extends LineTest {
         assertContains(
                 voted("cert self-sign root --ca --subject Next --out %next.pem --pin env:PIN"),
                 "a certificate of the CA \"CN=Next\"");
-        user("cert export root --out %stored.pem");
+        run(ExitCode.OK, "cert export root --out %stored.pem");
         assertEquals(certificate("next.pem"), certificate("stored.pem"));
         user(ExitCode.APPROVAL_NEEDED, "cert import %root.pem");
+    }
+
+    @Test
+    void a_protected_key_that_signs_freely_gets_its_openpgp_certificate_only_with_votes() throws IOException {
+        operator.makesKey("ec:P-256", "root");
+        enactVersion2(rule("root", "\"destroy\"", "board"));
+
+        assertContains(voted("key export root --format openpgp --user-id Acme --pin env:PIN"), "as \"Acme\"");
     }
 
     @Test

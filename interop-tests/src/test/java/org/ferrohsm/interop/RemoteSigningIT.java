@@ -174,11 +174,14 @@ class RemoteSigningIT {
 
     @Test
     void a_rotation_meanwhile_is_named_and_the_next_run_asks_for_the_new_version() {
+        operator("key export nightly --out @/nightly-1.pem");
         assertFails(8, "was rotated while the command waited", sign("nightly --wait" + CA, remark -> {
             if (remark.startsWith("Waiting")) {
                 rotateNightly();
             }
         }));
+        assertFails(10, "that of version 1, so the key was rotated", sign("nightly --public @/nightly-1.pem" + CA));
+        assertFails(10, "the key was replaced", sign("nightly --public @/p384.pem" + CA));
         assertFails(8, "was denied by bob", sign("nightly --wait" + CA, remark -> {
             if (remark.startsWith("Waiting")) {
                 vote("deny", "bob").says("version 2");

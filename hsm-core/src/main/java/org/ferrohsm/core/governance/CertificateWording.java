@@ -3,13 +3,11 @@
 package org.ferrohsm.core.governance;
 
 import java.io.ByteArrayInputStream;
-import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -17,11 +15,8 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import javax.security.auth.x500.X500Principal;
-import org.bouncycastle.asn1.ASN1Encodable;
-import org.bouncycastle.asn1.DERBitString;
-import org.bouncycastle.asn1.DLSequence;
-import org.bouncycastle.asn1.x509.TBSCertificate;
 import org.ferrohsm.core.governance.approval.ShownText;
+import org.ferrohsm.core.governance.content.TbsCertificate;
 import org.ferrohsm.core.text.DistinguishedName;
 
 /** What an X.509 certificate says, for approvers. */
@@ -69,21 +64,11 @@ public final class CertificateWording {
     }
 
     /** Empty unless the bytes are exactly a TBSCertificate. */
-    static Optional<String> unsigned(byte[] data) {
-        try {
-            TBSCertificate content = TBSCertificate.getInstance(data);
-            byte[] whole = new DLSequence(
-                            new ASN1Encodable[] {content, content.getSignature(), new DERBitString(new byte[1])})
-                    .getEncoded();
-            X509Certificate parsed = parse(whole).orElseThrow();
-            return Arrays.equals(parsed.getTBSCertificate(), data)
-                    ? Optional.of("a certificate " + content(parsed) + ", for the public key with the SHA-256 "
-                            + GovernedAction.fingerprint(parsed.getPublicKey().getEncoded()))
-                    : Optional.empty();
-        } catch (IOException | GeneralSecurityException | RuntimeException e) {
-            // Bouncy Castle reports malformed ASN.1 with many kinds of exception.
-            return Optional.empty();
-        }
+    public static Optional<String> unsigned(byte[] data) {
+        return TbsCertificate.completed(data)
+                .flatMap(CertificateWording::parse)
+                .map(parsed -> "a certificate " + content(parsed) + ", for the public key with the SHA-256 "
+                        + GovernedAction.fingerprint(parsed.getPublicKey().getEncoded()));
     }
 
     /** Empty if the bytes are no certificate. */

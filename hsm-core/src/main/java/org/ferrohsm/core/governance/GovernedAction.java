@@ -368,7 +368,7 @@ public record GovernedAction(
     }
 
     /** All names, or else a warning: the one that is left out may be the one that matters. */
-    static String some(Collection<String> names) {
+    public static String some(Collection<String> names) {
         String all = String.join(", ", names);
         String shown = ShownText.cut(all, LONGEST_IN_REQUEST);
         return shown.equals(all) ? all : shown + ", " + names.size() + " in all, of which the last are NOT SHOWN";

@@ -14,6 +14,7 @@ import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.Reason;
 import org.ferrohsm.core.governance.approval.Digests;
 import org.ferrohsm.core.governance.approval.RequestRecord;
+import org.ferrohsm.core.governance.content.SignedInput;
 import org.ferrohsm.core.governance.module.Message;
 import org.ferrohsm.core.governance.policy.Decision;
 import org.ferrohsm.crypto.object.HsmObject;
@@ -31,8 +32,6 @@ public final class GovernedUse implements Lease {
     private GovernedAction action;
     private final MessageDigest data = Digests.begin(DATA);
     private byte @Nullable [] bound;
-    private final SignedCertificates.Input input = new SignedCertificates.Input();
-    private boolean isCertificate;
     private Runnable guard = () -> {};
     private UnaryOperator<HsmObject> newest = UnaryOperator.identity();
 
@@ -40,6 +39,12 @@ public final class GovernedUse implements Lease {
     private Message.@Nullable Parts parts;
 
     private @Nullable Message message;
+
+    /** Null unless it is a signature. */
+    private @Nullable SignedInput input;
+
+    private boolean isDescribed;
+    private boolean isCertificate;
 
     public GovernedUse(Governance governance, GovernedAction action) {
         this.governance = governance;
@@ -72,6 +77,13 @@ public final class GovernedUse implements Lease {
     /** Tells approvers what the data mean. Only for data that the token has built itself. */
     public GovernedUse describedAs(String text) {
         action = action.recovery() ? action.toMake(text) : action.describedAs(text);
+        isDescribed = true;
+        return this;
+    }
+
+    /** Hands the data to {@code signed}, and tells approvers what that makes of them. */
+    public GovernedUse signing(@Nullable SignedInput signed) {
+        input = signed;
         return this;
     }
 
@@ -110,7 +122,9 @@ public final class GovernedUse implements Lease {
     @Override
     public void bind(byte[] part) {
         data.update(part);
-        input.add(part);
+        if (input != null) {
+            input.add(part);
+        }
         if (parts != null) {
             parts.add(part);
         }
@@ -123,7 +137,7 @@ public final class GovernedUse implements Lease {
 
     @Override
     public int held() {
-        return parts == null ? 0 : parts.held();
+        return (parts == null ? 0 : parts.held()) + (input == null ? 0 : input.held());
     }
 
     @Override
@@ -181,11 +195,18 @@ public final class GovernedUse implements Lease {
             digest = data.digest();
             bound = digest;
             message = parts == null ? null : parts.joined();
-            Optional<String> certificate = input.describe(governance, action);
-            certificate.ifPresent(this::describedAs);
-            isCertificate = certificate.isPresent();
+            if (input != null && !isDescribed) {
+                describe(input);
+            }
         }
         return digest;
+    }
+
+    private void describe(SignedInput signed) {
+        Optional<String> certificate = signed.ordinaryDer()
+                .flatMap(der -> governance.signedCertificates().describe(action, der));
+        certificate.ifPresentOrElse(this::describedAs, () -> signed.effect().ifPresent(this::toMake));
+        isCertificate = certificate.isPresent();
     }
 
     @Override

@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.governance;
 
-import java.io.ByteArrayOutputStream;
 import java.time.Clock;
 import java.util.Arrays;
 import java.util.List;
@@ -11,9 +10,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.regex.Pattern;
 import org.ferrohsm.audit.record.AuditEvent;
-import org.ferrohsm.core.ck.Ckm;
 import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.governance.approval.Request;
 import org.ferrohsm.core.governance.approval.RequestRecord;
@@ -22,19 +19,13 @@ import org.ferrohsm.core.governance.policy.Decision;
 import org.ferrohsm.core.governance.policy.GovernedOperation;
 import org.ferrohsm.core.governance.policy.Quorum;
 import org.ferrohsm.crypto.object.HsmObject;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The certificates that this process has just signed with an approval. Their requests have shown what they say, so the same votes
  * can count for storing them (ADR 84). One that is forgotten only needs a second request.
  */
 public final class SignedCertificates {
-    private static final int MAX_BYTES = 16 * 1024;
     private static final int MAX_KEPT = 1024;
-    private static final byte SEQUENCE = 0x30;
-
-    /** The mechanisms that sign all of their input. The others take a digest, and might sign only the first bytes. */
-    private static final Pattern WHOLE = Pattern.compile("CKM_(.*SHA.*|EDDSA|ML_DSA|SLH_DSA)");
 
     private record Signer(UUID token, String account) {}
 
@@ -49,41 +40,19 @@ public final class SignedCertificates {
         this.clock = clock;
     }
 
-    /** Collects the data of a signature for as long as they can be a certificate. */
-    static final class Input {
-        private @Nullable ByteArrayOutputStream data = new ByteArrayOutputStream(0);
-
-        void add(byte[] part) {
-            if (data == null || part.length == 0) {
-                return;
-            }
-            if (part.length > MAX_BYTES - data.size() || (data.size() == 0 && part[0] != SEQUENCE)) {
-                data = null;
-            } else {
-                data.writeBytes(part);
-            }
+    /** The description of a request to sign these bytes, if they are a certificate and the policy administers those. */
+    Optional<String> describe(GovernedAction signing, byte[] der) {
+        ActivePolicy active = governance.activePolicy(signing.token());
+        HsmObject key = signing.key();
+        if (active == null
+                || !active.policy().administered().contains(GovernedOperation.CERTIFICATE)
+                || key == null
+                || key.objectClass() != Cko.CKO_PRIVATE_KEY) {
+            return Optional.empty();
         }
-
-        /** The description of a request to sign them, if they are a certificate. */
-        Optional<String> describe(Governance governance, GovernedAction action) {
-            HsmObject key = action.key();
-            Long mechanism = action.mechanism();
-            if (data == null
-                    || data.size() == 0
-                    || action.operation() != GovernedOperation.SIGN
-                    || key == null
-                    || key.objectClass() != Cko.CKO_PRIVATE_KEY
-                    || mechanism == null
-                    || !WHOLE.matcher(Ckm.name(mechanism)).matches()) {
-                return Optional.empty();
-            }
-            ActivePolicy active = governance.activePolicy(action.token());
-            return active == null || !active.policy().administered().contains(GovernedOperation.CERTIFICATE)
-                    ? Optional.empty()
-                    : CertificateWording.unsigned(data.toByteArray())
-                            .map(certificate -> "sign with " + GovernedAction.version(key) + " " + certificate
-                                    + "; if the token has that key, this may become its certificate");
-        }
+        return CertificateWording.unsigned(der)
+                .map(certificate -> "sign with " + GovernedAction.version(key) + " " + certificate
+                        + "; if the token has that key, this may become its certificate");
     }
 
     void remember(GovernedAction signing, RequestRecord approval) {

@@ -172,7 +172,7 @@ public final class Gate {
                         activePolicy,
                         stamp,
                         revision)
-                : governed.guardedBy(session.access()::newest, () -> {
+                : governed.signing(input).guardedBy(session.access()::newest, () -> {
                     states.requireStill(session, use, stamp, recovery != null);
                     enforcer.requireCurrent(session, use, activePolicy);
                     formats.requireStill(session, use, input);

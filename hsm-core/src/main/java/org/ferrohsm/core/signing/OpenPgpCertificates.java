@@ -11,6 +11,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.function.Function;
 import org.ferrohsm.audit.cbor.CborWriter;
 import org.ferrohsm.audit.cbor.RecordFields;
@@ -23,15 +24,21 @@ import org.ferrohsm.core.admin.KeyType;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.Reason;
+import org.ferrohsm.core.governance.ActivePolicy;
 import org.ferrohsm.core.governance.Batch;
 import org.ferrohsm.core.governance.GovernedAction;
 import org.ferrohsm.core.governance.approval.Digests;
+import org.ferrohsm.core.governance.approval.ShownText;
+import org.ferrohsm.core.governance.policy.GovernedOperation;
+import org.ferrohsm.core.governance.policy.KeyFacts;
+import org.ferrohsm.core.governance.policy.PolicyDocument;
 import org.ferrohsm.core.governance.policy.SignedFormat;
 import org.ferrohsm.core.openpgp.HashState;
 import org.ferrohsm.core.openpgp.OpenPgpCertificate;
 import org.ferrohsm.core.openpgp.OpenPgpKey;
 import org.ferrohsm.core.openpgp.UnsignedPacket;
 import org.ferrohsm.core.service.BatchSigning;
+import org.ferrohsm.core.service.Gate;
 import org.ferrohsm.core.service.OpenPgpEntry;
 import org.ferrohsm.core.session.Session;
 import org.ferrohsm.core.text.Printable;
@@ -165,6 +172,7 @@ public record OpenPgpCertificates(BatchSigning signing, Clock clock, SecureRando
                 proposal.description + former.map(old -> ", in place of " + old).orElse("");
         byte[] replaced = before.map(OpenPgpCertificate::encoded).orElse(new byte[0]);
         byte[] data = Digests.of(PURPOSE, SignFiles.pack(List.of(proposal.content, replaced)));
+        requireVotes(session, key, description, data);
         Batch batch = new Batch(
                 description + (before.isEmpty() ? EARLIER : ""),
                 Digests.of(PURPOSE, new byte[0]),
@@ -203,11 +211,39 @@ public record OpenPgpCertificates(BatchSigning signing, Clock clock, SecureRando
     }
 
     private static String names(List<String> userIds) {
-        String first = Printable.line(userIds.get(0)).replace('"', '\'');
-        return '"'
-                + (first.length() <= LONGEST_USER_ID ? first : first.substring(0, LONGEST_USER_ID) + "\u2026")
-                + '"'
-                + (userIds.size() == 1 ? "" : " and " + (userIds.size() - 1) + " more");
+        return GovernedAction.some(userIds.stream().map(ShownText::quoted).toList());
+    }
+
+    /** Votes on the signature show the certificate and cover it. A protected key that signs without them needs others. */
+    private void requireVotes(Session session, HsmObject key, String description, byte[] data) {
+        UUID token = session.access().token();
+        ActivePolicy active = signing.governance().activePolicy(token);
+        KeyFacts facts = GovernedAction.facts(key);
+        if (active == null || !active.policy().protects(facts)) {
+            return;
+        }
+        PolicyDocument policy = active.policy();
+        boolean isVoted = policy.alwaysAsks(GovernedOperation.SIGN, facts)
+                && policy.approvalFor(GovernedOperation.SIGN, facts)
+                                .orElseThrow()
+                                .activationUses()
+                        == null;
+        if (!isVoted && policy.administered().contains(GovernedOperation.CERTIFICATE)) {
+            signing.governance()
+                    .perform(
+                            new GovernedAction(
+                                    token,
+                                    Gate.requester(session),
+                                    AuditAction.OBJECT_CHANGE,
+                                    GovernedOperation.CERTIFICATE,
+                                    key,
+                                    null,
+                                    null,
+                                    null,
+                                    description),
+                            data,
+                            tx -> List.of());
+        }
     }
 
     /** It must be the same when the call is repeated after its approval. Keys of early releases do not know their age. */

@@ -16,6 +16,7 @@ import java.util.function.Consumer;
 import org.ferrohsm.core.fault.Corpus;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.core.governance.CertificateWording;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -49,8 +50,13 @@ class RevocationFuzzTest {
 
     /** What Jazzer calls. */
     public static void fuzzerTestOneInput(byte[] input) {
-        for (Consumer<byte[]> reader :
-                List.<Consumer<byte[]>>of(ListContent::read, ListContent::readUnsigned, CertificateFacts::read)) {
+        for (Consumer<byte[]> reader : List.<Consumer<byte[]>>of(
+                ListContent::read,
+                ListContent::readUnsigned,
+                CertificateFacts::read,
+                ListIssuer::ofList,
+                CertificateWording::full,
+                CertificateWording::unsigned)) {
             try {
                 reader.accept(input);
             } catch (HsmException e) {

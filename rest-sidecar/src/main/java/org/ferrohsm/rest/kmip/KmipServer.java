@@ -75,8 +75,12 @@ public final class KmipServer implements TlsListener.Protocol {
 
     /** Those of Java's cipher suites that clients can use. */
     String[] allowed(String[] suites) {
+        return forwardSecrecy ? withForwardSecrecy(suites) : suites;
+    }
+
+    static String[] withForwardSecrecy(String... suites) {
         return Stream.of(suites)
-                .filter(suite -> !forwardSecrecy || suite.matches("TLS_(AES|CHACHA20|ECDHE|DHE|EMPTY)_.*"))
+                .filter(suite -> suite.matches("TLS_(AES|CHACHA20|ECDHE|DHE|EMPTY)_.*"))
                 .toArray(String[]::new);
     }
 

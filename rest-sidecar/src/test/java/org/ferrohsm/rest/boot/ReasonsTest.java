@@ -17,6 +17,8 @@ import java.security.spec.X509EncodedKeySpec;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 import javax.crypto.KeyAgreement;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
@@ -168,6 +170,35 @@ class ReasonsTest extends SiteTest {
             all.send("POST", "keys/unturned/rotate", "", "Idempotency-Key", "again-" + i)
                     .problem(403, "approval-denied");
         }
+    }
+
+    @Test
+    void neither_results_nor_withdrawn_calls_push_out_a_denial() {
+        decide(ask("nope"), Verdict.DENY).problem(403, "approval-denied");
+        for (int i = 0; i < 257; i++) {
+            all.json("POST", "keys", "{'label':'filler-" + i + "','type':'aes:256'}", "Idempotency-Key", "new-" + i)
+                    .expect(201);
+            all.destroy("requests/" + ask("fill").text("request")).expect(200);
+        }
+        ask("nope").problem(403, "approval-denied");
+    }
+
+    @Test
+    void open_sets_have_at_most_32_mib_and_one_that_has_ended_gives_way() {
+        create("sets", "ed25519", "guarded");
+        IntFunction<Web.Answer> ask = number -> all.post(
+                "keys/sets/sign-files",
+                "{'files':[{'name':'f%s','data':'%s'}]}",
+                number,
+                Web.base64(new byte[2_000_000]));
+        List<String> requests = IntStream.range(0, 16)
+                .mapToObj(number -> ask.apply(number).expect(202).text("request"))
+                .toList();
+
+        ask.apply(16).refused(429, "32 MiB");
+        ask.apply(0).expect(202);
+        all.destroy("requests/" + requests.get(0)).expect(200);
+        ask.apply(16).expect(202);
     }
 
     @Test

@@ -87,6 +87,11 @@ public final class SignedInput {
         return effects.isEmpty() ? Optional.empty() : Optional.of(String.join(", and ", effects));
     }
 
+    /** All of it, if it may be DER and nothing about its signature is unusual. */
+    public Optional<byte[]> ordinaryDer() {
+        return der == null || oddity().isPresent() ? Optional.empty() : Optional.of(der.toByteArray());
+    }
+
     private boolean canBeParsed() {
         return framed == null && SigningInput.of(call.type()) == SigningInput.MESSAGE;
     }
