@@ -31,7 +31,7 @@ import verify
 COLUMNS = ("what", "time", "tags", "key", "who", "record")
 OUTCOMES = ("failed", "emergency", "approved", "plain", "leases")
 OPERATION, TAG = "[A-Z][A-Z0-9_]{0,63}", "[a-z0-9][a-z0-9._-]{0,63}"
-USES = "(CO)?SIGN|VERIFY|ENCRYPT|DECRYPT|DIGEST_KEY|APPROVAL_USE|KEY_(READ|WRAP|UNWRAP|DERIVE|ENCAPSULATE|DECAPSULATE)"
+USES = "(CO)?SIGN|VERIFY|ENCRYPT|DECRYPT|DIGEST_KEY|APPROVAL_USE|KEY_(READ|FETCH|WRAP|UNWRAP|DERIVE|ENCAPSULATE|DECAPSULATE)"
 DOMAIN = b"ferrohsm-tally-v1"
 
 # The other scripts have no type annotations.

@@ -30,6 +30,7 @@ import org.ferrohsm.cli.output.CliException;
 import org.ferrohsm.cli.output.ExitCode;
 import org.ferrohsm.cli.output.TextOutput;
 import org.ferrohsm.core.anchor.AnchorCopies;
+import org.ferrohsm.core.anchor.SeenCheckpoints;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -74,6 +75,7 @@ public final class AuditCheck extends Verb {
     int count;
 
     private final List<String> lines = new ArrayList<>();
+    private final List<String> lost = new ArrayList<>();
     private final Map<String, Object> fields = new LinkedHashMap<>(Map.of("ok", true));
 
     AuditCheck(Invocation invocation) {
@@ -87,17 +89,24 @@ public final class AuditCheck extends Verb {
         }
         try {
             AnchorCopies copies = ConfiguredAnchors.withoutStore(invocation);
-            copies.use(new AuditEvidence(null, keys, anchors), files, inputs -> check(inputs, copies.unread()));
+            copies.use(new AuditEvidence(null, keys, anchors), files, inputs -> check(inputs, copies));
         } catch (ProofException e) {
-            String why = String.valueOf(e.getMessage());
-            invocation.output().statement("REFUSED: " + why + ".", Map.of("ok", false, "detail", why));
-            return ExitCode.INVALID;
+            return refuse(String.valueOf(e.getMessage()));
+        }
+        if (!lost.isEmpty()) {
+            return refuse(String.join(" ", lost).replaceFirst("\\.$", ""));
         }
         invocation.output().statement(lines, fields);
         return ExitCode.OK;
     }
 
-    private boolean check(AuditInputs inputs, List<AnchorCopies.Unread> unread) {
+    private ExitCode refuse(String why) {
+        invocation.output().statement("REFUSED: " + why + ".", Map.of("ok", false, "detail", why));
+        return ExitCode.INVALID;
+    }
+
+    private boolean check(AuditInputs inputs, AnchorCopies copies) {
+        List<AnchorCopies.Unread> unread = copies.unread();
         Evidence evidence = inputs.evidence();
         List<ProofReader> all =
                 inputs.exports().stream().map(input -> open(input, evidence)).toList();
@@ -133,6 +142,9 @@ public final class AuditCheck extends Verb {
             show(file, summary, pinned);
             conclude(summary.period(), pinned, summary.earlierLeases(), unread);
         }
+        SeenCheckpoints.Result seen = copies.compareWithEarlierRuns(file.log(), Long.MAX_VALUE);
+        seen.remarks().forEach(invocation::remark);
+        lost.addAll(seen.lost());
         lines.addAll(LIMITS);
         fields.put("limits", LIMITS);
         return true;

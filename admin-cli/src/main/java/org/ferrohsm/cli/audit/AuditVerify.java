@@ -13,12 +13,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.ferrohsm.audit.verify.AuditEvidence;
 import org.ferrohsm.audit.verify.VerifyReport;
+import org.ferrohsm.cli.command.ConfiguredAnchors;
 import org.ferrohsm.cli.command.Invocation;
 import org.ferrohsm.cli.command.OpenLog;
 import org.ferrohsm.cli.command.ProgressBar;
 import org.ferrohsm.cli.output.CliException;
 import org.ferrohsm.cli.output.ExitCode;
 import org.ferrohsm.core.anchor.AnchorCopies;
+import org.ferrohsm.core.anchor.SeenCheckpoints;
 import org.ferrohsm.core.maintenance.AuditService;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -29,7 +31,7 @@ import picocli.CommandLine.Option;
         name = "verify",
         description = {
             "checks that the audit log has not been changed, and says what it was compared with",
-            "The exit code is 0, 40 to 69 for the most serious finding (docs/spec/audit.md), or 13 if the root key is damaged."
+            "The exit code is 0, 40 to 69 for the most serious finding (docs/spec/audit.md), 16 if an anchor has lost a checkpoint, or 13 if the root key is damaged."
         })
 public final class AuditVerify implements Callable<Integer> {
     private final Invocation invocation;
@@ -85,11 +87,11 @@ public final class AuditVerify implements Callable<Integer> {
         if (!files.isEmpty()) {
             List<Path> pieces = Stream.concat(archives.stream(), files.stream()).toList();
             String names = pieces.stream().map(Path::toString).collect(Collectors.joining(", "));
+            AnchorCopies copies = ConfiguredAnchors.onlyGiven(invocation, anchors);
             VerifyReport report = watched(
                     AuditService.lastExported(pieces),
-                    progress -> AnchorCopies.none()
-                            .use(evidence, pieces, inputs -> AuditService.verifyExports(inputs, progress)));
-            return print(report, "the log in " + names, "an export does not contain the tokens.", false, List.of());
+                    progress -> copies.use(evidence, pieces, inputs -> AuditService.verifyExports(inputs, progress)));
+            return print(report, "the log in " + names, "an export does not contain the tokens.", false, copies);
         }
         try (OpenLog audit = OpenLog.of(invocation)) {
             AnchorCopies copies = audit.anchors().get();
@@ -97,23 +99,21 @@ public final class AuditVerify implements Callable<Integer> {
                     audit.service().last(),
                     progress -> copies.use(
                             evidence, archives, inputs -> audit.service().verifyStore(inputs, progress)));
-            return print(report, "the audit log", audit.stateUnknown(), audit.rootDamaged(), copies.unread());
+            return print(report, "the audit log", audit.stateUnknown(), audit.rootDamaged(), copies);
         }
     }
 
     private int print(
-            VerifyReport report,
-            String what,
-            @Nullable String stateUnknown,
-            boolean rootDamaged,
-            List<AnchorCopies.Unread> unread) {
+            VerifyReport report, String what, @Nullable String stateUnknown, boolean rootDamaged, AnchorCopies copies) {
         if (report.isOk() && report.count() == 0) {
             throw new CliException(ExitCode.NOT_FOUND, what + " has no records: nothing can be verified");
         }
-        boolean anchorMissing =
-                requireAnchor && (report.anchored() == 0 || unread.stream().anyMatch(AnchorCopies.Unread::failed));
-        VerifyView view =
-                new VerifyView(report, what, checkpointKeys != null, stateUnknown, rootDamaged, unread, anchorMissing);
+        List<AnchorCopies.Unread> unread = copies.unread();
+        List<String> lost = lost(report, copies);
+        boolean anchorMissing = !lost.isEmpty()
+                || (requireAnchor && (report.anchored() == 0 || unread.stream().anyMatch(AnchorCopies.Unread::failed)));
+        VerifyView view = new VerifyView(
+                report, what, checkpointKeys != null, stateUnknown, rootDamaged, unread, lost, anchorMissing);
         invocation.output().statement(view.lines(), view.fields());
         if (!report.isOk()) {
             return report.exitCode();
@@ -121,12 +121,25 @@ public final class AuditVerify implements Callable<Integer> {
         if (rootDamaged) {
             return ExitCode.DAMAGED.code();
         }
+        if (!lost.isEmpty()) {
+            return ExitCode.ANCHOR_AWAY.code();
+        }
         if (anchorMissing) {
             invocation.remark("The log is not damaged, but --require-anchor fails: "
                     + (report.anchored() == 0 ? "no anchor confirms the log." : "an anchor could not be read."));
             return ExitCode.ANCHOR_AWAY.code();
         }
         return ExitCode.OK.code();
+    }
+
+    private List<String> lost(VerifyReport report, AnchorCopies copies) {
+        if (!report.isOk() || report.log() == null) {
+            return List.of();
+        }
+        SeenCheckpoints.Result seen =
+                copies.compareWithEarlierRuns(report.log(), files.isEmpty() ? report.count() : Long.MAX_VALUE);
+        seen.remarks().forEach(invocation::remark);
+        return seen.lost();
     }
 
     private VerifyReport watched(OptionalLong last, Function<LongConsumer, VerifyReport> verification) {

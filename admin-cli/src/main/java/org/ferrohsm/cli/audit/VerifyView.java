@@ -25,7 +25,8 @@ import org.jspecify.annotations.Nullable;
  * @param stateUnknown why the tokens could not be compared with the log, null if they could
  * @param rootDamaged whether that reason is damage to the root key
  * @param unread the configured anchors that were not compared
- * @param anchorMissing whether {@code --require-anchor} was given and is not met
+ * @param lost which checkpoints of earlier runs the anchors no longer have
+ * @param anchorMissing whether one is lost, or {@code --require-anchor} was given and is not met
  */
 record VerifyView(
         VerifyReport report,
@@ -34,6 +35,7 @@ record VerifyView(
         @Nullable String stateUnknown,
         boolean rootDamaged,
         List<AnchorCopies.Unread> unread,
+        List<String> lost,
         boolean anchorMissing) {
     List<String> lines() {
         List<String> lines = new ArrayList<>();
@@ -46,6 +48,7 @@ record VerifyView(
                     + Plural.of(report.count() - report.first(), "record") + ", "
                     + Plural.of(report.checkpoints(), "checkpoint") + ".");
         }
+        lost.forEach(sentence -> lines.add(TextOutput.text(sentence)));
         report.findings().forEach(finding -> lines.add(line(finding)));
         if (report.unlisted() > 0) {
             lines.add("Not listed: " + Plural.of(report.unlisted(), "more finding") + " of the same kinds.");
@@ -100,7 +103,11 @@ record VerifyView(
                         ? ""
                         : "; " + anchor.ignored()
                                 + " ignored as incomplete, wrongly signed or from another log (a restore starts a new log)")
-                + ".";
+                + "."
+                + (anchor.matched() > 0 || anchor.archived() == 0
+                        ? ""
+                        : " It lacks the checkpoint that `audit prune` waits for, so it was not configured then, or has lost its end."
+                                + " A rollback before the prune shows only with --archive.");
     }
 
     private String chain() {
@@ -142,6 +149,9 @@ record VerifyView(
         fields.put("anchored", report.anchored());
         fields.put("anchors", report.anchors().stream().map(VerifyView::fields).toList());
         fields.putAll(AnchorFields.of(report.gaps(), unread));
+        if (!lost.isEmpty()) {
+            fields.put("lostCheckpoints", lost);
+        }
         if (report.began() != null) {
             fields.put("began", report.began().toString());
         }

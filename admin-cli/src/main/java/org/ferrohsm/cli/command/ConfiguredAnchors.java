@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.cli.command;
 
+import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,7 +33,15 @@ public final class ConfiguredAnchors {
             }
             invocation.remark("The daemon is of an earlier release, which does not tell its anchors: restart it.");
         }
-        return new AnchorCopies(List.copyOf(places.values()), config.proxies());
+        return new AnchorCopies(
+                List.copyOf(places.values()),
+                config.proxies(),
+                config.evidenceFolder().resolve("seen"));
+    }
+
+    /** For a command that reads only the anchors that it is given. */
+    public static AnchorCopies onlyGiven(Invocation invocation, List<Path> given) {
+        return given.isEmpty() ? AnchorCopies.none() : withoutStore(invocation).onlyGiven();
     }
 
     /** For a command that needs no store, and so also runs where no configuration of one can be read. */
@@ -40,7 +49,7 @@ public final class ConfiguredAnchors {
         try {
             return of(invocation, null);
         } catch (HsmException e) {
-            invocation.remark("No configured anchor was read: " + e.getMessage());
+            invocation.remark("No configured anchor was read, and no checkpoint of an earlier run: " + e.getMessage());
             return AnchorCopies.none();
         }
     }

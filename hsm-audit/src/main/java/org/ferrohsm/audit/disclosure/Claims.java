@@ -23,7 +23,7 @@ public record Claims(Map<Counter, Long> totals, Map<Counter, Long> bounds) {
 
     /** Only these records always have the tags of their key. */
     private static final Pattern USES = Pattern.compile(
-            "SIGN|COSIGN|VERIFY|ENCRYPT|DECRYPT|DIGEST_KEY|APPROVAL_USE|KEY_(READ|WRAP|UNWRAP|DERIVE|ENCAPSULATE|DECAPSULATE)");
+            "SIGN|COSIGN|VERIFY|ENCRYPT|DECRYPT|DIGEST_KEY|APPROVAL_USE|KEY_(READ|FETCH|WRAP|UNWRAP|DERIVE|ENCAPSULATE|DECAPSULATE)");
 
     /** These have a second record, without tags, for the new key. */
     private static final Pattern MAKES_KEY = Pattern.compile("KEY_(UNWRAP|DERIVE|ENCAPSULATE|DECAPSULATE)");

@@ -123,7 +123,7 @@ public final class Pinning {
     private void compare(CheckpointFile anchor) {
         String origin = file.checkpoint().origin();
         AnchorComparison.Known log = new AnchorComparison.Known(origin, keys, this::rootAt);
-        AnchorComparison notes = new AnchorComparison(anchor::next, verifier).trustingMatches();
+        AnchorComparison notes = new AnchorComparison(anchor, verifier).trustingMatches();
         // Anybody with the log's keys can sign any date, but a checkpoint has not arrived before those in front of it.
         Instant reached = Instant.EPOCH;
         Kept longest = null;

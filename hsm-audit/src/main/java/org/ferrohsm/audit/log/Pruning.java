@@ -107,6 +107,7 @@ public final class Pruning {
             throw AuditFaults.of(e);
         }
         checkpoints.make();
+        anchoring.deliver();
     }
 
     private static void requireMatch(StoreReader tx, Archive archive) {

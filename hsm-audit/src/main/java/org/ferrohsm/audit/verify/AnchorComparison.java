@@ -46,6 +46,7 @@ public final class AnchorComparison {
 
     private final Supplier<@Nullable SignedNote> notes;
     private final NoteVerifier verifier;
+    private final AuditInputs.AnchorListener listener;
     private boolean trustsMatches;
     private @Nullable Checkpoint waiting;
     private Optional<Instant> signed = Optional.empty();
@@ -55,6 +56,16 @@ public final class AnchorComparison {
     private @Nullable String whyForged;
 
     public AnchorComparison(Supplier<@Nullable SignedNote> notes, NoteVerifier verifier) {
+        this(notes, verifier, new AuditInputs.AnchorListener() {});
+    }
+
+    public AnchorComparison(CheckpointFile anchor, NoteVerifier verifier) {
+        this(anchor::next, verifier, anchor.listener());
+    }
+
+    private AnchorComparison(
+            Supplier<@Nullable SignedNote> notes, NoteVerifier verifier, AuditInputs.AnchorListener listener) {
+        this.listener = listener;
         this.notes = notes;
         this.verifier = verifier;
     }
@@ -70,7 +81,11 @@ public final class AnchorComparison {
         while (waiting == null && !exhausted) {
             SignedNote note = notes.get();
             exhausted = note == null;
-            waiting = note == null ? null : genuine(note, log);
+            if (note == null) {
+                listener.ended();
+            } else {
+                waiting = genuine(note, log);
+            }
         }
         Checkpoint next = waiting;
         if (next == null || next.size() > most) {
@@ -98,6 +113,7 @@ public final class AnchorComparison {
                     note.verify(verifier, log.keys);
                 }
                 signed = time;
+                listener.found(note, claimed);
                 return claimed;
             }
             whyIgnored = "it belongs to another log";

@@ -9,8 +9,10 @@ import java.util.List;
 import java.util.Set;
 import org.ferrohsm.audit.log.AuditExport;
 import org.ferrohsm.audit.log.AuditSource;
+import org.ferrohsm.audit.tlog.Checkpoint;
 import org.ferrohsm.audit.tlog.NoteKey;
 import org.ferrohsm.audit.tlog.NoteVerifier;
+import org.ferrohsm.audit.tlog.SignedNote;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.crypto.engine.Engines;
@@ -30,11 +32,26 @@ public record AuditInputs(@Nullable Input key, List<NoteKey> checkpointKeys, Lis
      *
      * @param isConfigured for an anchor that nobody has named, and that need not have a checkpoint of this log
      * @param forked the origins whose checkpoints the anchor has in no single order
+     * @param listener for an anchor
      */
-    public record Input(String name, InputStream bytes, boolean isConfigured, Set<String> forked) {
+    public record Input(
+            String name, InputStream bytes, boolean isConfigured, Set<String> forked, AnchorListener listener) {
+        public Input(String name, InputStream bytes, boolean isConfigured, Set<String> forked) {
+            this(name, bytes, isConfigured, forked, new AnchorListener() {});
+        }
+
         public Input(String name, InputStream bytes) {
             this(name, bytes, false, Set.of());
         }
+    }
+
+    /** Is told what a comparison finds in an anchor. */
+    public interface AnchorListener {
+        /** For each genuine checkpoint of the log. */
+        default void found(SignedNote note, Checkpoint checkpoint) {}
+
+        /** The anchor has been read to its end. */
+        default void ended() {}
     }
 
     /** The exports, followed by {@code rest}, as one log. */

@@ -10,7 +10,6 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
-import java.util.function.Supplier;
 import org.ferrohsm.audit.log.CheckpointKeys;
 import org.ferrohsm.audit.record.AuditAction;
 import org.ferrohsm.audit.record.AuditRecord;
@@ -50,9 +49,9 @@ final class CheckpointCheck {
         this.findings = findings;
         this.keys = evidence.keys();
         Queue<SignedNote> ownNotes = new ArrayDeque<>();
-        this.own = new Source("the log itself", ownNotes::poll, null);
+        this.own = new Source("the log itself", new AnchorComparison(ownNotes::poll, evidence.verifier()), null);
         this.anchors = evidence.files().stream()
-                .map(file -> new Source(file.name(), file::next, file))
+                .map(file -> new Source(file.name(), new AnchorComparison(file, evidence.verifier()), file))
                 .toList();
         if (ownNote != null) {
             sources.add(own);
@@ -154,9 +153,9 @@ final class CheckpointCheck {
         private long largest;
         private long archived;
 
-        Source(String name, Supplier<@Nullable SignedNote> notes, @Nullable CheckpointFile anchor) {
+        Source(String name, AnchorComparison comparison, @Nullable CheckpointFile anchor) {
             this.name = name;
-            this.comparison = new AnchorComparison(notes, evidence.verifier());
+            this.comparison = comparison;
             this.anchor = anchor;
         }
 

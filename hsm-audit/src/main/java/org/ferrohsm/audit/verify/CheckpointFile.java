@@ -89,6 +89,10 @@ public final class CheckpointFile implements AutoCloseable {
         }
     }
 
+    AuditInputs.AnchorListener listener() {
+        return input.listener();
+    }
+
     /** How many pieces of text so far were not checkpoints. */
     long skipped() {
         return notes.skipped();

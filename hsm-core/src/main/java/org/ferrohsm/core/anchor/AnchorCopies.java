@@ -16,6 +16,7 @@ import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
 import java.util.Set;
+import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.ferrohsm.audit.log.AnchorException;
@@ -27,6 +28,7 @@ import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.http.Endpoint;
 import org.ferrohsm.core.http.Proxies;
 import org.ferrohsm.platform.PrivateFiles;
+import org.jspecify.annotations.Nullable;
 
 /** Opens all evidence at hand: the anchors that were given, as files or git repositories, and those that are configured. */
 public final class AnchorCopies {
@@ -42,8 +44,16 @@ public final class AnchorCopies {
     private final List<AnchorPlace> configured;
     private final Proxies proxies;
     private final List<Unread> unread = new ArrayList<>();
+    private final @Nullable Path memory;
+    private @Nullable SeenCheckpoints seen;
 
     public AnchorCopies(List<AnchorPlace> configured, Proxies proxies) {
+        this(configured, proxies, null);
+    }
+
+    /** With a folder in which {@link SeenCheckpoints} are kept between runs. */
+    public AnchorCopies(List<AnchorPlace> configured, Proxies proxies, @Nullable Path memory) {
+        this.memory = memory;
         this.configured = configured;
         this.proxies = proxies;
     }
@@ -51,6 +61,20 @@ public final class AnchorCopies {
     /** Reads only what is given. */
     public static AnchorCopies none() {
         return new AnchorCopies(List.of(), Proxies.NONE);
+    }
+
+    /** The same without the configured anchors. */
+    public AnchorCopies onlyGiven() {
+        return new AnchorCopies(List.of(), proxies, memory);
+    }
+
+    /**
+     * Compares the anchors of the last {@link #use} with those of earlier runs, and remembers them. For a run that found nothing wrong.
+     *
+     * @param records how many the log has now; {@link Long#MAX_VALUE} if only a file was seen, which may be old
+     */
+    public SeenCheckpoints.Result compareWithEarlierRuns(UUID log, long records) {
+        return seen == null ? SeenCheckpoints.Result.NONE : seen.conclude(log, records);
     }
 
     /** Those of the last {@link #use}. */
@@ -64,6 +88,7 @@ public final class AnchorCopies {
      */
     public <T> T use(AuditEvidence evidence, List<Path> exports, Function<AuditInputs, T> work) {
         unread.clear();
+        seen = memory == null ? null : new SeenCheckpoints(memory);
         try (Opened opened = new Opened()) {
             List<Path> given =
                     evidence.anchors().stream().map(AnchorCopies::withoutKind).toList();
@@ -93,6 +118,24 @@ public final class AnchorCopies {
                                 .equals(Path.of(place.path()).normalize()));
     }
 
+    /** The folder of a git anchor's file, which has only the last checkpoint. Other paths stay as they are. */
+    private static Path wholeAnchor(Path given) {
+        try {
+            Path real = given.toRealPath();
+            return GitAnchor.isFile(real) ? real.resolveSibling("") : given;
+        } catch (IOException e) {
+            return given;
+        }
+    }
+
+    private AuditInputs.AnchorListener watch(String name, String place, boolean isGiven) {
+        return seen == null ? new AuditInputs.AnchorListener() {} : seen.watch(name, place, isGiven);
+    }
+
+    private static String place(Path path) {
+        return path.toAbsolutePath().normalize().toString();
+    }
+
     private static String why(Exception e) {
         if (e instanceof InterruptedException) {
             Thread.currentThread().interrupt();
@@ -110,14 +153,21 @@ public final class AnchorCopies {
         private final Deque<Closeable> open = new ArrayDeque<>();
 
         void given(Path path) {
+            Path whole = wholeAnchor(path);
             try {
-                if (Files.isDirectory(path)) {
-                    git(path.toString(), path, false);
+                if (Files.isDirectory(whole)) {
+                    git(path.toString(), whole, source(whole), false);
                 } else {
                     file(path.toString(), path, false);
                 }
             } catch (AnchorException | InterruptedException e) {
-                throw Fault.ARGUMENTS_BAD.because("cannot read " + path + " as a git anchor: " + why(e), e);
+                throw Fault.ARGUMENTS_BAD.because(
+                        whole.equals(path)
+                                ? "cannot read " + path + " as a git anchor: " + why(e)
+                                : path
+                                        + " is only the last checkpoint of a git anchor, and its history cannot be read ("
+                                        + why(e) + "): give the folder of a clone",
+                        e);
             } catch (IOException e) {
                 throw Fault.ARGUMENTS_BAD.because(
                         "cannot read " + path + ": "
@@ -130,8 +180,15 @@ public final class AnchorCopies {
             try {
                 switch (place.kind()) {
                     case "file" -> file(place.name(), Path.of(place.path()), true);
-                    case "git" ->
-                        git(place.name(), place.remote().isEmpty() ? Path.of(place.path()) : fetch(place), true);
+                    case "git" -> {
+                        Path tree = Path.of(place.path());
+                        git(
+                                place.name(),
+                                place.remote().isEmpty() ? tree : fetch(place),
+                                place(tree) + " "
+                                        + GitAnchor.endpoint(place.remote()).url(),
+                                true);
+                    }
                     case "tsa" ->
                         unread.add(new Unread(place.name(), "a time-stamp authority keeps no checkpoints", false));
                     default ->
@@ -147,13 +204,25 @@ public final class AnchorCopies {
             if (Files.isDirectory(file)) {
                 throw new IOException(file + " is a folder");
             }
+            boolean isGiven = configured.stream().noneMatch(place -> isAmong(place, List.of(file)));
+            AuditInputs.AnchorListener listener = watch(name, place(file), isGiven);
+            if (Files.notExists(file) && Files.exists(file.toAbsolutePath().resolveSibling(""))) {
+                // It is not away, but gone.
+                listener.ended();
+            }
             InputStream in = Files.newInputStream(file);
             open.push(in);
             long length = Files.isRegularFile(file) ? Files.size(file) : Long.MAX_VALUE;
-            inputs.add(new Input(name, new FirstBytes(in, length), isConfigured, Set.of()));
+            inputs.add(new Input(name, new FirstBytes(in, length), isConfigured, Set.of(), listener));
         }
 
-        private void git(String name, Path repository, boolean isConfigured)
+        /** A clone is known by where it came from, because the next one may be in another folder. */
+        private String source(Path clone) throws IOException, InterruptedException, AnchorException {
+            String url = GitAnchor.lastLine(new Git(clone, null, proxies).run("ls-remote", "--get-url", "origin"));
+            return url.equals("origin") ? place(clone) : GitAnchor.endpoint(url).url();
+        }
+
+        private void git(String name, Path repository, String place, boolean isConfigured)
                 throws IOException, InterruptedException, AnchorException {
             Git git = new Git(repository, null, proxies);
             Path scratch = scratch();
@@ -161,7 +230,7 @@ public final class AnchorCopies {
             Set<String> forked = GitHistory.list(git, scratch, list);
             InputStream in = new GitNotes(git, list);
             open.push(in);
-            inputs.add(new Input(name, in, isConfigured, forked));
+            inputs.add(new Input(name, in, isConfigured, forked, watch(name, place, false)));
         }
 
         /** The working tree is put back together with the store, so only the server counts. */

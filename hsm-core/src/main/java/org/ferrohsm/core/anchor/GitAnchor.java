@@ -126,6 +126,11 @@ final class GitAnchor implements Anchor {
         }
     }
 
+    /** Whether a path is named like a log's file. */
+    static boolean isFile(Path path) {
+        return String.valueOf(path.getFileName()).matches("ferrohsm-audit-[0-9a-f-]{36}\\.checkpoint");
+    }
+
     private static String fileOf(String origin) {
         return origin.replace('/', '-') + ".checkpoint";
     }

@@ -29,11 +29,13 @@ import org.ferrohsm.audit.record.AuditRecord;
 import org.ferrohsm.audit.tlog.Checkpoint;
 import org.ferrohsm.audit.tlog.NoteException;
 import org.ferrohsm.audit.tlog.SignedNote;
+import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.http.Proxies;
 import org.ferrohsm.core.remote.AccessKey;
 import org.ferrohsm.core.secret.SecretBytes;
 import org.ferrohsm.crypto.engine.Engines;
 import org.ferrohsm.store.Stores;
+import org.ferrohsm.store.api.Scopes;
 import org.ferrohsm.store.api.TokenStore;
 
 /** A log in memory whose checkpoints go to anchors. */
@@ -109,6 +111,36 @@ final class AnchoredLog implements AutoCloseable {
                 records,
                 AuditEvent.of(AuditAction.LOGIN).actor("user").session(1).build()));
         return checkpoints.make();
+    }
+
+    /** A genuine checkpoint of records that this log does not have. */
+    SignedNote checkpointOfAnotherBranch() {
+        try (TokenStore copy = Stores.open("memory:")) {
+            store.read(from -> copy.write(to -> {
+                from.entryNames(Scopes.STORE)
+                        .forEach(name -> to.putEntry(
+                                Scopes.STORE,
+                                name,
+                                from.entry(Scopes.STORE, name).orElseThrow()));
+                from.audit(0, 100_000).forEach(to::appendAudit);
+                return true;
+            }));
+            try (AuditLog other = AuditLog.open(copy, auditSettings)) {
+                other.append(
+                        Collections.nCopies(5, AuditEvent.of(AuditAction.LOGOUT).build()));
+                return new Checkpoints(copy, other, auditSettings, engines, (tx, note) -> {}).make();
+            }
+        }
+    }
+
+    /** Whether a key can still be used. */
+    boolean isRunning() {
+        try {
+            log.append(AuditEvent.of(AuditAction.SIGN).build());
+            return true;
+        } catch (HsmException e) {
+            return false;
+        }
     }
 
     /** Delivers to the only anchor, which takes everything. */

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Collectors;
 import org.ferrohsm.audit.tlog.SignedNote;
 import org.ferrohsm.core.remote.RequestSigner;
 import org.ferrohsm.core.secret.SecretBytes;
@@ -55,6 +56,15 @@ class ObjectStoreAnchorTest {
         if (!exchange.getRequestMethod().equals("PUT")) {
             if (!mayRead) {
                 return new Peer.Reply(403, new byte[0]);
+            }
+            if (exchange.getRequestURI().getQuery() != null) {
+                String after = path + "/" + exchange.getRequestURI().getQuery().replaceFirst(".*start-after=", "");
+                String keys = objects.keySet().stream()
+                        .filter(key -> key.compareTo(after) > 0)
+                        .sorted()
+                        .map(key -> "<Key>" + key.substring(path.length() + 1) + "</Key>")
+                        .collect(Collectors.joining());
+                return new Peer.Reply(200, ("<ListBucketResult>" + keys + "</ListBucketResult>").getBytes(UTF_8));
             }
             if (!objects.containsKey(path)) {
                 return new Peer.Reply(404, new byte[0]);
@@ -123,6 +133,22 @@ class ObjectStoreAnchorTest {
                 assertEquals(note.format(), new String(objects.getOrDefault(path, new byte[0]), UTF_8));
                 assertTrue(locks.containsKey(path), path);
             }
+        }
+    }
+
+    @Test
+    void a_checkpoint_of_another_branch_in_the_bucket_stops_the_use_of_keys() {
+        try (Peer peer = new Peer(this::answer);
+                AnchoredLog log = new AnchoredLog(folder, "s3:" + peer.url() + "/bucket")) {
+            log.grow(1);
+            log.deliver();
+            SignedNote other = log.checkpointOfAnotherBranch();
+            objects.put(
+                    String.format("/bucket/ferrohsm/audit/%s/%020d.checkpoint", log.log.id(), AnchoredLog.size(other)),
+                    other.format().getBytes(UTF_8));
+            log.grow(20);
+            assertTrue(String.valueOf(log.fail().problem()).contains("does not match"));
+            assertEquals(false, log.isRunning());
         }
     }
 

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
 import org.ferrohsm.audit.log.Pruning;
 import org.ferrohsm.audit.record.Actor;
 import org.ferrohsm.audit.tlog.Checkpoint;
@@ -150,6 +151,25 @@ class WitnessAnchorTest {
             log.grow(1);
             other.logKeys = log.checkpoints.publicKeys();
             assertTrue(String.valueOf(log.fail().problem()).contains("no known key"));
+        }
+    }
+
+    @Test
+    void a_witness_stops_the_use_of_keys_only_by_showing_a_genuine_checkpoint() {
+        Witness witness = new Witness(NoteAlgorithm.ED25519_COSIGNATURE);
+        AtomicReference<String> published = new AtomicReference<>("");
+        try (Peer peer = new Peer((exchange, body) ->
+                        exchange.getRequestURI().getPath().matches("/prefix/[0-9a-f]{64}/checkpoint")
+                                ? new Peer.Reply(
+                                        200, String.valueOf(published.get()).getBytes(UTF_8))
+                                : new Peer.Reply(409, "1000\n".getBytes(UTF_8)));
+                AnchoredLog log = new AnchoredLog(folder, place(peer, witness))) {
+            log.grow(1);
+            log.fail();
+            assertTrue(log.isRunning());
+            published.set(log.checkpointOfAnotherBranch().format());
+            log.fail();
+            assertEquals(false, log.isRunning());
         }
     }
 

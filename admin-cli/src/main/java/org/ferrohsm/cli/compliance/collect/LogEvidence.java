@@ -60,7 +60,13 @@ final class LogEvidence {
             assessment.fail(Check.INTACT_LOG, fact("finding", text), text);
         }
 
-        if (!report.isOk()) {
+        if (report.isOk()) {
+            if (!copies.compareWithEarlierRuns(id, report.count()).lost().isEmpty()) {
+                String text =
+                        "An anchor no longer has a checkpoint that an earlier run saw: run `ferrohsm audit verify`.";
+                assessment.fail(Check.ANCHORED_LOG, fact("finding", text), text);
+            }
+        } else {
             // One recent record is enough for these, and it could be the forged one.
             assessment.unseen(
                     result,
