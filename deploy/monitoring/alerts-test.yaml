@@ -129,6 +129,17 @@ tests:
           - {labels: 'ALERTS{alertname="FerroHsmCosignerDown",alertstate="firing",severity="warning"}', value: 1}
   - interval: 1m
     input_series:
+      - {series: 'ferrohsm_protection_gap{condition="anchor",level="error"}', values: _x40 1x20}
+      - {series: 'ferrohsm_protection_gap{condition="version",level="warning"}', values: _x40 1x20}
+    promql_expr_test:
+      - {expr: ALERTS, eval_time: 30m, exp_samples: []}
+      - expr: ALERTS
+        eval_time: 60m
+        exp_samples:
+          - {labels: 'ALERTS{alertname="FerroHsmKeyNotProtected",alertstate="firing",condition="anchor",level="error",severity="critical"}', value: 1}
+          - {labels: 'ALERTS{alertname="FerroHsmProtectionIncomplete",alertstate="firing",condition="version",level="warning",severity="warning"}', value: 1}
+  - interval: 1m
+    input_series:
       - {series: 'ferrohsm_seal_ok', values: 1x40 0x20}
     promql_expr_test:
       - {expr: ALERTS, eval_time: 30m, exp_samples: []}

@@ -37,9 +37,9 @@ with Machine("audit.anchors = file:{home}/anchor") as machine:
     traffic()
     metrics = machine.http(token).get(service.url + "/metrics").text
     subprocess.run(["promtool", "check", "metrics"], input=metrics, text=True, check=True)
-    # A key file does not expire, and this token has no co-signers.
+    # A key file does not expire, and this token has neither co-signers nor a quorum.
     absent = set(re.findall(r"ferrohsm_\w+", rules)) - set(re.findall(r"ferrohsm_\w+", metrics))
-    assert absent == {"ferrohsm_seal_credential_expiry_seconds", "ferrohsm_cosigner_up"}, absent
+    assert absent == {"ferrohsm_seal_credential_expiry_seconds", "ferrohsm_cosigner_up", "ferrohsm_protection_gap"}, absent
 
     (machine.home / "prometheus.yaml").write_text(json.dumps({"scrape_configs": [{
         "job_name": "ferrohsm", "scrape_interval": "1s", "scheme": "https", "tls_config": {"ca_file": machine.certificate},

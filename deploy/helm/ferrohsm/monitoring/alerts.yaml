@@ -79,6 +79,18 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: A seal's credentials expire within two weeks, and nothing renews them. Run `ferrohsm seal status`.
+      - alert: FerroHsmKeyNotProtected
+        expr: ferrohsm_protection_gap{level="error"} == 1
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: A key under a quorum is not protected. `ferrohsm doctor --keys` says why, and what to do.
+      - alert: FerroHsmProtectionIncomplete
+        expr: ferrohsm_protection_gap{level="warning"} == 1
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: A key under version 1 of the policy, or in a scratch store, is not protected. Run `ferrohsm doctor --keys`.
       - alert: FerroHsmSelfCheckFailed
         expr: ferrohsm_self_check_ok == 0
         for: 1m

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.cli.app;
 
+import org.ferrohsm.core.protection.Condition;
+import org.ferrohsm.cli.doctor.ProtectionFindings;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -104,6 +106,31 @@ public final class Doctor extends Verb {
             return;
         }
         try (Hsm hsm = daemon.orElseGet(() -> Hsm.open(config))) {
+            List<Finding> anchors = List.of();
+            try {
+                examineContents(hsm, findings);
+                anchors = AuditFindings.of(hsm.admin().audit());
+                findings.addAll(anchors);
+            } catch (HsmException e) {
+                findings.add(problem("store", e));
+            }
+            // Last, because the verdicts gain from the login, and from the anchors' answers.
+            List<Finding> verdicts = hsm.tokens().stream()
+                    .flatMap(token -> ProtectionFindings.of(token.slot(), hsm.protection(hsm.session(token), true)).stream())
+                    .toList();
+            String keyIsHere = Condition.VERIFICATION_KEY.toString();
+            if (!anchors.isEmpty() && verdicts.stream().noneMatch(each -> each.condition().equals(keyIsHere))) {
+                AuditFindings.verificationKey(hsm.admin().audit()).ifPresent(findings::add);
+            }
+            findings.addAll(verdicts);
+        } catch (HsmException e) {
+            if (!findings.contains(problem("store", e))) {
+                findings.add(problem("store", e));
+            }
+        }
+    }
+
+    private void examineContents(Hsm hsm, List<Finding> findings) {
             findings.addAll(SealFindings.of(hsm.admin().seals()));
             findings.addAll(new Contents(hsm.admin().store()).tokens(hsm.tokens()));
             hsm.tokens().forEach(token -> findings.addAll(NameFindings.policy(hsm, token)));
@@ -121,10 +148,6 @@ public final class Doctor extends Verb {
                         "not checked: add --keys, which needs a PIN, to find names for `ferrohsm key repair`",
                         ""));
             }
-            findings.addAll(AuditFindings.of(hsm.admin().audit()));
-        } catch (HsmException e) {
-            findings.add(problem("store", e));
-        }
     }
 
     private List<Finding> keys(Hsm hsm, Token token) {

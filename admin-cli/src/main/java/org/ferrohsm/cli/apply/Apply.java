@@ -22,6 +22,7 @@ import org.ferrohsm.cli.input.Token;
 import org.ferrohsm.cli.output.CliException;
 import org.ferrohsm.cli.output.ExitCode;
 import org.ferrohsm.client.Session;
+import org.ferrohsm.core.admin.ProtectionOperations.Report;
 import org.ferrohsm.core.admin.ChangeOperations.Declaration;
 import org.ferrohsm.core.admin.ChangeOperations.InvitedKey;
 import org.ferrohsm.core.admin.ChangeOperations.Mode;
@@ -121,7 +122,7 @@ public final class Apply extends Verb {
             for (Target target : targets) {
                 report.begin(target.declared.label());
                 if (dryRun) {
-                    report.end(target.outcome, target.session.isEmpty(), List.of());
+                    report.end(target.outcome, target.session.isEmpty(), List.of(), Report.NONE);
                 } else {
                     apply(hsm, input.declaration(), target, options, folder, report);
                 }
@@ -183,7 +184,19 @@ public final class Apply extends Verb {
         report.end(
                 outcome,
                 false,
-                folder.update(target.slot, () -> hsm.admin().changes().files(session.handle())));
+                folder.update(target.slot, () -> hsm.admin().changes().files(session.handle())),
+                outcome.status() == Status.APPLIED || outcome.status() == Status.UNCHANGED
+                        ? protection(hsm, session)
+                        : Report.NONE);
+    }
+
+    /** The change has been made, so a failure here must not look like its failure. */
+    private static Report protection(Hsm hsm, Session session) {
+        try {
+            return hsm.protection(session, false);
+        } catch (HsmException e) {
+            return Report.notChecked(String.valueOf(e.getMessage()), "run `ferrohsm doctor --keys`");
+        }
     }
 
     private Target create(Hsm hsm, Target target, ApplyReport report) {

@@ -16,6 +16,7 @@ import org.ferrohsm.cli.command.Invocation;
 import org.ferrohsm.cli.input.Token;
 import org.ferrohsm.cli.output.ExitCode;
 import org.ferrohsm.cli.output.OutputFormat;
+import org.ferrohsm.core.admin.ProtectionOperations.Report;
 import org.ferrohsm.core.admin.ChangeOperations.MissingPerson;
 import org.ferrohsm.core.admin.ChangeOperations.Outcome;
 import org.ferrohsm.core.admin.ChangeOperations.Status;
@@ -75,7 +76,7 @@ final class ApplyReport {
     }
 
     /** {@code isMissing} says that a dry run has found no such token. */
-    void end(Outcome outcome, boolean isMissing, List<String> files) {
+    void end(Outcome outcome, boolean isMissing, List<String> files, Report protection) {
         List<String> notes =
                 Stream.concat(outcome.notes().stream(), files.stream()).toList();
         List<String> missing =
@@ -86,6 +87,7 @@ final class ApplyReport {
             print(List.of(missing(outcome.missing())));
         }
         print(List.of(isMissing ? "Dry run: the token " + label + " would be created." : sentence(outcome)));
+        print(lines(protection));
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("token", label);
         fields.put("status", outcome.status().name().toLowerCase(Locale.ROOT));
@@ -94,12 +96,25 @@ final class ApplyReport {
         fields.put("difference", difference(outcome));
         fields.put("missing", missing);
         fields.put("notes", notes);
+        if (!protection.verdicts().isEmpty()) {
+            fields.put("protection", protection.fields());
+        }
         tokens.add(fields);
         if (outcome.status() == Status.DENIED) {
             codes.add(ExitCode.REFUSED);
         } else if (outcome.status() == Status.PENDING || !missing.isEmpty()) {
             codes.add(ExitCode.APPROVAL_NEEDED);
         }
+    }
+
+    private static List<String> lines(Report protection) {
+        List<String> lines = new ArrayList<>();
+        protection.verdicts().forEach(verdict -> {
+            lines.add(verdict.headline());
+            verdict.gaps().forEach(gap -> lines.add("  - " + gap));
+        });
+        lines.addAll(protection.remarks());
+        return lines;
     }
 
     private static String missing(List<MissingPerson> people) {

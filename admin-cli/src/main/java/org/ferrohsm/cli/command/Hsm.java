@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.cli.command;
 
+import org.ferrohsm.core.admin.ProtectionOperations;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -168,6 +169,18 @@ public final class Hsm implements AutoCloseable {
     }
 
     /** Closes sessions and logs out. */
+    /** The verdicts on the keys under the quorum of a session's token. */
+    public ProtectionOperations.Report protection(Session session, boolean allKeys) {
+        ProtectionOperations.Report report =
+                ProtectionOperations.Report.of(() -> admin().protection().verdicts(session.handle(), allKeys));
+        boolean isMoot = report.equals(ProtectionOperations.Report.UNKNOWN)
+                && admin().governance()
+                        .policy(session.handle())
+                        .filter(active -> PolicyReader.read(active.text()).hasQuorum())
+                        .isEmpty();
+        return isMoot ? ProtectionOperations.Report.NONE : report;
+    }
+
     @Override
     public void close() {
         cryptoki.close();

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.cli.doctor;
 
+import java.util.Optional;
 import java.util.ArrayList;
 import java.util.List;
 import org.ferrohsm.core.admin.AuditOperations;
@@ -12,17 +13,17 @@ public final class AuditFindings {
 
     /** Sends each anchor a checkpoint, since nothing else shows that it accepts one. */
     public static List<Finding> of(AuditOperations audit) {
-        List<Finding> findings = new ArrayList<>();
-        SealFindings.ifAvailable(audit::anchor).forEach(anchor -> findings.add(of(anchor)));
-        if (!findings.isEmpty()) {
-            audit.summary()
-                    .keyFile()
-                    .ifPresent(file -> findings.add(Finding.warning(
-                            "audit key",
-                            "the verification key " + file + " is still here, and whoever reads it can forge records",
-                            "move it to the auditor: docs/operate/audit.md")));
-        }
-        return findings;
+        return SealFindings.ifAvailable(audit::anchor).stream().map(AuditFindings::of).toList();
+    }
+
+    /** For a store with anchors. */
+    public static Optional<Finding> verificationKey(AuditOperations audit) {
+        return audit.summary()
+                .keyFile()
+                .map(file -> Finding.warning(
+                        "audit key",
+                        "the verification key " + file + " is still here, and whoever reads it can forge records",
+                        "move it to the auditor: docs/operate/audit.md"));
     }
 
     private static Finding of(AuditOperations.AnchorStatus anchor) {

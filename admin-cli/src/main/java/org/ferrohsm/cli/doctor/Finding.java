@@ -14,8 +14,13 @@ import org.ferrohsm.core.config.IneffectiveSetting;
  * @param status how it is
  * @param detail what was seen
  * @param advice what to do, empty if nothing is to be done
+ * @param condition the one of docs/reference/protection.md that it is about, empty for none
  */
-public record Finding(String check, Status status, String detail, String advice) {
+public record Finding(String check, Status status, String detail, String advice, String condition) {
+    public Finding(String check, Status status, String detail, String advice) {
+        this(check, status, detail, advice, "");
+    }
+
     /** How it is. */
     public enum Status {
         OK,
@@ -51,6 +56,9 @@ public record Finding(String check, Status status, String detail, String advice)
         fields.put("detail", detail);
         if (!advice.isEmpty()) {
             fields.put("advice", advice);
+        }
+        if (!condition.isEmpty()) {
+            fields.put("condition", condition);
         }
         return fields;
     }

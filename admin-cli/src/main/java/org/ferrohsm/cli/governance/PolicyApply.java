@@ -50,9 +50,9 @@ public final class PolicyApply extends Verb {
             PolicyDocument read = hsm.checkPolicy(text);
             List<byte[]> code =
                     modules.checked(read).stream().map(ModuleCode::bytes).toList();
-            PolicyCheck.warn(invocation, read);
             long version = read.version();
             Token token = choice.in(hsm);
+            PolicyCheck.warn(invocation, hsm, read, List.of(token));
             Session session = pin.login(invocation, hsm, token);
             UnknownNames.in(invocation, hsm, session).check(read);
             if (code.isEmpty()) {

@@ -2,6 +2,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.cli.governance;
 
+import org.ferrohsm.cli.input.Token;
+import org.ferrohsm.core.protection.PolicyFailures;
+import org.ferrohsm.core.profile.Profile;
 import java.util.List;
 import java.util.Map;
 import org.ferrohsm.cli.command.Hsm;
@@ -35,7 +38,7 @@ public final class PolicyCheck extends Verb {
             List<String> given =
                     modules.checked(read).stream().map(ModuleCode::sha256).toList();
             ModuleCode.requireAll(read, given::contains, "give its file with --module");
-            warn(invocation, read);
+            warn(invocation, hsm, read, hsm.tokens());
             invocation
                     .output()
                     .statement(
@@ -56,9 +59,14 @@ public final class PolicyCheck extends Verb {
     }
 
     /** Not with --json, where a program may read an error from the same stream. */
-    static void warn(Invocation invocation, PolicyDocument policy) {
-        if (invocation.options().format() != OutputFormat.json) {
-            policy.warnings().forEach(warning -> invocation.remark("Warning: " + warning + "."));
+    static void warn(Invocation invocation, Hsm hsm, PolicyDocument policy, List<Token> tokens) {
+        if (invocation.options().format() == OutputFormat.json) {
+            return;
+        }
+        PolicyFailures.warnings(policy).forEach(warning -> invocation.remark("Warning: " + warning + "."));
+        for (Token token : tokens) {
+            PolicyFailures.warning(policy, Profile.named(hsm.admin().tokens().profile(token.slot())))
+                    .ifPresent(warning -> invocation.remark("Warning: in slot " + token.slot() + ", " + warning + "."));
         }
     }
 }

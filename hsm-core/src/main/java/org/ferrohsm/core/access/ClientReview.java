@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.access;
 
+import org.ferrohsm.core.quota.Quota;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -34,6 +35,14 @@ public final class ClientReview {
     public ClientReview(Registry registry, PinGuard pins) {
         this.registry = registry;
         this.pins = pins;
+    }
+
+    /** All who have a PIN. */
+    public Set<Holder> pinHolders(UUID token) {
+        return pins.states(token, Quota.NONE).entrySet().stream()
+                .filter(pin -> pin.getValue().initialized())
+                .map(Map.Entry::getKey)
+                .collect(Collectors.toSet());
     }
 
     /** The owners whose PIN the SO may know, each with their clients. */

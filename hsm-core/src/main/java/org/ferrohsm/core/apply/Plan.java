@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.apply;
 
+import org.ferrohsm.core.protection.PolicyFailures;
+import java.util.stream.Stream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -52,6 +54,9 @@ public final class Plan {
     /** False if a quorum still lacks people who have been invited. */
     boolean isComplete = true;
 
+    /** On a new policy. Once it is in force, the verdict on its keys says the same. */
+    private final List<String> warnings = new ArrayList<>();
+
     private final Map<String, Item> items = new TreeMap<>();
     private final Optional<PolicyDocument> policy;
     private final ChangeText change;
@@ -98,7 +103,9 @@ public final class Plan {
                 Optional.of(change).filter(ChangeText::hasSteps).map(ChangeText::encode),
                 request,
                 missing,
-                notes);
+                status == Status.APPLIED && policy.filter(PolicyDocument::hasQuorum).isPresent()
+                        ? notes
+                        : Stream.concat(warnings.stream(), notes.stream()).toList());
     }
 
     private void put(Kind kind, String name, Optional<Fields> after) {
@@ -189,7 +196,7 @@ public final class Plan {
             declared.line().check(() -> Administration.requireNewer(wanted, before));
         }
         put(Kind.POLICY, "", Optional.of(declared.fields()));
-        wanted.warnings().forEach(warning -> notes.add("Warning: " + warning + "."));
+        PolicyFailures.warnings(wanted).forEach(warning -> warnings.add("Warning: " + warning + "."));
         return Optional.of(wanted);
     }
 

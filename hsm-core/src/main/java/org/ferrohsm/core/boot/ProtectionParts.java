@@ -63,11 +63,14 @@ final class ProtectionParts implements Protection.Sources {
                 runtime.anchoring().requireRunning(tx);
                 return runtime.stateRoot().current(tx, token);
             });
+            ClientServices services = runtime.clientServices();
             return new Protection.TokenFacts(
                     active,
                     runtime.slots().profile(slot),
-                    Set.of(Holder.SO, Holder.USER),
-                    runtime.clientServices().clients().list(token));
+                    services.review().pinHolders(token),
+                    services.clients().list(token),
+                    services.review().unconfirmedOwners(token).keySet(),
+                    services.review().unapprovedCredentials(token));
         });
     }
 

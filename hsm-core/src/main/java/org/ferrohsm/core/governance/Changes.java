@@ -257,7 +257,7 @@ public final class Changes {
                     null,
                     null,
                     null,
-                    Grants.after(change.summary(), granted));
+                    Grants.after(FirstPolicy.describe(change.summary(), slots, tx, governanceState), granted));
         }
 
         private List<AuditEvent.Builder> make(

@@ -142,7 +142,11 @@ public final class Findings {
         return this;
     }
 
+    /** The verdict on its keys says all this of a policy with a quorum. */
     public Findings policy(PolicyDocument policy, Roster roster) {
+        if (policy.hasQuorum()) {
+            return this;
+        }
         policy.warnings().forEach(warning -> warn(warning, "ferrohsm policy show"));
         roster.groups().stream()
                 .filter(group -> group.needed() > 0 && group.spare() == 0)

@@ -57,7 +57,7 @@ public record Deployment(
                 "move " + file + " to the auditor")));
         if (officersApplyFirst) {
             failures.add(Condition.FIRST_POLICY.fails(
-                    "an officer can give a new token its first policy, and so block backups and changes of seals"));
+                    "daemon.officers.first-policy lets an officer give a new token a policy, and so block backups and changes of seals"));
         }
         return failures;
     }

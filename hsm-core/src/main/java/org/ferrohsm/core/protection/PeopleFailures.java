@@ -22,24 +22,49 @@ import org.ferrohsm.platform.Accounts;
 /** The conditions on a token's approvers, PINs and credentials. */
 final class PeopleFailures {
     private final ActivePolicy active;
-    private final Set<Holder> holders;
+    private final Protection.TokenFacts token;
     private final List<Group> groups;
 
     PeopleFailures(Protection.TokenFacts token) {
+        this.token = token;
         active = token.active();
-        holders = token.pins();
         groups = Rosters.of(active.people(), Optional.of(active)).groups();
     }
 
     /** What holds for all keys. */
     List<Failure> ofToken() {
         List<Failure> failures = new ArrayList<>(spare(active.policy().administration()));
-        if (holders.stream().filter(holder -> holder.role() == Role.SO).count() < 2) {
+        if (token.pins().stream().filter(holder -> holder.role() == Role.SO).count() < 2) {
             failures.add(Condition.SECOND_SO.fails(
                     "there is only one SO PIN, and without it nobody can propose a change",
                     "add a second SO with `ferrohsm user add NAME --so`"));
         }
+        // Under version 1, the policy's own failures say this of everybody.
+        if (active.policy().administersEverything()) {
+            owners().ifPresent(failures::add);
+            credentials().ifPresent(failures::add);
+        }
         return failures;
+    }
+
+    private Optional<Failure> owners() {
+        return token.unconfirmedOwners().stream()
+                .findFirst()
+                .map(first -> Condition.OWNER_PINS.fails(
+                        "the SO may know the PIN of " + Failure.some(token.unconfirmedOwners())
+                                + ", and so can act as a client's owner",
+                        "have " + first + " run `ferrohsm user request " + first + "`, then run `ferrohsm user add "
+                                + first + " --replace --request " + first + ".pin-request`"));
+    }
+
+    private Optional<Failure> credentials() {
+        return token.unapprovedCredentials().entrySet().stream()
+                .findFirst()
+                .map(first -> Condition.CREDENTIALS.fails(
+                        "a credential of " + Failure.some(token.unapprovedCredentials().keySet())
+                                + " can fetch keys, and was made without votes",
+                        "give the client a new one, and run `ferrohsm client revoke " + first.getKey() + " "
+                                + first.getValue().get(0) + "`"));
     }
 
     List<Failure> of(MatchingRules rules) {
@@ -49,7 +74,7 @@ final class PeopleFailures {
         }
         for (GovernedOperation use : PolicyFailures.guardedUses(rules)) {
             // Only a KMIP client fetches, and it has no PIN.
-            if (use != GovernedOperation.FETCH && holders.contains(Holder.USER)) {
+            if (use != GovernedOperation.FETCH && token.pins().contains(Holder.USER)) {
                 rules.terms(use).flatMap(terms -> sharedPin(rules, use, terms)).ifPresent(failures::add);
             }
         }

@@ -42,7 +42,7 @@ public final class PolicyFailures {
     /** What is wrong with a policy in any token, each with its remedy. */
     public static List<String> warnings(PolicyDocument policy) {
         List<MatchingRules> selections = MatchingRules.underQuorum(policy);
-        if (selections.isEmpty()) {
+        if (!policy.hasQuorum()) {
             return policy.warnings();
         }
         return Stream.concat(of(policy).stream(), selections.stream().flatMap(rules -> of(rules, Set.of()).stream()))
@@ -54,7 +54,7 @@ public final class PolicyFailures {
     /** What a token's profile means for a policy, with its remedy. */
     public static Optional<String> warning(PolicyDocument policy, Profile profile) {
         return of(profile)
-                .filter(failure -> !MatchingRules.underQuorum(policy).isEmpty())
+                .filter(failure -> policy.hasQuorum())
                 .map(failure -> failure.gap().toString());
     }
 

@@ -26,8 +26,14 @@ import org.ferrohsm.core.token.Transactions;
 
 /** The verdict on the keys under a token's quorum. Every interface that shows one gets it from {@link #report}. */
 public final class Protection {
-    /** What a verdict needs to know of a token, besides its keys. */
-    public record TokenFacts(ActivePolicy active, Profile profile, Set<Holder> pins, List<ClientInfo> clients) {}
+    /**
+     * What a verdict needs to know of a token, besides its keys.
+     *
+     * @param pins those who have one
+     * @param unconfirmedOwners the owners of clients whose PIN the SO may know
+     * @param unapprovedCredentials by client, the ids of those that can fetch keys and have had no votes
+     */
+    public record TokenFacts(ActivePolicy active, Profile profile, Set<Holder> pins, List<ClientInfo> clients, Set<String> unconfirmedOwners, Map<String, List<String>> unapprovedCredentials) {}
 
     /** Where the facts come from. Each method throws DEVICE_ERROR if the token has stopped. */
     public interface Sources {
@@ -60,7 +66,7 @@ public final class Protection {
         try {
             return sources.token(slot, token)
                     .filter(facts ->
-                            !MatchingRules.underQuorum(facts.active.policy()).isEmpty())
+                            facts.active.policy().hasQuorum())
                     .map(facts -> new Verdicts(facts, sources.deployment(), audience)
                             .report(survey(token, facts.active, user, allKeys)))
                     .orElse(Report.NONE);

@@ -72,7 +72,18 @@ public interface ProtectionOperations {
     record Report(List<KeyVerdict> verdicts, boolean binding, boolean rehearsal, String unverifiable) {
         public static final Report NONE = new Report(List.of(), false, false, "");
 
-        /** The answer of {@code call}, or else the report that the daemon is too old to give one. */
+        /** What stands for the report of a daemon that is too old to give one. */
+        public static final Report UNKNOWN = notChecked(
+                "the daemon is of an earlier release, and cannot tell whether keys are protected",
+                "upgrade it, and restart it");
+
+        public static Report notChecked(String why, String remedy) {
+            List<Gap> gaps = List.of(new Gap(Gap.CHECKED, why, remedy));
+            return new Report(
+                    List.of(new KeyVerdict("keys under a quorum", Standing.NOT_CHECKED, gaps)), false, false, "");
+        }
+
+        /** The answer of {@code call}, or else {@link #UNKNOWN}. */
         public static Report of(Supplier<Report> call) {
             try {
                 return call.get();
@@ -80,15 +91,7 @@ public interface ProtectionOperations {
                 if (e.fault() != Fault.FUNCTION_NOT_SUPPORTED) {
                     throw e;
                 }
-                Gap gap = new Gap(
-                        Gap.CHECKED,
-                        "the daemon is of an earlier release, and cannot tell whether keys are protected",
-                        "upgrade it, and restart it");
-                return new Report(
-                        List.of(new KeyVerdict("keys under a quorum", Standing.NOT_CHECKED, List.of(gap))),
-                        false,
-                        false,
-                        "");
+                return UNKNOWN;
             }
         }
 

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.rest.api;
 
+import org.ferrohsm.core.admin.ProtectionOperations;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.security.cert.X509Certificate;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.ferrohsm.core.admin.ProtectionOperations.Report;
 import org.ferrohsm.core.admin.ClientKeyOperations;
 import org.ferrohsm.core.admin.OverviewOperations;
 import org.ferrohsm.core.admin.OverviewOperations.Finding;
@@ -27,6 +29,7 @@ import org.ferrohsm.rest.http.Router;
 /** What an operator needs when something is wrong: the findings, all about a key, and the emergency stop. */
 public record OperatorRoutes(
         OverviewOperations overview,
+        ProtectionOperations protection,
         ClientKeyOperations keys,
         Supplier<Optional<X509Certificate>> certificate,
         Clock clock) {
@@ -53,6 +56,7 @@ public record OperatorRoutes(
             certificateFinding(inUse)
                     .ifPresent(finding -> findings.add(finding.urgent() ? 0 : findings.size(), finding));
         });
+        view.putPOJO("protection", Report.of(() -> protection.monitor(call.credential())).fields());
         view.set("seals", Json.array(system.seals(), OperatorRoutes::seal));
         return Reply.json(view.set(
                 "findings",

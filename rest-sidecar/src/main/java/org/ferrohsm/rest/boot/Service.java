@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.rest.boot;
 
+import org.ferrohsm.core.admin.ProtectionOperations;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -159,9 +160,10 @@ final class Service implements AutoCloseable {
         CosignerOperations cosigners = calls.watch(CosignerOperations.class, hsm.cosigners());
         AuthorityOperations authorities = calls.watch(AuthorityOperations.class, hsm.authorities());
         new RevocationRoutes(authorities).addTo(router);
-        metrics = new Metrics(service, cosigners, authorities, operations, health, certificate::inUse, clock);
+        ProtectionOperations protection = calls.watch(ProtectionOperations.class, hsm.protection());
+        metrics = new Metrics(service, cosigners, authorities, protection, operations, health, certificate::inUse, clock);
         addRoutes(issuers);
-        addOverview(calls.watch(OverviewOperations.class, hsm.overview()));
+        addOverview(calls.watch(OverviewOperations.class, hsm.overview()), protection);
         new PeopleRoutes(calls.watch(PeopleOperations.class, hsm.people()), url).addTo(router);
         new BackupRoutes(calls.watch(StoreOperations.class, hsm.store()), hsm.store(), url).addTo(router);
         WebhookOperations feeds = calls.watch(WebhookOperations.class, hsm.webhooks());
@@ -236,14 +238,14 @@ final class Service implements AutoCloseable {
         StaticFiles.addTo(router);
     }
 
-    private void addOverview(OverviewOperations overview) {
+    private void addOverview(OverviewOperations overview, ProtectionOperations protection) {
         new ApprovalRoutes(overview, new RequestRoutes(service)).addTo(router);
         new AccessRoutes(
                         overview,
                         () -> Stream.concat(jwts.identities(), clients.identities())
                                 .toList())
                 .addTo(router);
-        new OperatorRoutes(overview, clientKeys, certificate::inUse, clock).addTo(router);
+        new OperatorRoutes(overview, protection, clientKeys, certificate::inUse, clock).addTo(router);
     }
 
     void warmUp() throws IOException {

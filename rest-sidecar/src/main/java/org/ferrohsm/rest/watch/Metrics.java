@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.rest.watch;
 
+import org.ferrohsm.core.admin.ProtectionOperations;
 import io.prometheus.metrics.core.metrics.Counter;
 import io.prometheus.metrics.core.metrics.Histogram;
 import io.prometheus.metrics.expositionformats.PrometheusTextFormatWriter;
@@ -55,6 +56,7 @@ public final class Metrics {
     private final ServiceOperations service;
     private final CosignerMetrics cosigners;
     private final RevocationMetrics lists;
+    private final ProtectionMetrics protection;
     private final Health health;
     private final Supplier<Optional<X509Certificate>> certificate;
     private final Clock clock;
@@ -63,6 +65,7 @@ public final class Metrics {
             ServiceOperations service,
             CosignerOperations cosigners,
             AuthorityOperations authorities,
+            ProtectionOperations protection,
             OperationMetrics operations,
             Health health,
             Supplier<Optional<X509Certificate>> certificate,
@@ -70,6 +73,7 @@ public final class Metrics {
         this.service = service;
         this.cosigners = new CosignerMetrics(cosigners);
         this.lists = new RevocationMetrics(authorities, clock);
+        this.protection = new ProtectionMetrics(protection);
         this.health = health;
         this.operations = operations;
         refused.initLabelValues("credential");
@@ -165,6 +169,7 @@ public final class Metrics {
         all.add(kmipOperations.collect());
         all.addAll(cosigners.collect(call.credential()));
         all.addAll(lists.collect(call.credential()));
+        all.addAll(protection.collect(call.credential()));
         status.nextExpiry()
                 .ifPresent(time -> all.add(gauge(
                         "credential_expiry_seconds",
@@ -265,7 +270,7 @@ public final class Metrics {
                 .build();
     }
 
-    private static GaugeDataPointSnapshot point(long value, Labels labels) {
+    static GaugeDataPointSnapshot point(long value, Labels labels) {
         return GaugeDataPointSnapshot.builder()
                 .value((double) value)
                 .labels(labels)

@@ -1793,6 +1793,30 @@ components:
         lastBackup: {type: string, format: date-time}
         certificateExpires: {type: string, format: date-time}
         findings: {type: array, items: {$ref: '#/components/schemas/Finding'}}
+        protection: {$ref: '#/components/schemas/Protection'}
+    Protection:
+      type: object
+      description: Whether the keys under the token's quorum are as safe as the threat model assumes.
+      required: [verdicts, binding, rehearsal, remarks]
+      properties:
+        verdicts: {type: array, items: {$ref: '#/components/schemas/KeyVerdict'}}
+        binding: {type: boolean, description: "Whether a key that is not protected is an error, and not just a warning."}
+        rehearsal: {type: boolean, description: "Whether this is a scratch store."}
+        remarks: {type: array, items: {type: string}}
+    KeyVerdict:
+      type: object
+      required: [keys, verdict, gaps]
+      properties:
+        keys: {type: string, description: "Which keys, in words."}
+        verdict: {type: string, enum: [protected, kept, not-protected, not-checked]}
+        gaps: {type: array, items: {$ref: '#/components/schemas/Gap'}}
+    Gap:
+      type: object
+      required: [condition, problem, remedy]
+      properties:
+        condition: {type: string}
+        problem: {type: string}
+        remedy: {type: string}
     Seal:
       type: object
       required: [name, type]

@@ -9,8 +9,10 @@ import { capital, count, sentence } from './words.js';
 
 /**
  * @typedef {{ urgent: boolean, text: string, command: string }} Finding
+ * @typedef {{ keys: string, verdict: keyof typeof VERDICTS, gaps: { problem: string, remedy: string }[] }} Verdict
+ * @typedef {{ verdicts: Verdict[], binding: boolean, remarks: string[] }} Protection
  * @typedef {{ name: string, type: string, threshold?: number, shares?: number }} Seal
- * @typedef {{ version: string, seals: Seal[], lastBackup?: string, certificateExpires?: string, findings: Finding[] }} System
+ * @typedef {{ version: string, seals: Seal[], lastBackup?: string, certificateExpires?: string, findings: Finding[], protection: Protection }} System
  * @typedef {{ name: string, url: string, algorithm: string, keys: { kid: string, state: keyof typeof NEXT_CHANGE, until: string }[] }} Issuer
  * @typedef {{ auditRecords: number, checkpointRecords: number, pendingRequests: number, anchors: { name: string, up: boolean }[], issuers: Issuer[] }} Status
  * @typedef {{ name: string, format: string, host: string, lastSuccess?: string, failingSince?: string, waiting: number }} Webhook
@@ -18,6 +20,26 @@ import { capital, count, sentence } from './words.js';
  */
 
 const NEXT_CHANGE = { active: 'Retires ', next: 'Starts signing ', retired: 'Leaves the key set ', legacy: 'Stops verifying ' };
+
+const VERDICTS = { protected: 'Protected', kept: 'Only kept', 'not-protected': 'NOT protected', 'not-checked': 'Not checked' };
+
+/**
+ * @param {Verdict} verdict
+ * @param {boolean} binding
+ */
+function keyVerdict({ keys, verdict, gaps }, binding) {
+  const word = VERDICTS[verdict];
+  const mark = gaps.length === 0 ? badge(verdict === 'kept' ? 'quiet' : 'done', word)
+    : binding && verdict === 'not-protected' ? badge('failed', word) : badge('pending', word, 'warning');
+  return h('li', h('div', mark), h('div', h('strong', sentence(keys)),
+    verdict === 'kept' && h('div.quiet.fine', 'Nobody destroys it alone, but its use needs no approval.'),
+    gaps.map(({ problem, remedy }) => h('div.item', sentence(capital(problem)), '.', h('div.quiet.fine', sentence(capital(remedy)), '.')))));
+}
+
+/** @param {Protection} protection */
+const protection = ({ verdicts, binding, remarks }) => verdicts.length > 0 && section('Keys under a quorum',
+  h('ul.rows.rules', verdicts.map(verdict => keyVerdict(verdict, binding))),
+  remarks.map(remark => h('p.quiet.fine', plain(remark))));
 
 /** @param {Finding} finding */
 const finding = ({ urgent, text, command: remedy }) => h('li',
@@ -56,10 +78,12 @@ function draw([system, status, { items: webhooks }, report, outage], again) {
   const failed = (report?.checks ?? []).filter(check => !check.ok)
     .map(({ name, problem }) => ({ urgent: true, text: `The check of ${name} failed: ${problem}`, command: 'ferrohsm doctor' }));
   const findings = [...(outage ? [{ urgent: true, text: outage, command: 'ferrohsm doctor' }] : []), ...failed, ...system.findings];
+  const open = findings.length + system.protection.verdicts.filter(({ gaps }) => gaps.length > 0).length;
   return [
-    heading(findings.length === 0 ? 'Nothing needs your attention' : `${count(findings.length, 'thing needs', 'things need')} your attention`,
-      [outage ? 'The service is not ready.' : 'The service is running.', findings.length > 0 && ' Run these commands on its machine.']),
+    heading(open === 0 ? 'Nothing needs your attention' : `${count(open, 'thing needs', 'things need')} your attention`,
+      [outage ? 'The service is not ready.' : 'The service is running.', open > 0 && ' Run these commands on its machine.']),
     findings.length > 0 && h('ul.rows.rules.findings', findings.map(finding)),
+    protection(system.protection),
     h('div.pair',
       section('Service', facts({
         Version: system.version,

@@ -32,7 +32,7 @@ public final class Collector {
     /** The checks that say nothing unless every token can be read. */
     private static final Check[] OF_TOKENS = {
         Check.IDLE_PEOPLE, Check.IDLE_CLIENTS, Check.LEAST_PRIVILEGE, Check.SEPARATE_DUTIES, Check.APPROVED_CHANGES,
-        Check.CLOSED_REVIEWS, Check.PROTECTED_KEYS, Check.CRYPTO_PERIODS, Check.STRENGTH_112, Check.STRENGTH_128,
+        Check.QUORUM_HOLDS, Check.CLOSED_REVIEWS, Check.PROTECTED_KEYS, Check.CRYPTO_PERIODS, Check.STRENGTH_112, Check.STRENGTH_128,
         Check.CERTIFICATE_REGISTER, Check.RENEWED_CERTIFICATES, Check.CNSA_KEYS, Check.STRICT_PROFILE
     };
 
@@ -107,6 +107,7 @@ public final class Collector {
         objects();
         AccessEvidence access = new AccessEvidence(scope, hsm.admin(), history, span);
         RuleEvidence rules = new RuleEvidence(scope, hsm, history);
+        ProtectionEvidence protection = new ProtectionEvidence(scope, hsm);
         KeyEvidence keys = new KeyEvidence(scope, uses);
         CertificateEvidence certificates = new CertificateEvidence(scope);
         for (OpenToken token : tokens) {
@@ -118,6 +119,7 @@ public final class Collector {
                         policy,
                         hsm.admin().tokens().profile(token.token().slot()));
                 certificates.collect(token);
+                protection.collect(token);
             } catch (HsmException e) {
                 if (e.fault() != Fault.DEVICE_ERROR) {
                     throw e;
@@ -129,6 +131,7 @@ public final class Collector {
         }
         access.conclude();
         rules.conclude();
+        protection.conclude();
         keys.conclude();
         certificates.conclude();
     }

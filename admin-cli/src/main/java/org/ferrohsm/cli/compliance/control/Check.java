@@ -37,6 +37,10 @@ public enum Check {
             "Put each token under a policy with `ferrohsm policy apply`.",
             Sheet.RULE_CHANGES,
             Sheet.TOKENS),
+    QUORUM_HOLDS(
+            "Every key whose use needs a quorum is protected now, as the threat model assumes.",
+            "Follow the remedies of `ferrohsm doctor --keys`. Collect with each token's PIN, on each node.",
+            Sheet.PROTECTION),
     CLOSED_REVIEWS(
             "No review of an emergency use or a restore is still open.",
             "Decide it: `ferrohsm approval list` shows it.",

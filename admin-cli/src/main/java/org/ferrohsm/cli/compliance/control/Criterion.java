@@ -13,7 +13,7 @@ public record Criterion(String framework, String name, List<Check> checks) {
     public static final List<Criterion> ALL = """
             SOC 2       | CC6.1 Logical access | NAMED_LOGINS PROTECTED_KEYS NO_KEY_FILE
             SOC 2       | CC6.2 Granting and removing credentials | IDLE_PEOPLE IDLE_CLIENTS ACCESS_REVIEWS
-            SOC 2       | CC6.3 Roles and separation of duties | LEAST_PRIVILEGE SEPARATE_DUTIES
+            SOC 2       | CC6.3 Roles and separation of duties | LEAST_PRIVILEGE SEPARATE_DUTIES QUORUM_HOLDS
             SOC 2       | CC6.6 System boundaries | PRIVATE_DATABASE PERIMETER
             SOC 2       | CC7.2 Monitoring | INTACT_LOG ANCHORED_LOG CLOSED_REVIEWS MONITORING POPULATION
             SOC 2       | CC8.1 Change management | APPROVED_CHANGES INTACT_JARS KNOWN_LIBRARIES CHANGE_TICKETS

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.admin.local;
 
+import org.ferrohsm.core.protection.PolicyFailures;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
@@ -59,7 +60,7 @@ record LocalOverview(LocalAdministration hsm) implements OverviewOperations {
                                 new String(activePolicy.text(), StandardCharsets.UTF_8),
                                 activePolicy.hash(),
                                 PolicyWording.of(activePolicy.policy()),
-                                activePolicy.policy().warnings())));
+                                PolicyFailures.warnings(activePolicy.policy()))));
     }
 
     @Override

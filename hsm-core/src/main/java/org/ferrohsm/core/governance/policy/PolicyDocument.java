@@ -192,29 +192,19 @@ public record PolicyDocument(
                 .containsAll(rule.operations());
     }
 
-    /** Ways in which one person can stop or erase a key that the rules guard, each with its remedy. */
+    /** Whether a rule can ask for approvals. The keys of such a policy get a verdict (docs/reference/protection.md). */
+    public boolean hasQuorum() {
+        return rules.stream().flatMap(PolicyRule::possibleApprovals).findAny().isPresent();
+    }
+
+    /** What a policy without such a rule leaves open, each with its remedy. */
     public List<String> warnings() {
-        List<String> warnings = new ArrayList<>();
-        boolean keepsKeys = rules.stream()
-                .filter(rule -> rule.operations().contains(GovernedOperation.DESTROY))
-                .anyMatch(rule ->
-                        rule.deny() || rule.possibleApprovals().findAny().isPresent());
-        if (keepsKeys && !administered.contains(GovernedOperation.INITIALISE)) {
-            warnings.add("the SO alone can erase the token, whatever the rules for \"destroy\" say: "
-                    + howToAdminister(GovernedOperation.INITIALISE));
-        }
-        if (rules.stream().flatMap(PolicyRule::possibleApprovals).findAny().isEmpty()) {
-            return warnings;
-        }
-        if (!administered.contains(GovernedOperation.ROTATE)) {
-            warnings.add("a client with the right `rotate` can retire a key without approval: "
-                    + howToAdminister(GovernedOperation.ROTATE));
-        }
-        if (!administered.contains(GovernedOperation.ATTRIBUTES)) {
-            warnings.add("the user PIN alone can change the uses and dates of a key that needs approvals: "
-                    + howToAdminister(GovernedOperation.ATTRIBUTES));
-        }
-        return warnings;
+        boolean keepsKeys =
+                rules.stream().anyMatch(rule -> rule.deny() && rule.operations().contains(GovernedOperation.DESTROY));
+        return keepsKeys && !hasQuorum() && !administered.contains(GovernedOperation.INITIALISE)
+                ? List.of("the SO alone can erase the token, whatever the rules for \"destroy\" say: "
+                        + howToAdminister(GovernedOperation.INITIALISE))
+                : List.of();
     }
 
     /** The edit by which an operation that is free comes to need the administration's approval. */
