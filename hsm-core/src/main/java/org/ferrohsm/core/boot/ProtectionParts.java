@@ -35,6 +35,7 @@ final class ProtectionParts implements Protection.Sources {
     /** What {@code ferrohsm serve} calls itself. */
     private static final String SERVICE = "serve";
 
+    private final String account = Machine.account();
     private final HsmRuntime runtime;
     private final Clock clock;
     private final Protection protection;
@@ -82,7 +83,7 @@ final class ProtectionParts implements Protection.Sources {
         config.anchorsElsewhere()
                 .forEach(name -> anchors.put(name, runtime.anchoring().lastCompared(name)));
         return new Deployment(
-                Machine.account(),
+                account,
                 served.filter(settings -> admitsOthers(settings.allow() + " " + settings.officers()))
                         .isPresent(),
                 config.values().isStoreInMemory()
@@ -104,8 +105,8 @@ final class ProtectionParts implements Protection.Sources {
     }
 
     /** Whether a list of users and groups has more than root and the daemon's own user. */
-    private static boolean admitsOthers(String names) {
-        List<String> owners = List.of("uid:0", Machine.account());
+    private boolean admitsOthers(String names) {
+        List<String> owners = List.of("uid:0", account);
         return Stream.of(names.split("[ \t,]+", -1))
                 .filter(name -> !name.isEmpty())
                 .anyMatch(name -> name.startsWith("@")

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.protection;
 
+import org.ferrohsm.core.service.OpenPgpEntry;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -72,7 +73,7 @@ record KeyTraits(MatchingRules rules, List<Failure> failures, boolean isHeld, bo
         if (key.objectClass() != Cko.CKO_PRIVATE_KEY) {
             return Optional.empty();
         }
-        boolean isOpenPgp = false;
+        boolean isOpenPgp = OpenPgpEntry.exists(session, key);
         boolean isAuthority = new PartLookup(session.access())
                 .certificate(key)
                 .flatMap(stored -> Chains.parse(stored.attributes().bytes(Cka.CKA_VALUE)))

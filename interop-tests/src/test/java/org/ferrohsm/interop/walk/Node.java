@@ -153,9 +153,22 @@ public final class Node implements AutoCloseable {
         return TestTokens.withCheapPins(HsmConfig.load(environment));
     }
 
+    /** Has the running daemon take itself for the machine's, under an account that a test cannot have. */
+    public void pretendAccount(String account) {
+        runtime().servedBy(runtime().config()::daemon);
+        replace(runtime(), "protection", parts -> {
+            replace(parts, "account", own -> account);
+            return parts;
+        });
+    }
+
+    public HsmRuntime runtime() {
+        return Objects.requireNonNull(host).runtime();
+    }
+
     /** Does to the running daemon what a wrong answer does. */
     public void failSelfTest() {
-        Objects.requireNonNull(host).runtime().engines().errorState().enter("ECDSA");
+        runtime().engines().errorState().enter("ECDSA");
     }
 
     private void serve(HsmHost host) {
