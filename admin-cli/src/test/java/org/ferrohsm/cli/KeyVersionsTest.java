@@ -307,7 +307,7 @@ class KeyVersionsTest extends LineTest {
                 "rules": [{"name": "release", "keys": {"tags": ["release"]}, "operations": ["sign"],
                            "approvals": [{"group": "board", "count": 1}]}]""");
         String findings = run(ExitCode.OK, "doctor").out();
-        assertContains(findings, "WARNING slot:0 policy");
+        assertContains(findings, "WARNING slot:0 protection");
         assertContains(findings, "add \"rotate\"");
         assertContains(findings, "add \"attributes\"");
     }

@@ -2,8 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.cli.app;
 
-import org.ferrohsm.core.protection.Condition;
-import org.ferrohsm.cli.doctor.ProtectionFindings;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -20,6 +18,7 @@ import org.ferrohsm.cli.doctor.Finding;
 import org.ferrohsm.cli.doctor.Installation;
 import org.ferrohsm.cli.doctor.NodeFindings;
 import org.ferrohsm.cli.doctor.ProgramsHome;
+import org.ferrohsm.cli.doctor.ProtectionFindings;
 import org.ferrohsm.cli.doctor.SealFindings;
 import org.ferrohsm.cli.doctor.StoreFiles;
 import org.ferrohsm.cli.input.Token;
@@ -33,6 +32,7 @@ import org.ferrohsm.core.config.ConfigValues;
 import org.ferrohsm.core.config.IneffectiveSetting;
 import org.ferrohsm.core.config.RemoteFile;
 import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.core.protection.Condition;
 import org.ferrohsm.crypto.engine.Engines;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -116,10 +116,12 @@ public final class Doctor extends Verb {
             }
             // Last, because the verdicts gain from the login, and from the anchors' answers.
             List<Finding> verdicts = hsm.tokens().stream()
-                    .flatMap(token -> ProtectionFindings.of(token.slot(), hsm.protection(hsm.session(token), true)).stream())
+                    .flatMap(token ->
+                            ProtectionFindings.of(token.slot(), hsm.protection(hsm.session(token), true)).stream())
                     .toList();
             String keyIsHere = Condition.VERIFICATION_KEY.toString();
-            if (!anchors.isEmpty() && verdicts.stream().noneMatch(each -> each.condition().equals(keyIsHere))) {
+            if (!anchors.isEmpty()
+                    && verdicts.stream().noneMatch(each -> each.condition().equals(keyIsHere))) {
                 AuditFindings.verificationKey(hsm.admin().audit()).ifPresent(findings::add);
             }
             findings.addAll(verdicts);
@@ -131,23 +133,23 @@ public final class Doctor extends Verb {
     }
 
     private void examineContents(Hsm hsm, List<Finding> findings) {
-            findings.addAll(SealFindings.of(hsm.admin().seals()));
-            findings.addAll(new Contents(hsm.admin().store()).tokens(hsm.tokens()));
-            hsm.tokens().forEach(token -> findings.addAll(NameFindings.policy(hsm, token)));
-            hsm.tokens().forEach(token -> findings.addAll(CosignerFindings.of(hsm, token)));
-            hsm.tokens().forEach(token -> findings.addAll(IdentityFindings.of(hsm, token)));
-            hsm.tokens()
-                    .forEach(token -> findings.addAll(
-                            RevocationFindings.of(hsm, token, Machine.clock().instant())));
-            if (keys || pin.isGiven()) {
-                findings.addAll(keys(hsm, choice.in(hsm)));
-            } else if (!hsm.tokens().isEmpty()) {
-                findings.add(new Finding(
-                        "keys",
-                        Finding.Status.OK,
-                        "not checked: add --keys, which needs a PIN, to find names for `ferrohsm key repair`",
-                        ""));
-            }
+        findings.addAll(SealFindings.of(hsm.admin().seals()));
+        findings.addAll(new Contents(hsm.admin().store()).tokens(hsm.tokens()));
+        hsm.tokens().forEach(token -> findings.addAll(NameFindings.policy(hsm, token)));
+        hsm.tokens().forEach(token -> findings.addAll(CosignerFindings.of(hsm, token)));
+        hsm.tokens().forEach(token -> findings.addAll(IdentityFindings.of(hsm, token)));
+        hsm.tokens()
+                .forEach(token -> findings.addAll(
+                        RevocationFindings.of(hsm, token, Machine.clock().instant())));
+        if (keys || pin.isGiven()) {
+            findings.addAll(keys(hsm, choice.in(hsm)));
+        } else if (!hsm.tokens().isEmpty()) {
+            findings.add(new Finding(
+                    "keys",
+                    Finding.Status.OK,
+                    "not checked: add --keys, which needs a PIN, to find names for `ferrohsm key repair`",
+                    ""));
+        }
     }
 
     private List<Finding> keys(Hsm hsm, Token token) {

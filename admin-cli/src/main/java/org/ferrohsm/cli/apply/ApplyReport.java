@@ -16,10 +16,10 @@ import org.ferrohsm.cli.command.Invocation;
 import org.ferrohsm.cli.input.Token;
 import org.ferrohsm.cli.output.ExitCode;
 import org.ferrohsm.cli.output.OutputFormat;
-import org.ferrohsm.core.admin.ProtectionOperations.Report;
 import org.ferrohsm.core.admin.ChangeOperations.MissingPerson;
 import org.ferrohsm.core.admin.ChangeOperations.Outcome;
 import org.ferrohsm.core.admin.ChangeOperations.Status;
+import org.ferrohsm.core.admin.ProtectionOperations.Report;
 import org.ferrohsm.core.governance.change.ChangeText;
 import org.ferrohsm.core.governance.change.Difference;
 

@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.cli.command;
 
-import org.ferrohsm.core.admin.ProtectionOperations;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -14,6 +13,7 @@ import org.ferrohsm.cli.output.ExitCode;
 import org.ferrohsm.client.Cryptoki;
 import org.ferrohsm.client.Session;
 import org.ferrohsm.core.admin.Administration;
+import org.ferrohsm.core.admin.ProtectionOperations;
 import org.ferrohsm.core.boot.HsmConfig;
 import org.ferrohsm.core.ck.Cku;
 import org.ferrohsm.core.fault.Fault;

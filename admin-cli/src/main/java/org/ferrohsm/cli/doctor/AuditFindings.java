@@ -2,9 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.cli.doctor;
 
-import java.util.Optional;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.ferrohsm.core.admin.AuditOperations;
 
 /** Checks that evidence of the log leaves the machine. A store without anchors is not expected to have an auditor. */
@@ -13,7 +12,9 @@ public final class AuditFindings {
 
     /** Sends each anchor a checkpoint, since nothing else shows that it accepts one. */
     public static List<Finding> of(AuditOperations audit) {
-        return SealFindings.ifAvailable(audit::anchor).stream().map(AuditFindings::of).toList();
+        return SealFindings.ifAvailable(audit::anchor).stream()
+                .map(AuditFindings::of)
+                .toList();
     }
 
     /** For a store with anchors. */

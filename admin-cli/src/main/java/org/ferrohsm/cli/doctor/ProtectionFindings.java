@@ -4,10 +4,10 @@ package org.ferrohsm.cli.doctor;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.ferrohsm.cli.doctor.Finding.Status;
 import org.ferrohsm.core.admin.ProtectionOperations.Gap;
 import org.ferrohsm.core.admin.ProtectionOperations.KeyVerdict;
 import org.ferrohsm.core.admin.ProtectionOperations.Report;
-import org.ferrohsm.cli.doctor.Finding.Status;
 
 /** The verdicts on a token's protected keys, as findings. */
 public final class ProtectionFindings {

@@ -2,19 +2,19 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.cli.governance;
 
-import org.ferrohsm.cli.input.Token;
-import org.ferrohsm.core.protection.PolicyFailures;
-import org.ferrohsm.core.profile.Profile;
 import java.util.List;
 import java.util.Map;
 import org.ferrohsm.cli.command.Hsm;
 import org.ferrohsm.cli.command.Invocation;
 import org.ferrohsm.cli.command.Plural;
 import org.ferrohsm.cli.command.Verb;
+import org.ferrohsm.cli.input.Token;
 import org.ferrohsm.cli.output.ExitCode;
 import org.ferrohsm.cli.output.OutputFormat;
 import org.ferrohsm.core.governance.module.ModuleCode;
 import org.ferrohsm.core.governance.policy.PolicyDocument;
+import org.ferrohsm.core.profile.Profile;
+import org.ferrohsm.core.protection.PolicyFailures;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 

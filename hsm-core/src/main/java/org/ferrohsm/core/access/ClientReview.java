@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.access;
 
-import org.ferrohsm.core.quota.Quota;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +19,7 @@ import org.ferrohsm.audit.cbor.RowFields;
 import org.ferrohsm.core.admin.ClientOperations.ClientInfo;
 import org.ferrohsm.core.admin.ClientOperations.CredentialInfo;
 import org.ferrohsm.core.governance.Registry;
+import org.ferrohsm.core.quota.Quota;
 import org.ferrohsm.core.token.Holder;
 import org.ferrohsm.core.token.PinGuard;
 import org.ferrohsm.core.token.Role;

@@ -2,8 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.apply;
 
-import org.ferrohsm.core.protection.PolicyFailures;
-import java.util.stream.Stream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -12,6 +10,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.ferrohsm.core.access.Clients;
 import org.ferrohsm.core.admin.ChangeOperations.MissingPerson;
 import org.ferrohsm.core.admin.ChangeOperations.Options;
@@ -31,6 +30,7 @@ import org.ferrohsm.core.governance.policy.PolicyDocument;
 import org.ferrohsm.core.governance.policy.PolicyReader;
 import org.ferrohsm.core.issuer.Issuers;
 import org.ferrohsm.core.named.KnownTags;
+import org.ferrohsm.core.protection.PolicyFailures;
 
 /** The change that makes a token what the file declares, and what it leaves alone. It follows from its inputs, and reads nothing. */
 public final class Plan {
@@ -103,7 +103,8 @@ public final class Plan {
                 Optional.of(change).filter(ChangeText::hasSteps).map(ChangeText::encode),
                 request,
                 missing,
-                status == Status.APPLIED && policy.filter(PolicyDocument::hasQuorum).isPresent()
+                status == Status.APPLIED
+                                && policy.filter(PolicyDocument::hasQuorum).isPresent()
                         ? notes
                         : Stream.concat(warnings.stream(), notes.stream()).toList());
     }

@@ -16,7 +16,6 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.ferrohsm.core.admin.SealOperations;
-import org.ferrohsm.core.config.ConfigKey;
 import org.ferrohsm.core.maintenance.StoredLog;
 import org.ferrohsm.core.named.NamedKeys;
 import org.ferrohsm.core.protection.Deployment;
@@ -24,7 +23,6 @@ import org.ferrohsm.core.protection.Protection;
 import org.ferrohsm.core.seal.SealType;
 import org.ferrohsm.core.session.Application;
 import org.ferrohsm.core.session.Caller;
-import org.ferrohsm.core.token.Holder;
 import org.ferrohsm.core.token.Transactions;
 import org.ferrohsm.platform.Accounts;
 import org.ferrohsm.store.api.TokenStore;
@@ -92,7 +90,7 @@ final class ProtectionParts implements Protection.Sources {
                                 .getOrDefault("FERROHSM_STORE", "")
                                 .isEmpty(),
                 served.filter(settings -> admitsOthers(settings.officers())).isPresent()
-                        && config.values().flag(ConfigKey.DAEMON_OFFICERS_FIRST_POLICY),
+                        && runtime.governance().officersApplyFirst(),
                 runtime.applications().stream()
                         .map(Application::caller)
                         .filter(caller -> caller.program().equals(SERVICE))

@@ -6,6 +6,7 @@ import org.ferrohsm.core.governance.ledger.GovernanceState;
 import org.ferrohsm.core.profile.Profile;
 import org.ferrohsm.core.token.Slots;
 import org.ferrohsm.store.api.StoreReader;
+
 /** What approvers are told of a token that has no policy yet, and that its SO has therefore set up alone. */
 final class FirstPolicy {
     private FirstPolicy() {}

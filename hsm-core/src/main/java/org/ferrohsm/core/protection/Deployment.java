@@ -56,8 +56,9 @@ public record Deployment(
                 "the log's verification key is still on this machine, and whoever reads it can forge records",
                 "move " + file + " to the auditor")));
         if (officersApplyFirst) {
-            failures.add(Condition.FIRST_POLICY.fails(
-                    "daemon.officers.first-policy lets an officer give a new token a policy, and so block backups and changes of seals"));
+            failures.add(
+                    Condition.FIRST_POLICY.fails(
+                            "daemon.officers.first-policy lets an officer give a new token a policy, and so block backups and changes of seals"));
         }
         return failures;
     }

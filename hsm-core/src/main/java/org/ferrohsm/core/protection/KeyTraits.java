@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.protection;
 
-import org.ferrohsm.core.service.OpenPgpEntry;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -22,6 +21,7 @@ import org.ferrohsm.core.named.Chains;
 import org.ferrohsm.core.named.NamedKeys;
 import org.ferrohsm.core.named.PartLookup;
 import org.ferrohsm.core.named.Version;
+import org.ferrohsm.core.service.OpenPgpEntry;
 import org.ferrohsm.core.session.Session;
 import org.ferrohsm.crypto.object.HsmObject;
 import org.ferrohsm.crypto.object.KeyState;

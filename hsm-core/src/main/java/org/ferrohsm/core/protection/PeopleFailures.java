@@ -61,7 +61,8 @@ final class PeopleFailures {
         return token.unapprovedCredentials().entrySet().stream()
                 .findFirst()
                 .map(first -> Condition.CREDENTIALS.fails(
-                        "a credential of " + Failure.some(token.unapprovedCredentials().keySet())
+                        "a credential of "
+                                + Failure.some(token.unapprovedCredentials().keySet())
                                 + " can fetch keys, and was made without votes",
                         "give the client a new one, and run `ferrohsm client revoke " + first.getKey() + " "
                                 + first.getValue().get(0) + "`"));

@@ -16,7 +16,6 @@ import org.ferrohsm.core.admin.ProtectionOperations.Standing;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.governance.ActivePolicy;
-import org.ferrohsm.core.governance.policy.MatchingRules;
 import org.ferrohsm.core.named.NamedKeys;
 import org.ferrohsm.core.profile.Profile;
 import org.ferrohsm.core.session.Session;
@@ -33,7 +32,13 @@ public final class Protection {
      * @param unconfirmedOwners the owners of clients whose PIN the SO may know
      * @param unapprovedCredentials by client, the ids of those that can fetch keys and have had no votes
      */
-    public record TokenFacts(ActivePolicy active, Profile profile, Set<Holder> pins, List<ClientInfo> clients, Set<String> unconfirmedOwners, Map<String, List<String>> unapprovedCredentials) {}
+    public record TokenFacts(
+            ActivePolicy active,
+            Profile profile,
+            Set<Holder> pins,
+            List<ClientInfo> clients,
+            Set<String> unconfirmedOwners,
+            Map<String, List<String>> unapprovedCredentials) {}
 
     /** Where the facts come from. Each method throws DEVICE_ERROR if the token has stopped. */
     public interface Sources {
@@ -65,8 +70,7 @@ public final class Protection {
     public Report report(long slot, UUID token, Optional<Session> user, boolean allKeys, Audience audience) {
         try {
             return sources.token(slot, token)
-                    .filter(facts ->
-                            facts.active.policy().hasQuorum())
+                    .filter(facts -> facts.active.policy().hasQuorum())
                     .map(facts -> new Verdicts(facts, sources.deployment(), audience)
                             .report(survey(token, facts.active, user, allKeys)))
                     .orElse(Report.NONE);

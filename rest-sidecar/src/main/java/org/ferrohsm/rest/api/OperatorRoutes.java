@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.rest.api;
 
-import org.ferrohsm.core.admin.ProtectionOperations;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.security.cert.X509Certificate;
@@ -14,12 +13,13 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
-import org.ferrohsm.core.admin.ProtectionOperations.Report;
 import org.ferrohsm.core.admin.ClientKeyOperations;
 import org.ferrohsm.core.admin.OverviewOperations;
 import org.ferrohsm.core.admin.OverviewOperations.Finding;
 import org.ferrohsm.core.admin.OverviewOperations.KeyView;
 import org.ferrohsm.core.admin.OverviewOperations.SystemView;
+import org.ferrohsm.core.admin.ProtectionOperations;
+import org.ferrohsm.core.admin.ProtectionOperations.Report;
 import org.ferrohsm.core.admin.SealOperations.Seal;
 import org.ferrohsm.rest.http.Exchange;
 import org.ferrohsm.rest.http.Json;
@@ -56,7 +56,9 @@ public record OperatorRoutes(
             certificateFinding(inUse)
                     .ifPresent(finding -> findings.add(finding.urgent() ? 0 : findings.size(), finding));
         });
-        view.putPOJO("protection", Report.of(() -> protection.monitor(call.credential())).fields());
+        view.putPOJO(
+                "protection",
+                Report.of(() -> protection.monitor(call.credential())).fields());
         view.set("seals", Json.array(system.seals(), OperatorRoutes::seal));
         return Reply.json(view.set(
                 "findings",

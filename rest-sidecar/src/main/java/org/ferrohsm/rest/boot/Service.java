@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.rest.boot;
 
-import org.ferrohsm.core.admin.ProtectionOperations;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -25,6 +24,7 @@ import org.ferrohsm.core.admin.IssuerOperations;
 import org.ferrohsm.core.admin.KmipOperations;
 import org.ferrohsm.core.admin.OverviewOperations;
 import org.ferrohsm.core.admin.PeopleOperations;
+import org.ferrohsm.core.admin.ProtectionOperations;
 import org.ferrohsm.core.admin.SealOperations;
 import org.ferrohsm.core.admin.ServiceOperations;
 import org.ferrohsm.core.admin.StoreOperations;
@@ -161,7 +161,8 @@ final class Service implements AutoCloseable {
         AuthorityOperations authorities = calls.watch(AuthorityOperations.class, hsm.authorities());
         new RevocationRoutes(authorities).addTo(router);
         ProtectionOperations protection = calls.watch(ProtectionOperations.class, hsm.protection());
-        metrics = new Metrics(service, cosigners, authorities, protection, operations, health, certificate::inUse, clock);
+        metrics =
+                new Metrics(service, cosigners, authorities, protection, operations, health, certificate::inUse, clock);
         addRoutes(issuers);
         addOverview(calls.watch(OverviewOperations.class, hsm.overview()), protection);
         new PeopleRoutes(calls.watch(PeopleOperations.class, hsm.people()), url).addTo(router);

@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.rest.watch;
 
-import org.ferrohsm.core.admin.ProtectionOperations;
 import io.prometheus.metrics.core.metrics.Counter;
 import io.prometheus.metrics.core.metrics.Histogram;
 import io.prometheus.metrics.expositionformats.PrometheusTextFormatWriter;
@@ -28,6 +27,7 @@ import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import org.ferrohsm.core.admin.AuthorityOperations;
 import org.ferrohsm.core.admin.CosignerOperations;
+import org.ferrohsm.core.admin.ProtectionOperations;
 import org.ferrohsm.core.admin.ServiceOperations;
 import org.ferrohsm.core.admin.ServiceOperations.AnchorState;
 import org.ferrohsm.core.admin.ServiceOperations.CheckResult;

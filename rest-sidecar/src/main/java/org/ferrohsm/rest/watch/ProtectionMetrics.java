@@ -2,11 +2,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.rest.watch;
 
-import java.util.List;
-import org.ferrohsm.core.admin.ProtectionOperations;
 import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
 import io.prometheus.metrics.model.snapshots.Labels;
 import io.prometheus.metrics.model.snapshots.MetricSnapshot;
+import java.util.List;
+import org.ferrohsm.core.admin.ProtectionOperations;
 import org.ferrohsm.core.admin.ProtectionOperations.Gap;
 import org.ferrohsm.core.admin.ProtectionOperations.Report;
 import org.ferrohsm.core.admin.ProtectionOperations.Standing;

@@ -3,6 +3,7 @@
 package org.ferrohsm.rest.boot;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -28,6 +29,7 @@ import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.governance.approval.Verdict;
 import org.ferrohsm.core.lifecycle.Jobs;
+import org.ferrohsm.core.protection.PolicyFailures;
 import org.ferrohsm.crypto.engine.WebSignature;
 import org.ferrohsm.crypto.object.PolicyTags;
 import org.ferrohsm.crypto.object.VersionId;
@@ -123,14 +125,11 @@ class GovernedNamesTest extends SiteTest {
 
     @Test
     void a_policy_warns_of_the_words_that_it_lacks() {
-        Function<String, List<String>> warnings = text -> site.runtime
-                .governance()
-                .check(text.getBytes(StandardCharsets.UTF_8))
-                .warnings();
-        assertEquals(List.of(), warnings.apply(POLICY));
-        List<String> one = warnings.apply(POLICY.replace("\"rotate\", ", ""));
-        assertEquals(1, one.size());
-        assertTrue(one.get(0).contains("add \"rotate\""));
+        Function<String, String> warnings =
+                text -> PolicyFailures.warnings(site.runtime.governance().check(text.getBytes(StandardCharsets.UTF_8)))
+                        .toString();
+        assertFalse(warnings.apply(POLICY).contains("rotate"));
+        assertTrue(warnings.apply(POLICY.replace("\"rotate\", ", "")).contains("add \"rotate\""));
     }
 
     @Test

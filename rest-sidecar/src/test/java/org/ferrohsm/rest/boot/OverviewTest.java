@@ -100,12 +100,20 @@ class OverviewTest extends OverviewSite {
                 people.json().at("/groups/0").toString());
         assertEquals("true", people.text("people/0/essential"));
         assertEquals("https://hsm.example", people.text("people/0/keys/1/origin"));
-        assertTrue(findings(all).stream().anyMatch(text -> text.startsWith("nobody in the group \"board\" is spare")));
+        assertTrue(problems().stream().anyMatch(text -> text.startsWith("nobody in the group \"board\" is spare")));
+        assertTrue(all.get("/metrics")
+                .body()
+                .contains("ferrohsm_protection_gap{condition=\"spare-approver\",level=\"warning\"} 1"));
 
         approved(() -> enrolCarl("board"));
         assertEquals("1", annsPage.get("people").text("groups/0/spare"));
         assertEquals("false", annsPage.get("people").text("people/0/essential"));
-        assertFalse(findings(all).stream().anyMatch(text -> text.contains("spare")));
+        assertFalse(problems().stream().anyMatch(text -> text.contains("spare")));
+        assertFalse(all.get("/metrics").body().contains("spare-approver"));
+    }
+
+    private List<String> problems() {
+        return all.get("system").json().get("protection").findValuesAsText("problem");
     }
 
     private void enrolCarl(String... groups) {

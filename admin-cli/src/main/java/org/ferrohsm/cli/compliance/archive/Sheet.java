@@ -23,7 +23,10 @@ public enum Sheet {
     ISSUERS("access/issuers.csv", "JWT issuers", "token, issuer, host, algorithm, audiences, last use"),
 
     RULES("rules/rules.csv", "Rules in force", "token, rule, effect, meaning, terms"),
-    PROTECTION("rules/protection.csv", "Verdicts on keys under a quorum", "token, keys, verdict, condition, problem, remedy"),
+    PROTECTION(
+            "rules/protection.csv",
+            "Verdicts on keys under a quorum",
+            "token, keys, verdict, condition, problem, remedy"),
     RULE_CHANGES("rules/changes.csv", "Changes to tokens, rules and access", Sheet.EVENT),
 
     KEYS(

@@ -31,9 +31,21 @@ public final class Collector {
 
     /** The checks that say nothing unless every token can be read. */
     private static final Check[] OF_TOKENS = {
-        Check.IDLE_PEOPLE, Check.IDLE_CLIENTS, Check.LEAST_PRIVILEGE, Check.SEPARATE_DUTIES, Check.APPROVED_CHANGES,
-        Check.QUORUM_HOLDS, Check.CLOSED_REVIEWS, Check.PROTECTED_KEYS, Check.CRYPTO_PERIODS, Check.STRENGTH_112, Check.STRENGTH_128,
-        Check.CERTIFICATE_REGISTER, Check.RENEWED_CERTIFICATES, Check.CNSA_KEYS, Check.STRICT_PROFILE
+        Check.IDLE_PEOPLE,
+        Check.IDLE_CLIENTS,
+        Check.LEAST_PRIVILEGE,
+        Check.SEPARATE_DUTIES,
+        Check.APPROVED_CHANGES,
+        Check.QUORUM_HOLDS,
+        Check.CLOSED_REVIEWS,
+        Check.PROTECTED_KEYS,
+        Check.CRYPTO_PERIODS,
+        Check.STRENGTH_112,
+        Check.STRENGTH_128,
+        Check.CERTIFICATE_REGISTER,
+        Check.RENEWED_CERTIFICATES,
+        Check.CNSA_KEYS,
+        Check.STRICT_PROFILE
     };
 
     private final Hsm hsm;

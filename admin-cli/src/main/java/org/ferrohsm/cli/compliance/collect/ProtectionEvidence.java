@@ -4,15 +4,15 @@ package org.ferrohsm.cli.compliance.collect;
 
 import java.util.LinkedHashSet;
 import java.util.Set;
-import org.ferrohsm.cli.compliance.control.Words;
+import org.ferrohsm.cli.command.Hsm;
+import org.ferrohsm.cli.compliance.archive.Row;
 import org.ferrohsm.cli.compliance.archive.Sheet;
+import org.ferrohsm.cli.compliance.control.Check;
+import org.ferrohsm.cli.compliance.control.Words;
 import org.ferrohsm.core.admin.ProtectionOperations.Gap;
 import org.ferrohsm.core.admin.ProtectionOperations.KeyVerdict;
 import org.ferrohsm.core.admin.ProtectionOperations.Report;
 import org.ferrohsm.core.admin.ProtectionOperations.Standing;
-import org.ferrohsm.cli.compliance.archive.Row;
-import org.ferrohsm.cli.compliance.control.Check;
-import org.ferrohsm.cli.command.Hsm;
 
 /** The verdicts on the keys under each token's quorum. */
 final class ProtectionEvidence {

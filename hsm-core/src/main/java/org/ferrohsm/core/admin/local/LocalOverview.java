@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.admin.local;
 
-import org.ferrohsm.core.protection.PolicyFailures;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
@@ -31,6 +30,7 @@ import org.ferrohsm.core.maintenance.SealService;
 import org.ferrohsm.core.overview.Findings;
 import org.ferrohsm.core.overview.MembershipHistory;
 import org.ferrohsm.core.overview.Rosters;
+import org.ferrohsm.core.protection.PolicyFailures;
 import org.ferrohsm.core.service.GovernanceService;
 import org.ferrohsm.core.token.BackupHistory;
 

@@ -3,7 +3,6 @@
 package org.ferrohsm.core.governance.policy;
 
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.LinkedHashMap;

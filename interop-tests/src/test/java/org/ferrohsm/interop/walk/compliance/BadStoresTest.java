@@ -120,6 +120,14 @@ class BadStoresTest extends WithSpoiltStore {
     }
 
     @Test
+    @BadFor(Check.QUORUM_HOLDS)
+    void a_key_under_a_quorum_is_not_protected() throws IOException {
+        site.today();
+        site.run("key generate --type ml-dsa:87 --label release --tags release" + ALICE);
+        assertBad("not met: In \"acme\", release: NOT protected");
+    }
+
+    @Test
     @BadFor(Check.CLOSED_REVIEWS)
     void nobody_has_reviewed_an_emergency() throws IOException {
         site.daysAgo(3);

@@ -21,9 +21,10 @@ import org.junit.jupiter.api.io.TempDir;
 /** Each test spoils a copy of one good store in one way. The checks that it is {@link BadFor} must change, and no others. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 abstract class WithSpoiltStore {
-    /** The good store has key files, runs from no installation, and is shown no rehearsal. */
+    /** The good store has key files and a policy of version 1, runs from no installation, and is shown no rehearsal. */
     private static final Set<Check> NOT_MET_ANYWAY = EnumSet.of(
             Check.NO_KEY_FILE,
+            Check.QUORUM_HOLDS,
             Check.REHEARSED_RESTORE,
             Check.INTACT_JARS,
             Check.KNOWN_LIBRARIES,

@@ -2,28 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.interop.walk.protection;
 
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.BeforeEach;
-import org.ferrohsm.core.ck.Cka;
-import org.ferrohsm.core.ck.Ckm;
-import org.ferrohsm.client.Cryptoki;
-import org.junit.jupiter.params.provider.EnumSource;
-import org.ferrohsm.cli.output.ExitCode;
-import java.nio.file.Files;
-import java.io.IOException;
-import java.util.List;
-import org.ferrohsm.core.call.MechanismCall;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.nio.file.Path;
-import org.ferrohsm.crypto.object.PolicyTags;
-import java.nio.file.attribute.PosixFilePermissions;
-import java.util.Set;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.params.provider.ValueSource;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.ferrohsm.interop.walk.protection.ReleaseServer.SO;
 import static org.ferrohsm.interop.walk.protection.ReleaseServer.USER;
@@ -31,22 +9,43 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.security.KeyPairGenerator;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.Statement;
 import java.util.Base64;
+import java.util.List;
+import java.util.Set;
 import java.util.zip.ZipFile;
-import org.ferrohsm.core.admin.ProtectionOperations.Report;
-import org.ferrohsm.core.protection.Condition;
-import org.ferrohsm.core.session.Application;
+import org.ferrohsm.cli.output.ExitCode;
+import org.ferrohsm.client.Cryptoki;
 import org.ferrohsm.client.Session;
-import org.ferrohsm.interop.walk.Answer;
-import org.ferrohsm.interop.walk.Node;
+import org.ferrohsm.core.admin.ProtectionOperations.Report;
 import org.ferrohsm.core.attribute.Template;
 import org.ferrohsm.core.boot.TestTokens;
+import org.ferrohsm.core.call.MechanismCall;
+import org.ferrohsm.core.ck.Cka;
+import org.ferrohsm.core.ck.Ckm;
+import org.ferrohsm.core.protection.Condition;
+import org.ferrohsm.crypto.object.PolicyTags;
+import org.ferrohsm.interop.walk.Answer;
+import org.ferrohsm.interop.walk.Node;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The verdict on the tutorial's key: on a good server, on one that breaks a condition, and after the remedy. */
 @Tag("slow")
@@ -91,58 +90,118 @@ class ProtectionTest {
         return switch (condition) {
             case RUNNING -> new Case(this::hidePolicy, "the token has stopped", this::putStoreBack);
             case DAEMON_ACCOUNT ->
-                new Case(() -> server.restart("4243, 4244", "root", "= 4244", "= 4242"), "the store belongs to the account that calls it", server::restart);
+                new Case(
+                        () -> server.restart("4243, 4244", "root", "= 4244", "= 4242"),
+                        "the store belongs to the account that calls it",
+                        server::restart);
             case SERVICE_ACCOUNT ->
-                new Case(() -> server.node.runtime().newApplication("serve", ReleaseServer.DAEMON, ""), "the HTTP service runs as the daemon's user", server::restart);
+                new Case(
+                        () -> server.node.runtime().newApplication("serve", ReleaseServer.DAEMON, ""),
+                        "the HTTP service runs as the daemon's user",
+                        server::restart);
             case PRIVATE_FILES -> new Case(() -> sealMode("rw-r-----"), "chmod", () -> sealMode("rw-------"));
-            case ANCHOR -> new Case(() -> server.restart("server:log", "../server.git"), "audit.anchors", server::restart);
-            case ANCHOR_COMPARED -> new Case(this::useAbsentAnchor, "ferrohsm audit anchor", () -> {
-                server.git("init", "-q", "--bare", "second.git");
-                server.run("audit anchor");
-            });
+            case ANCHOR ->
+                new Case(() -> server.restart("server:log", "../server.git"), "audit.anchors", server::restart);
+            case ANCHOR_COMPARED ->
+                new Case(this::useAbsentAnchor, "ferrohsm audit anchor", () -> {
+                    server.git("init", "-q", "--bare", "second.git");
+                    server.run("audit anchor");
+                });
             case VERIFICATION_KEY ->
-                new Case(() -> Files.createFile(server.verificationKey()), "to the auditor", () -> Files.delete(server.verificationKey()));
-            case FIRST_POLICY -> new Case(() -> server.restart("= false", "= true"), "first-policy = false", server::restart);
+                new Case(
+                        () -> Files.createFile(server.verificationKey()),
+                        "to the auditor",
+                        () -> Files.delete(server.verificationKey()));
+            case FIRST_POLICY ->
+                new Case(() -> server.restart("= false", "= true"), "first-policy = false", server::restart);
             case PROFILE -> new Case(() -> underVersion1("compat", () -> {}), "the profile compat", this::startAgain);
-            case VERSION -> new Case(() -> underVersion1("default", () -> {}), "policy upgrade", () -> server.upgrade());
+            case VERSION ->
+                new Case(() -> underVersion1("default", () -> {}), "policy upgrade", () -> server.upgrade());
             case ADMINISTRATION -> excepting("rotate");
             case CERTIFICATE -> excepting("certificate");
-            case OWNER_PINS -> new Case(() -> {
-                underVersion1("default", () -> server.run("user add dev --new-pin env:PIN" + SO));
-                server.upgrade();
-            }, "ferrohsm user request dev", () -> enrol("dev", "", " --replace"));
-            case CREDENTIALS -> new Case(this::makeCredentialWithoutVotes, "ferrohsm client revoke db1", () -> {
-                String id = server.run("client list --credentials --json").json().findValue("id").asText();
-                server.run("client revoke db1 " + id + SO);
-            });
-            case QUORUM -> amending(TWO, "{\"group\": \"release\", \"count\": 1}", "one person is enough for the rule \"release\"");
-            case SPARE_APPROVER -> amending(TWO, "{\"group\": \"release\", \"count\": 3}", "nobody in the group \"release\" is spare");
+            case OWNER_PINS ->
+                new Case(
+                        () -> {
+                            underVersion1("default", () -> server.run("user add dev --new-pin env:PIN" + SO));
+                            server.upgrade();
+                        },
+                        "ferrohsm user request dev",
+                        () -> enrol("dev", "", " --replace"));
+            case CREDENTIALS ->
+                new Case(this::makeCredentialWithoutVotes, "ferrohsm client revoke db1", () -> {
+                    String id = server.run("client list --credentials --json")
+                            .json()
+                            .findValue("id")
+                            .asText();
+                    server.run("client revoke db1 " + id + SO);
+                });
+            case QUORUM ->
+                amending(
+                        TWO, "{\"group\": \"release\", \"count\": 1}", "one person is enough for the rule \"release\"");
+            case SPARE_APPROVER ->
+                amending(TWO, "{\"group\": \"release\", \"count\": 3}", "nobody in the group \"release\" is spare");
             case SECOND_SO ->
-                new Case(() -> server.approved("user remove olga --so" + SO), "add a second SO", () -> enrol("otto", " --so", ""));
-            case SHARED_PIN -> amending(ReleaseServer.ACCOUNTS + PASSKEYS, "\"run-starter\": \"deny\", " + PASSKEYS, "ann, bob, eve could ask");
-            case EACH_USE -> amending(PASSKEYS, "\"activation\": {\"uses\": 5}, " + PASSKEYS, "remove its \"activation\"");
-            case OPERATIONS -> new Case(() -> {
-                server.amend("\"export\", \"decrypt\",", "\"export\",");
-                server.approved("key generate --type rsa:2048 --label both --usage sign,decrypt --tags release" + USER);
-            }, "\"decrypt\" can happen without approval", () -> server.amend("\"export\",", "\"export\", \"decrypt\","));
-            case SELECTION -> new Case(() -> {
-                server.amend(RULES, RULES + rule("other", "labels", "\"sign\", \"destroy\""));
-                server.approved("key generate --type ed25519 --label other" + USER);
-            }, "does not select by a tag", () -> server.amend(RULES, RULES + """
+                new Case(
+                        () -> server.approved("user remove olga --so" + SO),
+                        "add a second SO",
+                        () -> enrol("otto", " --so", ""));
+            case SHARED_PIN ->
+                amending(
+                        ReleaseServer.ACCOUNTS + PASSKEYS,
+                        "\"run-starter\": \"deny\", " + PASSKEYS,
+                        "ann, bob, eve could ask");
+            case EACH_USE ->
+                amending(PASSKEYS, "\"activation\": {\"uses\": 5}, " + PASSKEYS, "remove its \"activation\"");
+            case OPERATIONS ->
+                new Case(
+                        () -> {
+                            server.amend("\"export\", \"decrypt\",", "\"export\",");
+                            server.approved(
+                                    "key generate --type rsa:2048 --label both --usage sign,decrypt --tags release"
+                                            + USER);
+                        },
+                        "\"decrypt\" can happen without approval",
+                        () -> server.amend("\"export\",", "\"export\", \"decrypt\","));
+            case SELECTION ->
+                new Case(
+                        () -> {
+                            server.amend(RULES, RULES + rule("other", "labels", "\"sign\", \"destroy\""));
+                            server.approved("key generate --type ed25519 --label other" + USER);
+                        },
+                        "does not select by a tag",
+                        () -> server.amend(RULES, RULES + """
                     {"name": "stays", "keys": {"labels": ["other"]}, "effect": "deny",
                      "operations": ["export", "derive", "unwrap", "decapsulate"]},"""));
-            case FORMAT -> new Case(() -> {
-                server.amend(RULES, RULES + rule("two", "tags", "\"sign\", \"destroy\"").replace("\"accounts", "\"formats\": [\"bare\", \"openpgp\"], \"accounts"));
-                server.approved("key generate --type ed25519 --label two --tags two" + USER);
-            }, "it makes bare signatures and OpenPGP signatures", () -> server.amend("\"bare\", \"openpgp\"", "\"bare\""));
-            case ORIGIN -> new Case(this::importKey, "it was not generated in this token", () -> server.approved("key rotate old --yes" + USER));
-            case CLEAN -> new Case(() -> underVersion1("default", () -> {
-                server.run("key generate --type ec:P-256 --label release --tags release" + USER);
-                plant("release@7");
-            }), "it is not clean", () -> {
-                server.approved("key destroy release@7 --yes" + USER);
-                server.upgrade();
-            });
+            case FORMAT ->
+                new Case(
+                        () -> {
+                            server.amend(
+                                    RULES,
+                                    RULES
+                                            + rule("two", "tags", "\"sign\", \"destroy\"")
+                                                    .replace(
+                                                            "\"accounts",
+                                                            "\"formats\": [\"bare\", \"openpgp\"], \"accounts"));
+                            server.approved("key generate --type ed25519 --label two --tags two" + USER);
+                        },
+                        "it makes bare signatures and OpenPGP signatures",
+                        () -> server.amend("\"bare\", \"openpgp\"", "\"bare\""));
+            case ORIGIN ->
+                new Case(
+                        this::importKey,
+                        "it was not generated in this token",
+                        () -> server.approved("key rotate old --yes" + USER));
+            case CLEAN ->
+                new Case(
+                        () -> underVersion1("default", () -> {
+                            server.run("key generate --type ec:P-256 --label release --tags release" + USER);
+                            plant("release@7");
+                        }),
+                        "it is not clean",
+                        () -> {
+                            server.approved("key destroy release@7 --yes" + USER);
+                            server.upgrade();
+                        });
             case CHECKED -> new Case(() -> {}, "doctor --keys", () -> {});
         };
     }
@@ -156,7 +215,11 @@ class ProtectionTest {
         Answer bad = server.node.run("doctor --json" + USER);
         List<String> gaps = bad.json().findValuesAsText("condition");
         boolean isVersion1 = gaps.contains("version");
-        assertTrue(isVersion1 ? gaps.contains(condition.toString()) : Set.copyOf(gaps).equals(Set.of(condition.toString())), bad.text());
+        assertTrue(
+                isVersion1
+                        ? gaps.contains(condition.toString())
+                        : Set.copyOf(gaps).equals(Set.of(condition.toString())),
+                bad.text());
         assertEquals(isVersion1 ? 0 : PROBLEMS, bad.code(), bad.text());
         String said = bad.json().findValuesAsText("detail") + " " + bad.json().findValuesAsText("advice");
         assertTrue(said.contains(": NOT protected") && said.contains(tried.words), said);
@@ -217,7 +280,8 @@ class ProtectionTest {
     }
 
     private void sealMode(String mode) throws IOException {
-        Files.setPosixFilePermissions(server.node.file(".config/ferrohsm/seal.key"), PosixFilePermissions.fromString(mode));
+        Files.setPosixFilePermissions(
+                server.node.file(".config/ferrohsm/seal.key"), PosixFilePermissions.fromString(mode));
     }
 
     private void useAbsentAnchor() throws IOException {
@@ -241,8 +305,12 @@ class ProtectionTest {
     }
 
     private void importKey() throws Exception {
-        byte[] key = KeyPairGenerator.getInstance("Ed25519").generateKeyPair().getPrivate().getEncoded();
-        String pem = "-----BEGIN PRIVATE KEY-----\n" + Base64.getEncoder().encodeToString(key) + "\n-----END PRIVATE KEY-----\n";
+        byte[] key = KeyPairGenerator.getInstance("Ed25519")
+                .generateKeyPair()
+                .getPrivate()
+                .getEncoded();
+        String pem = "-----BEGIN PRIVATE KEY-----\n" + Base64.getEncoder().encodeToString(key)
+                + "\n-----END PRIVATE KEY-----\n";
         server.approved("key import " + server.node.write("old.pem", pem.getBytes(UTF_8)) + " --tags release" + USER);
     }
 
@@ -264,7 +332,9 @@ class ProtectionTest {
     @Test
     void a_key_that_was_not_read_is_not_reported_as_protected() throws IOException {
         String blind = server.run("doctor").result();
-        assertTrue(blind.contains("keys with the tag or label release: not checked") && blind.contains("doctor --keys"), blind);
+        assertTrue(
+                blind.contains("keys with the tag or label release: not checked") && blind.contains("doctor --keys"),
+                blind);
         assertFalse(blind.contains(": protected"), blind);
 
         server.run("doctor" + USER);
@@ -276,12 +346,17 @@ class ProtectionTest {
 
     @Test
     void apply_ends_with_the_verdict_and_with_0() throws IOException {
+        server.run("audit anchor");
         assertProtected(server.apply());
         server.restart("server:log", "../server.git");
 
         Answer answer = server.apply();
 
-        assertTrue(answer.result().matches("(?s).*\nrelease: NOT protected\n  - the log has no anchor[^\n]*\nFerroHSM cannot check [^\n]*\n"), answer.text());
+        assertTrue(
+                answer.result()
+                        .matches(
+                                "(?s).*\nrelease: NOT protected\n  - the log has no anchor[^\n]*\nFerroHSM cannot check [^\n]*\n"),
+                answer.text());
     }
 
     @Test
@@ -304,16 +379,20 @@ class ProtectionTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {
-        "'operations': ['export']}|\"export\" can happen",
-        "'operations': ['sign'], 'approvals': [TWO], 'break-glass': {'approvals': [{'group': 'admins', 'count': 1}], 'after': 'PT1H'}}|in an emergency, one person",
-        "'operations': ['sign'], 'approvals': [TWO]}|\"destroy\" can happen"
-    })
+    @ValueSource(
+            strings = {
+                "'operations': ['export']}|\"export\" can happen",
+                "'operations': ['sign'], 'approvals': [TWO], 'break-glass': {'approvals': [{'group': 'admins', 'count': 1}], 'after': 'PT1H'}}|in an emergency, one person",
+                "'operations': ['sign'], 'approvals': [TWO]}|\"destroy\" can happen"
+            })
     void policy_check_names_what_the_text_alone_shows(String rule) throws IOException {
         String[] parts = rule.replace('\'', '"').replace("TWO", TWO).split("\\|", -1);
         server.edit("policy.json", RULES, RULES + "{\"name\": \"x\", \"keys\": {\"tags\": [\"x\"]}, " + parts[0] + ",");
         if (!parts[0].contains("approvals")) {
-            server.edit("policy.json", RULES, RULES + rule("y", "tags", "\"sign\", \"destroy\"").replace("[\"y\"]", "[\"x\"]"));
+            server.edit(
+                    "policy.json",
+                    RULES,
+                    RULES + rule("y", "tags", "\"sign\", \"destroy\"").replace("[\"y\"]", "[\"x\"]"));
         }
         server.edit("policy.json", "{\"labels\": [\"release\"]}", "{\"tags\": [\"release\"]}");
 
@@ -334,10 +413,14 @@ class ProtectionTest {
 
     @Test
     void many_keys_get_one_line_and_only_the_doctor_reads_them_all() {
+        server.run("audit anchor");
         store(Template.builder().put(PolicyTags.ATTRIBUTE, "release").put(Cka.CKA_EXTRACTABLE, false), 120);
 
         String routine = server.apply().result();
-        assertTrue(routine.contains("and 98 more: protected") && routine.contains("other keys with the tag or label release: not checked"), routine);
+        assertTrue(
+                routine.contains("and 98 more: protected")
+                        && routine.contains("other keys with the tag or label release: not checked"),
+                routine);
 
         String all = server.run("doctor" + USER).result();
         assertTrue(all.contains("and 118 more: protected") && !all.contains("release: not checked"), all);
@@ -345,8 +428,12 @@ class ProtectionTest {
 
     @Test
     void a_monitor_learns_the_conditions_but_no_name_and_no_path() throws IOException {
+        server.run("audit anchor");
         server.approved("client add watch --owner ann --allow monitor" + SO);
-        String secret = server.approved("client token watch --json" + SO).json().path("secret").asText();
+        String secret = server.approved("client token watch --json" + SO)
+                .json()
+                .path("secret")
+                .asText();
         sealMode("rw-r-----");
 
         try (Cryptoki daemon = server.node.connect()) {
@@ -368,7 +455,9 @@ class ProtectionTest {
         server.run("compliance collect --out " + folder.resolve(name) + options);
         return Node.unchecked(() -> {
             try (ZipFile zip = new ZipFile(folder.resolve(name).toFile())) {
-                String row = new String(zip.getInputStream(zip.getEntry("controls.csv")).readAllBytes(), UTF_8)
+                String row = new String(
+                                zip.getInputStream(zip.getEntry("controls.csv")).readAllBytes(), UTF_8)
+                        .replace("\"", "")
                         .lines()
                         .filter(line -> line.contains(",quorum-holds,"))
                         .findFirst()
@@ -382,7 +471,11 @@ class ProtectionTest {
     void the_first_change_shows_the_profile_to_its_approvers() throws IOException {
         try (ReleaseServer fresh = ReleaseServer.unapplied(folder.resolve("fresh"), "compat")) {
             fresh.useVersion1();
-            String id = fresh.node.run("apply " + fresh.file("ferrohsm.json") + " --json" + SO).json().findValue("request").asText();
+            String id = fresh.node
+                    .run("apply " + fresh.file("ferrohsm.json") + " --json" + SO)
+                    .json()
+                    .findValue("request")
+                    .asText();
 
             String shown = fresh.run("approval show " + id).result().replaceAll("\\s+", " ");
 

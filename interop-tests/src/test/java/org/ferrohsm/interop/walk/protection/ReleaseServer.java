@@ -2,23 +2,23 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.interop.walk.protection;
 
-import org.ferrohsm.core.governance.people.ApproverKey;
-import java.util.ArrayList;
-import org.ferrohsm.crypto.engine.Engines;
-import java.nio.file.Files;
-import java.io.IOException;
-import java.util.List;
-import java.nio.file.Path;
-import java.util.stream.Stream;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.ferrohsm.core.boot.TestTokens;
+import org.ferrohsm.core.governance.people.ApproverKey;
+import org.ferrohsm.crypto.engine.Engines;
 import org.ferrohsm.interop.walk.Answer;
 import org.ferrohsm.interop.walk.Node;
-import org.ferrohsm.core.boot.TestTokens;
 
 /** The store of docs/start/release-signing.md, set up as docs/start/production.md says, until a test does something to it. */
 final class ReleaseServer implements AutoCloseable {
@@ -94,10 +94,12 @@ final class ReleaseServer implements AutoCloseable {
     void git(String... arguments) {
         List<String> line = new ArrayList<>(List.of("git"));
         line.addAll(List.of(arguments));
-        assertEquals(0, Node.unchecked(() -> new ProcessBuilder(line)
-                .directory(node.file("").toFile())
-                .start()
-                .waitFor()));
+        assertEquals(
+                0,
+                Node.unchecked(() -> new ProcessBuilder(line)
+                        .directory(node.file("").toFile())
+                        .start()
+                        .waitFor()));
     }
 
     Path verificationKey() {
@@ -124,9 +126,13 @@ final class ReleaseServer implements AutoCloseable {
     /** Makes the file's policy the one that {@code setup} wrote in version 1 of the format. */
     void useVersion1() throws IOException {
         String text = Files.readString(file("policy.json"));
-        Files.writeString(file("policy.json"), text.replace("\"ferrohsm-policy\": 2", "\"ferrohsm-policy\": 1")
-                .replaceAll("\"formats\": \\[[^]]*],", "")
-                .replace("\"administration\": {", "\"administration\": {\"operations\": [\"pin\", \"initialise\", \"rotate\", \"attributes\"], "));
+        Files.writeString(
+                file("policy.json"),
+                text.replace("\"ferrohsm-policy\": 2", "\"ferrohsm-policy\": 1")
+                        .replaceAll("\"formats\": \\[[^]]*],", "")
+                        .replace(
+                                "\"administration\": {",
+                                "\"administration\": {\"operations\": [\"pin\", \"initialise\", \"rotate\", \"attributes\"], "));
     }
 
     void upgrade() {
