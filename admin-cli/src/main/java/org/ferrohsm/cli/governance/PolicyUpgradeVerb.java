@@ -179,8 +179,9 @@ public final class PolicyUpgradeVerb extends Verb {
                 + " too, unless you list them in the \"except\" of \"administration\":");
         upgrade.newlyAdministered().forEach(act -> lines.add("  - " + act));
         if (upgrade.after().protectsNames()) {
-            lines.add("Keys that need approval must be clean, and the change says what to mend if one is not."
-                    + " A key with an OpenPGP certificate then signs only in that format, unless its rule says more.");
+            lines.add(
+                    "Keys that need approval must be clean, and the change says what to mend if one is not."
+                            + " A key with an OpenPGP certificate then signs only in that format, unless its rule lists more in \"formats\".");
         }
         lines.add(
                 "Upgrade every node first: release 1.0.0 cannot use this token afterwards, and there is no way back.");

@@ -9,6 +9,8 @@ import java.io.OutputStreamWriter;
 import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import org.ferrohsm.audit.record.Actor;
 import org.ferrohsm.audit.record.AuditAction;
 import org.ferrohsm.audit.record.AuditEvent;
@@ -85,20 +87,34 @@ public final class Pruning {
      * @throws HsmException ARGUMENTS_BAD if the archive does not have exactly the records before a segment of this log
      */
     public void prune(Actor actor, Archive archive) {
+        prune(
+                archive,
+                (about, change) -> store.write(tx -> {
+                    change.accept(tx);
+                    return log.append(
+                            tx,
+                            about.apply(AuditEvent.of(AuditAction.LOG_PRUNE).actor(actor))
+                                    .build());
+                }));
+    }
+
+    /** Makes a change in one transaction with its LOG_PRUNE record, to which {@code about} adds the details. */
+    public interface Recorder {
+        void record(UnaryOperator<AuditEvent.Builder> about, Consumer<StoreWriter> change);
+    }
+
+    /** The same for a caller that also has approvals to spend in that transaction. */
+    public void prune(Archive archive, Recorder recorder) {
         anchoring.requireAnchored(archive.end);
         try {
-            store.write(tx -> {
-                requireMatch(tx, archive);
-                Segments.setFirst(tx, archive.end);
-                return log.append(
-                        tx,
-                        AuditEvent.of(AuditAction.LOG_PRUNE)
-                                .actor(actor)
-                                .detail("archive", archive.name)
-                                .detail("from", archive.first)
-                                .detail(Segments.BEFORE, archive.end)
-                                .build());
-            });
+            recorder.record(
+                    event -> event.detail("archive", archive.name)
+                            .detail("from", archive.first)
+                            .detail(Segments.BEFORE, archive.end),
+                    tx -> {
+                        requireMatch(tx, archive);
+                        Segments.setFirst(tx, archive.end);
+                    });
             long dropped = 0;
             while (dropped < archive.end) {
                 dropped = store.write(tx -> dropBatch(tx, archive.end));

@@ -101,6 +101,9 @@ final class Verbs {
             Map.entry("policy", "change the policy"),
             Map.entry("people", "change who has access"),
             Map.entry("change", "apply a change"),
+            Map.entry("trust", "trust {key}"),
+            Map.entry("template", "give {key} a template"),
+            Map.entry("prune", "prune the audit log"),
             Map.entry("pin", "change a PIN"),
             Map.entry("initialise", "initialise the token"),
             Map.entry("seal", "change the seals"));

@@ -16,6 +16,7 @@ import org.ferrohsm.audit.log.LogEntries;
 import org.ferrohsm.audit.log.Pruning;
 import org.ferrohsm.audit.search.EventLog;
 import org.ferrohsm.core.admin.StoreOperations;
+import org.ferrohsm.core.governance.StorePolicyEnforcer;
 import org.ferrohsm.core.lifecycle.Lifecycle;
 import org.ferrohsm.core.maintenance.BackupService;
 import org.ferrohsm.core.maintenance.SealService;
@@ -349,6 +350,10 @@ public final class HsmRuntime implements AutoCloseable {
 
     public BackupService backups() {
         return parts.maintenance.backups();
+    }
+
+    public StorePolicyEnforcer pruningApprovals() {
+        return parts.maintenance.pruning();
     }
 
     public StagedBackups stagedBackups() {

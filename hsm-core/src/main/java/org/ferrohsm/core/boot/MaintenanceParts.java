@@ -21,8 +21,9 @@ import org.ferrohsm.core.seal.RootKeys;
 import org.ferrohsm.core.seal.provider.SealProviders;
 import org.ferrohsm.core.seal.rotation.LayeredStore;
 
-/** The services that work on the store as a whole: seals and backups. */
-record MaintenanceParts(SealService seals, BackupService backups, StagedBackups stagedBackups) {
+/** The services that work on the store as a whole: seals, backups and pruning. */
+record MaintenanceParts(
+        SealService seals, BackupService backups, StagedBackups stagedBackups, StorePolicyEnforcer pruning) {
     static MaintenanceParts of(
             HsmConfig config,
             LayeredStore store,
@@ -56,7 +57,8 @@ record MaintenanceParts(SealService seals, BackupService backups, StagedBackups 
                         nanos,
                         random),
                 backups,
-                new StagedBackups(backups, config.stagingFolder()));
+                new StagedBackups(backups, config.stagingFolder()),
+                StorePolicyEnforcer.toPrune(governance, erased, audit));
     }
 
     private static RootKey keyOfBackup(RootKeys keys, SealProviders seals) {

@@ -54,6 +54,19 @@ public final class StorePolicyEnforcer {
                         CallBytes.digest(new byte[0])));
     }
 
+    /** Approvers allow an account to prune the log once, however long it is by then. */
+    public static StorePolicyEnforcer toPrune(Governance governance, ErasedTokens erased, AuditLog audit) {
+        return new StorePolicyEnforcer(
+                governance,
+                erased,
+                audit,
+                new Action(
+                        AuditAction.LOG_PRUNE,
+                        GovernedOperation.PRUNE,
+                        "move the audit log's records so far to an archive, and delete them from the store",
+                        CallBytes.digest(new byte[0])));
+    }
+
     /** Approvers allow an account to make exactly the change that these words describe. */
     public static StorePolicyEnforcer toSealChange(
             Governance governance, ErasedTokens erased, AuditLog audit, String change) {
@@ -149,11 +162,18 @@ public final class StorePolicyEnforcer {
                     .ledger()
                     .read(tx, token.id())
                     .ifPresent(state -> Governance.policy(tx, state)
+                            .filter(this::hasSay)
                             .filter(activePolicy -> !erased.includes(tx, state, activePolicy))
                             .ifPresent(activePolicy ->
                                     all.add(new Governed(state, activePolicy, action(token.id(), requester)))));
         }
         return all;
+    }
+
+    /** A backup is recorded in every governed token, and a pruning only in those that approve it. */
+    private boolean hasSay(ActivePolicy activePolicy) {
+        return action.operation != GovernedOperation.PRUNE
+                || activePolicy.policy().administered().contains(GovernedOperation.PRUNE);
     }
 
     private GovernedAction action(UUID token, Requester requester) {

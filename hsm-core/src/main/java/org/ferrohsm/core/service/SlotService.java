@@ -272,15 +272,18 @@ public final class SlotService {
                 soPin,
                 label,
                 profile,
-                token -> gate.enforcer()
-                        .carrier(
-                                token.id(),
-                                requester,
-                                AuditAction.TOKEN_INIT,
-                                GovernedOperation.INITIALISE,
-                                what,
-                                CallBytes.digest((profile + "\n" + label).getBytes(StandardCharsets.UTF_8)),
-                                admin::alone),
+                token -> {
+                    guard.requireProfile(token, profile);
+                    return gate.enforcer()
+                            .carrier(
+                                    token.id(),
+                                    requester,
+                                    AuditAction.TOKEN_INIT,
+                                    GovernedOperation.INITIALISE,
+                                    what + gate.enforcer().remarkOnErasing(token.id()),
+                                    CallBytes.digest((profile + "\n" + label).getBytes(StandardCharsets.UTF_8)),
+                                    admin::alone);
+                },
                 guard::erasure);
     }
 

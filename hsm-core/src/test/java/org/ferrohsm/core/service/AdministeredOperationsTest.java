@@ -11,8 +11,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.lang.reflect.Modifier;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -25,6 +27,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.stream.Stream;
+import org.ferrohsm.audit.log.Pruning;
+import org.ferrohsm.audit.verify.AuditEvidence;
 import org.ferrohsm.core.admin.Administration;
 import org.ferrohsm.core.admin.ClientOperations.Client;
 import org.ferrohsm.core.admin.ClientOperations.Right;
@@ -42,6 +46,7 @@ import org.ferrohsm.core.governance.policy.GovernedOperation;
 import org.ferrohsm.core.governance.policy.KeyFacts;
 import org.ferrohsm.core.governance.policy.PolicyDocument;
 import org.ferrohsm.core.governance.policy.PolicyReader;
+import org.ferrohsm.core.maintenance.AuditService;
 import org.ferrohsm.core.profile.Profile;
 import org.ferrohsm.core.session.Application;
 import org.ferrohsm.core.session.Caller;
@@ -125,6 +130,8 @@ class AdministeredOperationsTest {
                 governed.approve(request, governed.olga);
                 attempt.run();
             });
+            prune(governed.fixture.hsm, admin);
+            refused(() -> admin.audit().endSegment());
             admin.keys().trust(so, id, false);
             assertFault(
                     Fault.FUNCTION_REJECTED,
@@ -136,6 +143,16 @@ class AdministeredOperationsTest {
                                     .put(Cka.CKA_WRAP, true)
                                     .put(Cka.CKA_TRUSTED, true)));
         }
+    }
+
+    private void prune(HsmRuntime hsm, Administration admin) throws IOException {
+        Path file = folder.resolve("archive");
+        try (OutputStream out = Files.newOutputStream(file)) {
+            hsm.pruning().archive(out);
+        }
+        Pruning.Archive archive = AuditService.verifyExport(List.of(file), AuditEvidence.NONE, seq -> {})
+                .asArchive("archive");
+        admin.audit().prune(archive.name(), archive.first(), archive.end(), archive.lastLeaf());
     }
 
     @Test

@@ -22,6 +22,7 @@ import org.ferrohsm.core.boot.HsmRuntime;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.maintenance.LogAccess;
 import org.ferrohsm.core.maintenance.StoredLog;
+import org.ferrohsm.core.service.Gate;
 import org.ferrohsm.crypto.engine.RunningCall;
 import org.ferrohsm.store.api.AuditRow;
 
@@ -151,11 +152,18 @@ record LocalAudit(LocalAdministration hsm) implements AuditOperations {
 
     @Override
     public void prune(String name, long first, long end, byte[] lastLeaf) {
-        pruning().prune(hsm.application().caller().actor(), new Pruning.Archive(name, first, end, lastLeaf));
+        pruning()
+                .prune(
+                        new Pruning.Archive(name, first, end, lastLeaf),
+                        (about, change) -> hsm.runtime()
+                                .pruningApprovals()
+                                .record(Gate.requester(hsm.application()), about, change));
     }
 
+    /** Both steps ask for the approval, so that no archive is written in vain. The second spends it. */
     private Pruning pruning() {
         hsm.application().caller().requireOwner("prune the audit log");
+        hsm.runtime().pruningApprovals().require(Gate.requester(hsm.application()));
         return hsm.runtime().pruning();
     }
 }
