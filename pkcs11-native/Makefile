@@ -21,7 +21,7 @@ CFLAGS_ALL := -std=c11 -D_GNU_SOURCE -O2 -g "-ffile-prefix-map=$$(pwd)=." -fPIC 
 	"-DPRODUCT_VERSION=$(PRODUCT_VERSION)" -I$(OUT)/generated -iquote src -isystem $(JAVA_HOME)/include -isystem $(JAVA_HOME)/include/linux $(CFLAGS)
 LDFLAGS_ALL := -pthread -Wl,-z,relro,-z,now,-z,noexecstack $(LDFLAGS)
 # The JVM cannot be unloaded, so neither can we: dlclose leaves the library where it is.
-LDFLAGS_LIBRARY := -shared -Wl,-soname,libferrohsm-pkcs11.so -Wl,--no-undefined -Wl,-z,nodelete \
+LDFLAGS_LIBRARY = -shared -Wl,-soname,$(@F) -Wl,--no-undefined -Wl,-z,nodelete \
 	-Wl,--version-script=$(OUT)/generated/exports.map
 # The static libraries, and the Debian package that they come from. scripts/cross names its own.
 OPENSSL = $(foreach name,ssl crypto,$(shell $(CC) -print-file-name=lib$(name).a))
@@ -30,6 +30,9 @@ has_header = $(shell $(CC) $(CFLAGS) -E -include $1 -x c /dev/null >/dev/null 2>
 # The product works without these two, and several distributions lack them.
 TLS := $(if $(and $(word 2,$(wildcard $(OPENSSL))),$(call has_header,openssl/opensslv.h)),$(OUT)/libferrohsm-tls.so $(OUT)/libferrohsm-tls.properties)
 ARGON2 := $(if $(call has_header,argon2.h),$(OUT)/libferrohsm-argon2.so)
+# The drop-in for SoftHSM2. Its tool reads keys with the system's OpenSSL 3, so scripts/cross leaves it out.
+SOFTHSM2 = $(if $(and $(OPENSSL_PACKAGE),$(call has_header,openssl/core_names.h)),$(OUT)/softhsm2/libsofthsm2.so $(OUT)/softhsm2/softhsm2-util)
+NO_SOFTHSM2 := The drop-in for SoftHSM2 was not built. It needs the headers of OpenSSL 3 (apt: libssl-dev; dnf: openssl-devel).
 NO_TLS := libferrohsm-tls.so was not built, so PKCS\#11 programs cannot use nodes over the network. It needs the static libssl.a and \
 	libcrypto.a with their headers (apt: libssl-dev; apk: openssl-dev openssl-libs-static). The archives and RPMs of a release include it.
 NO_ARGON2 := libferrohsm-argon2.so was not built, so PINs are hashed in Java, which is slower. It needs argon2.h \
@@ -46,17 +49,21 @@ BATCHING := batch batching holding mechanismcache prefetch prefetched promises p
 DAEMON := $(BATCHING) bell connection daemon descriptor mailbox stream
 REMOTE_FILE := $(addprefix remote/,certificates filetext remotefile)
 MOVE := $(addprefix remote/,answer channel client family move nodes objects operations pool remote replay requests search slots source state trip) $(REMOTE_FILE)
-PORTABLE := $(BATCHING) $(MOVE) bell configfile daemon daemonvariables fingerprint folder identity places settings stack transport vacant
+PORTABLE := $(BATCHING) $(MOVE) bell configfile daemon daemonvariables fingerprint folder identity keeptokens places settings settingsuse stack transport vacant
 POSIX := descriptor homefolder remote/tcp stream
 TRANSPORTS := $(PORTABLE) $(POSIX) connection daemonlog embedded entryclass jvm_environment jvm_find jvm_guard jvm_options jvm_start local mailbox \
 	privatedaemon remote/tlslibrary signals socketfolder spawn surroundings systemdaemon unixsocket
 COMMON := $(OS) attributes_in attributes_out call debug decode encode environment handles interfaces introduction lifecycle mechanisms message messageparameters pending process special table threadmessage
 GENERATED := entry functionlists names wiretables
+DROP_IN := $(filter-out entry special settings local,$(COMMON) $(GENERATED) $(TRANSPORTS)) $(addprefix softhsm2/,config dropin functions slotids) \
+	plain/entry plain/special
+DROP_IN_TOOL := $(DROP_IN) $(addprefix softhsm2/,import objectfile tokens tool util)
+PLAIN_NAMES := $(shell sed -n 's/^CK_RV plain_\([A-Za-z]*\).*/-DC_\1=plain_\1/p' src/softhsm2/plain.h)
 ELSEWHERE := $(filter-out $(OS),$(COMMON)) $(GENERATED) $(PORTABLE) daemononly plainconnection remote/linkedtls remote/tls
 MACOS := $(ELSEWHERE) $(POSIX) $(addprefix os/,posix darwin darwin_launch)
 WINDOWS := $(ELSEWHERE) $(addprefix os/,windows windows_files windows_launch windows_sockets windows_stream)
 TESTS := $(patsubst tests/test_%.c,%,$(wildcard tests/test_*.c))
-FUZZ_TARGETS := request reply link batch settings node remotefile
+FUZZ_TARGETS := request reply link batch settings node remotefile softhsm2
 # These also run with the types and the packing of Windows, in folders that end with 32.
 WINDOWS_ABI := -DFERROHSM_WINDOWS_ABI
 TESTS_32 := $(filter-out debug,$(TESTS))
@@ -67,7 +74,8 @@ PARTS_reply := $(CALLS)
 PARTS_handles := fuzz/input $(COMMON) $(GENERATED)
 PARTS_link := fuzz/input $(DAEMON) stack unixsocket $(COMMON) $(GENERATED)
 PARTS_batch := fuzz/input $(BATCHING) stream $(COMMON) $(GENERATED)
-PARTS_settings := $(OS) settings configfile places debug environment fingerprint homefolder introduction
+PARTS_softhsm2 := $(OS) softhsm2/config configfile debug environment homefolder
+PARTS_settings := $(OS) settings settingsuse configfile places debug environment fingerprint homefolder introduction
 PARTS_node := fuzz/input $(BATCHING) $(MOVE) bell configfile descriptor fingerprint stack stream $(COMMON) $(GENERATED)
 PARTS_remotefile := $(OS) $(REMOTE_FILE) configfile
 WRAPPED_node := -Wl,--wrap=bell_time
@@ -83,9 +91,10 @@ HEADERS := $(wildcard src/*.h src/*/*.h src/*.inc tests/*.h fuzz/*.h ../pom.xml)
 FUZZ_SANITIZE := -fsanitize=fuzzer-no-link,address,undefined -fno-sanitize-recover=all -fno-omit-frame-pointer
 
 .PHONY: all windows windows-tests macos asan tsan fuzz test test-release test-asan test-32 help clean
-all: $(patsubst %,$(OUT)/libferrohsm-%.so,pkcs11 platform) $(TLS) $(ARGON2) $(OUT)/ferrohsm-client-check $(OUT)/ferrohsm-private-daemon  ## the library, its TLS, and what Java needs to hash PINs and call the system
+all: $(patsubst %,$(OUT)/libferrohsm-%.so,pkcs11 platform) $(TLS) $(ARGON2) $(SOFTHSM2) $(OUT)/ferrohsm-client-check $(OUT)/ferrohsm-private-daemon  ## the library, its TLS, and what Java needs to hash PINs and call the system
 	@$(if $(TLS),,echo "$(NO_TLS)" >&2)
 	@$(if $(ARGON2),,echo "$(NO_ARGON2)" >&2)
+	@$(if $(SOFTHSM2),,$(if $(OPENSSL_PACKAGE),echo "$(NO_SOFTHSM2)" >&2))
 windows: $(OUT)/ferrohsm-pkcs11.dll $(OUT)/libferrohsm-tls.properties  ## the library for Windows, with the CC and OPENSSL of scripts/cross
 windows-tests: $(patsubst %,$(OUT)/test_%.exe,$(TESTS_32))  ## its tests, which `make windows-test` in the project's root runs
 macos: $(OUT)/libferrohsm-pkcs11.dylib $(OUT)/libferrohsm-tls.properties  ## the same for macOS
@@ -105,6 +114,9 @@ $(STAMP): $(wildcard $(GENERATOR)/org/ferrohsm/generator/*.java) $(TABLES)
 	$(JAVA_HOME)/bin/javac -J-XX:TieredStopAtLevel=1 -d $(OUT)/generator -sourcepath $(GENERATOR) $(GENERATOR)/org/ferrohsm/generator/Main.java
 	$(JAVA_HOME)/bin/java -XX:TieredStopAtLevel=1 -cp $(OUT)/generator org.ferrohsm.generator.Main native . $(OUT)/generated
 	@touch $@
+
+$(OUT)/generated/mechanismnames.inc: spec/constants.csv $(STAMP)
+	sed -n 's/^CKM,\(CKM_[A-Za-z0-9_]*\),\(0x[0-9A-Fa-f]*\).*/{"\1", \2},/p' $< >$@
 
 # $(1) folder of objects, $(2) extra flags
 define build
@@ -129,6 +141,17 @@ $(1)/fuzzcalls.o: $$(OUT)/generated/fuzzcalls.c $$(HEADERS) $$(STAMP)
 $$(OUT)/generated/%.c: $$(STAMP) ;
 $(1)/libferrohsm-pkcs11.so: $$(patsubst %,$(1)/%.o,$$(COMMON) $$(GENERATED) $$(TRANSPORTS))
 	$$(CC) $$(CFLAGS_ALL) $(2) $$(LDFLAGS_ALL) $$(LDFLAGS_LIBRARY) $$^ -o $$@ -ldl
+$(1)/softhsm2/config.o: $$(OUT)/generated/mechanismnames.inc
+$(1)/plain/entry.o: $$(OUT)/generated/entry.c
+$(1)/plain/special.o: src/special.c
+$(1)/plain/entry.o $(1)/plain/special.o: $$(HEADERS) $$(STAMP)
+	@mkdir -p $$(@D)
+	$$(CC) $$(CFLAGS_ALL) $(2) $$(PLAIN_NAMES) -c $$(filter %.c,$$^) -o $$@
+# In a program that has loaded another module too, the drop-in's function list must still lead to its own functions.
+$(1)/softhsm2/libsofthsm2.so: $$(patsubst %,$(1)/%.o,$$(DROP_IN))
+	$$(CC) $$(CFLAGS_ALL) $(2) $$(LDFLAGS_ALL) $$(LDFLAGS_LIBRARY) -Wl,-Bsymbolic $$^ -o $$@ -ldl
+$(1)/softhsm2/softhsm2-util: $$(patsubst %,$(1)/%.o,$$(DROP_IN_TOOL))
+	$$(CC) $$(CFLAGS_ALL) $(2) $$(LDFLAGS_ALL) -pie $$^ -o $$@ -ldl -lcrypto
 $(1)/native/libferrohsm-tls.so: $(1)/remote/exported-tls.o $$(patsubst %,$(1)/%.o,$$(OS)) $$(OPENSSL) src/remote/tls.map
 	@mkdir -p $$(@D)
 	$$(CC) $$(CFLAGS_ALL) $(2) $$(LDFLAGS_ALL) $$(LDFLAGS_TLS) $$(filter %.o,$$^) $$(OPENSSL) -o $$@ -ldl
@@ -208,9 +231,13 @@ libssl.a libcrypto.a:
 $(OUT)/libferrohsm-pkcs11.so: $(OUT)/lto/libferrohsm-pkcs11.so
 	cp $< $@
 
-test-release: $(OUT)/libferrohsm-pkcs11.so $(OUT)/libferrohsm-tls.so $(OUT)/libferrohsm-argon2.so $(OUT)/release/embedded/embedded $(patsubst %,$(OUT)/release/test_%.ran,$(TESTS))  ## the tests without sanitizers
+$(OUT)/softhsm2/%: $(OUT)/lto/softhsm2/%
+	install -D $< $@
+
+test-release: $(SOFTHSM2) $(OUT)/libferrohsm-pkcs11.so $(OUT)/libferrohsm-tls.so $(OUT)/libferrohsm-argon2.so $(OUT)/release/embedded/embedded $(patsubst %,$(OUT)/release/test_%.ran,$(TESTS))  ## the tests without sanitizers
 	tests/platforms.sh src
 	tests/exports.sh $(OUT)/libferrohsm-pkcs11.so functions.def
+	tests/exports.sh $(OUT)/softhsm2/libsofthsm2.so functions.def
 	test "$$(nm -D --defined-only -j $(OUT)/libferrohsm-tls.so | xargs)" = "$(addprefix ferrohsm_tls_,close open read version write)"
 	nm -D $(OUT)/libferrohsm-argon2.so | grep -q Java_org_ferrohsm_core_seal_Argon2id_compute
 	JAVA_HOME=$(JAVA_HOME) TEST_JAVA_HOME=$(TEST_JAVA_HOME) tests/embedded.sh $< $(OUT)/release/embedded

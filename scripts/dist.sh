@@ -85,6 +85,9 @@ put 755 pkcs11-native/target/libferrohsm-platform.so "$dist/lib/native/libferroh
 for file in 755:libferrohsm-argon2.so 755:libferrohsm-tls.so 644:libferrohsm-tls.properties; do
     [ ! -e "pkcs11-native/target/${file#*:}" ] || put "${file%:*}" "pkcs11-native/target/${file#*:}" "$dist/lib/native/${file#*:}"
 done
+for file in softhsm2/libsofthsm2.so softhsm2/softhsm2-util; do
+    [ ! -e "pkcs11-native/target/$file" ] || put 755 "pkcs11-native/target/$file" "$dist/lib/$file"
+done
 for file in $(cd admin-cli/src/dist && find . -type f); do
     mode=644
     [ ! -x "admin-cli/src/dist/$file" ] || mode=755

@@ -23,6 +23,7 @@ batch      pkcs11-native/fuzz/corpus/batch.hex      -
 settings   pkcs11-native/fuzz/corpus/settings.hex   -
 node       pkcs11-native/fuzz/corpus/node.hex       -
 remotefile pkcs11-native/fuzz/corpus/remotefile.hex -
+softhsm2   pkcs11-native/fuzz/corpus/softhsm2.hex   -
 message    pkcs11-bridge/src/test/fuzz/message   org.ferrohsm.bridge.MessageFuzzTest
 attach     pkcs11-bridge/src/test/fuzz/attach    org.ferrohsm.bridge.server.AttachFuzzTest
 answer     hsm-client/src/test/fuzz/answer       org.ferrohsm.client.remote.AnswerFuzzTest

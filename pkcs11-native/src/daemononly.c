@@ -175,7 +175,7 @@ static const char *obstacle(const struct settings *settings)
     return NULL;
 }
 
-CK_RV local_open(const struct settings *settings, enum route *route)
+CK_RV local_open(struct settings *settings, enum route *route)
 {
     const char *why = obstacle(settings);
     if (why != NULL) {

@@ -33,7 +33,7 @@ void daemon_variables_fill(struct daemon_variables *variables, const struct sett
     daemon_variables_add(variables, "HOME", home_folder(home) ? home : NULL);
     inherit(variables, inherited);
     daemon_variables_add(variables, "FERROHSM_CONF", settings->named_file[0] == '\0' ? NULL : settings->named_file);
-    daemon_variables_add(variables, "FERROHSM_STORE", settings->store_named ? settings->store : NULL);
+    daemon_variables_add(variables, "FERROHSM_STORE", settings->store_variable[0] == '\0' ? NULL : settings->store_variable);
     daemon_variables_add(variables, "FERROHSM_JAVA_HOME", java_home);
     daemon_variables_add(variables, "FERROHSM_JAVA_OPTIONS", environment_value("FERROHSM_JAVA_OPTIONS"));
     snprintf(starter, sizeof starter, "%.60s[%ld]", os_program_name(), (long) getpid());

@@ -37,17 +37,13 @@ void debug_make_printable(char *text, size_t length)
     }
 }
 
-void debug(const char *format, ...)
+static void say(const char *format, va_list arguments) __attribute__((format(printf, 1, 0)));
+
+static void say(const char *format, va_list arguments)
 {
-    if (!debug_wanted()) {
-        return;
-    }
     char line[1024] = "ferrohsm: ";
     const size_t start = 10;
-    va_list arguments;
-    va_start(arguments, format);
     int written = vsnprintf(line + start, sizeof line - start - 1, format, arguments);
-    va_end(arguments);
     if (written < 0) {
         return;
     }
@@ -59,4 +55,22 @@ void debug(const char *format, ...)
     line[length++] = '\n';
     /* One write, so that lines of several threads do not mix. */
     os_write_error(line, length);
+}
+
+void debug(const char *format, ...)
+{
+    if (debug_wanted()) {
+        va_list arguments;
+        va_start(arguments, format);
+        say(format, arguments);
+        va_end(arguments);
+    }
+}
+
+void warn_user(const char *format, ...)
+{
+    va_list arguments;
+    va_start(arguments, format);
+    say(format, arguments);
+    va_end(arguments);
 }

@@ -12,6 +12,9 @@ bool debug_wanted(void);
 /* Writes one line "ferrohsm: ..." to stderr if explanations are wanted, nothing else. */
 void debug(const char *format, ...) __attribute__((format(printf, 1, 2)));
 
+/* The same, wanted or not. Only for what would otherwise cost keys or hide them. */
+void warn_user(const char *format, ...) __attribute__((format(printf, 1, 2)));
+
 /* Replaces what a terminal could take for a command. */
 void debug_make_printable(char *text, size_t length);
 

@@ -101,7 +101,7 @@ static bool open_beside_sunpkcs11(const struct settings *settings, enum route *r
     return open_private_daemon(settings, route) == CKR_OK;
 }
 
-CK_RV local_open(const struct settings *settings, enum route *route)
+CK_RV local_open(struct settings *settings, enum route *route)
 {
     /* An explicit store wins over a daemon that happens to be running. */
     bool own_store = settings->mode == MODE_AUTO && settings->store_named && !settings->socket_named;
@@ -110,6 +110,8 @@ CK_RV local_open(const struct settings *settings, enum route *route)
         CK_RV rv = open_system_daemon(settings, route);
         if (*route == DAEMON) {
             settings_report_unused(settings);
+            /* This daemon has its own store, whichever the program has named. */
+            settings->keeps_tokens = environment_value("SOFTHSM2_CONF") != NULL && environment_value("FERROHSM_SOCKET") == NULL;
         }
         if (rv != CKR_OK || *route == DAEMON) {
             return rv;

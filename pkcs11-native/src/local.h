@@ -8,8 +8,8 @@
 
 enum route { EMBEDDED, DAEMON, REMOTE, NO_STORE };
 
-/* Opens the way to this machine's tokens, and says which it is. With NO_STORE, nothing is open yet. */
-CK_RV local_open(const struct settings *settings, enum route *route);
+/* Opens the way to this machine's tokens, and says which it is. With NO_STORE, nothing is open yet. It may correct `keeps_tokens`. */
+CK_RV local_open(struct settings *settings, enum route *route);
 
 /* Opens or creates a store in a file. It changes the route unless that is EMBEDDED. */
 CK_RV local_open_store(const struct settings *settings, enum route *route);

@@ -15,7 +15,6 @@
 
 #define FILE_NAME "/ferrohsm.conf"
 #define MACHINE_SOCKET "/run/ferrohsm/daemon.sock"
-#define STORE_IN_FILE "sqlite:"
 #define USUAL_TIMEOUT 15
 #define LONGEST_TIMEOUT 3600
 #define LONGEST_CALL 86400
@@ -124,6 +123,8 @@ static void take_store(struct settings *settings, const struct config_file *valu
     const char *written;
     const char *url = above("FERROHSM_STORE", &values->store, &written);
     settings->store_named = environment_value("FERROHSM_STORE") != NULL;
+    bool in_named_file = settings->named_file[0] != '\0' && *url != '\0';
+    settings->keeps_tokens = environment_value("SOFTHSM2_CONF") != NULL && !settings->store_named && !in_named_file;
     if (*url == '\0') {
         url = written = STORE_IN_FILE "${data}/store.db";
     }
@@ -133,30 +134,7 @@ static void take_store(struct settings *settings, const struct config_file *valu
         || snprintf(settings->store, sizeof settings->store, STORE_IN_FILE "%s", path) >= (int) sizeof settings->store) {
         settings->store[0] = '\0';
     }
-}
-
-const char *settings_store_file(const struct settings *settings)
-{
-    const size_t scheme = strlen(STORE_IN_FILE);
-    return strncmp(settings->store, STORE_IN_FILE, scheme) == 0 ? settings->store + scheme : NULL;
-}
-
-bool settings_lack_store(const struct settings *settings)
-{
-    char place[PATH_MAX];
-    struct os_file found;
-    const char *file = settings_store_file(settings);
-    if (file == NULL || !settings->plain || os_stat(file, &found) || errno != ENOENT) {
-        return false;
-    }
-    snprintf(place, sizeof place, "%s", file);
-    for (char *name; (name = strrchr(place, '/')) != NULL;) {
-        *name = '\0';
-        if (os_stat(place, &found)) {
-            return os_is_writable_folder(place);
-        }
-    }
-    return false;
+    strcpy(settings->store_variable, settings->store_named ? settings->store : "");
 }
 
 static bool take_seconds(const char *name, const char *value, unsigned long least, unsigned long most, unsigned *seconds)
@@ -213,18 +191,6 @@ static bool take_remote(struct settings *settings, const struct config_file *val
         debug("mode and daemon.socket have no effect here: `remote` is set");
     }
     return take_times(settings, values);
-}
-
-void settings_report_unused(const struct settings *settings)
-{
-    if (settings->unused[0] != '\0' && settings->remote[0] != '\0') {
-        debug("%s: no effect here, because this program uses the nodes of %s, which have their own configuration", settings->unused, settings->remote);
-    } else if (settings->unused[0] != '\0') {
-        debug("%s: read by the machine's daemon from its own configuration, and not by this program", settings->unused);
-    }
-    if (settings->odd) {
-        debug("the configuration file has a malformed line, or an unknown or repeated setting, which has no effect: run `ferrohsm doctor`");
-    }
 }
 
 static bool take(struct settings *settings, const struct config_file *values)

@@ -9,6 +9,8 @@
 #include "fingerprint.h"
 #include "os.h"
 
+#define STORE_IN_FILE "sqlite:"
+
 enum mode { MODE_AUTO, MODE_EMBEDDED, MODE_DAEMON };
 
 /* The part of the configuration (docs/reference/configuration.md) that the C library needs; Java reads the rest. */
@@ -30,6 +32,10 @@ struct settings {
     /* The store's URL, with an absolute path; whether FERROHSM_STORE names it. */
     char store[PATH_MAX];
     bool store_named;
+    /* FERROHSM_STORE for a private daemon, or empty. */
+    char store_variable[PATH_MAX];
+    /* Whether SOFTHSM2_CONF is set, and the environment does not say where the tokens are: see keeptokens.h. */
+    bool keeps_tokens;
     /* Whether the file is valid and leaves new tokens with the default profile. */
     bool plain;
     /* The base for relative paths in the file: the working folder, or / if it has none. */

@@ -15,6 +15,7 @@
 #include "debug.h"
 #include "embedded.h"
 #include "functions.h"
+#include "keeptokens.h"
 #include "local.h"
 #include "names.h"
 #include "process.h"
@@ -33,6 +34,7 @@
 static _Atomic enum route route;
 /* The route that is being opened. */
 static enum route next;
+static atomic_bool keeps_tokens;
 
 /* The settings and the C_Initialize message, saved until a store exists. */
 static pthread_mutex_t lock = PTHREAD_MUTEX_INITIALIZER;
@@ -64,6 +66,7 @@ static void open_as_set(void *argument)
         *rv = valid ? local_open(settings, &next) : CKR_GENERAL_ERROR;
         memcpy(task->caller_settings, settings->lines, SETTINGS_SIZE);
     }
+    keeps_tokens = next != REMOTE && settings->keeps_tokens;
     if (next == NO_STORE) {
         saved_settings = *settings;
         introduction_length = 0;
@@ -156,6 +159,12 @@ CK_RV transport_call(struct message *message, size_t request, size_t *response)
     /* This answer is constant, so it needs no round trip. */
     if (protocol_call(message->data) == CALL_C_GetInfo && vacant_call(message, request, response)) {
         return CKR_OK;
+    }
+    if (protocol_call(message->data) == CALL_C_InitToken2 && keeps_tokens) {
+        CK_RV rv = keep_tokens(message, transport_call);
+        if (rv != CKR_OK) {
+            return rv;
+        }
     }
     if (route == NO_STORE) {
         if (protocol_call(message->data) == CALL_C_Initialize && request <= sizeof introduction) {

@@ -92,6 +92,8 @@ rm -rf "$tree"
 mkdir -p "$tree"
 # These fit one place only; lib/archive.sh makes them there.
 tar -C "$dist" --exclude='*.jsa' --exclude='*.classlist' --exclude=archive.release -cf - . | tar -C "$tree" -xf -
+# It is linked with this machine's OpenSSL.
+rm -rf "$tree/lib/softhsm2"
 sqlite=$(ls "$jars"/sqlite-jdbc-*.jar)
 case $platform in
     linux)

@@ -110,6 +110,7 @@ class GeneralTest extends CliTest {
                 "token set-pin",
                 "token unlock",
                 "token reset-tries",
+                "token delete",
                 "key",
                 "key generate",
                 "key list",

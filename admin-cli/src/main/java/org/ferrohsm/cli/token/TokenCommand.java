@@ -11,7 +11,7 @@ import picocli.CommandLine.Command;
 /** The noun, with its verbs. */
 @Command(
         name = "token",
-        description = "creates and shows tokens, and sets their PINs",
+        description = "creates, shows and deletes tokens, and sets their PINs",
         synopsisSubcommandLabel = "VERB")
 public final class TokenCommand implements Noun {
     @Override
@@ -22,6 +22,7 @@ public final class TokenCommand implements Noun {
                 new TokenShow(run),
                 new TokenSetPin(run),
                 new TokenUnlock(run),
-                new TokenResetTries(run));
+                new TokenResetTries(run),
+                new TokenDelete(run));
     }
 }

@@ -77,7 +77,7 @@ public final class HsmConfig {
 
     /** Checks values that have been read already. */
     public static HsmConfig of(ConfigValues values) {
-        HsmConfig config = new HsmConfig(values, null, null);
+        HsmConfig config = new HsmConfig(values, values.dropIn().isPresent() ? PinCost.CHEAPEST : null, null);
         config.check();
         return config;
     }
@@ -107,6 +107,11 @@ public final class HsmConfig {
     /** The store's URL. */
     public String store() {
         return value(ConfigKey.STORE);
+    }
+
+    /** Whether the store is that of the drop-in for SoftHSM2. Its PINs neither lock nor protect anything. */
+    public boolean isDropIn() {
+        return values.dropIn().isPresent();
     }
 
     /** Whether the store is on a database server. */
@@ -147,6 +152,7 @@ public final class HsmConfig {
         if (seals == null) {
             seals = new SealProviders(new SealSettings(
                     uses(ConfigKey.SEAL_KEY_FILE) ? sealKeyFile() : null,
+                    isDropIn(),
                     () -> path(ConfigKey.SEAL_FOLDER),
                     value(ConfigKey.SEAL_CREDENTIALS_FOLDER),
                     allowedSeals(),
@@ -226,7 +232,7 @@ public final class HsmConfig {
     }
 
     public int pinTries() {
-        return values.number(ConfigKey.PIN_TRIES);
+        return isDropIn() ? Integer.MAX_VALUE : values.number(ConfigKey.PIN_TRIES);
     }
 
     /** The same with a cost that may be below the floor. No setting leads here. */

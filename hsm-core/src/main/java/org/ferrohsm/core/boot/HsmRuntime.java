@@ -42,6 +42,7 @@ import org.ferrohsm.core.service.Revisions;
 import org.ferrohsm.core.service.SavedCalls;
 import org.ferrohsm.core.service.SessionService;
 import org.ferrohsm.core.service.SlotService;
+import org.ferrohsm.core.service.TokenDeletion;
 import org.ferrohsm.core.session.Application;
 import org.ferrohsm.core.session.Caller;
 import org.ferrohsm.core.session.SlotWatch;
@@ -258,6 +259,11 @@ public final class HsmRuntime implements AutoCloseable {
     public SlotService slots() {
         engines().errorState().requireNone();
         return parts.slots;
+    }
+
+    public TokenDeletion tokenDeletion() {
+        engines().errorState().requireNone();
+        return parts.deletion;
     }
 
     /** Works after a failed self-test too, so that a program can connect and be told why its calls fail. */

@@ -17,6 +17,7 @@ import org.ferrohsm.core.config.ConfigKey;
 import org.ferrohsm.core.governance.Governance;
 import org.ferrohsm.core.governance.Modules;
 import org.ferrohsm.core.governance.Registry;
+import org.ferrohsm.core.governance.TokenRemoval;
 import org.ferrohsm.core.governance.approval.VoteCounter;
 import org.ferrohsm.core.governance.ledger.Coverage;
 import org.ferrohsm.core.governance.ledger.GovernanceTime;
@@ -53,6 +54,7 @@ import org.ferrohsm.core.service.SavedCalls;
 import org.ferrohsm.core.service.SessionService;
 import org.ferrohsm.core.service.SharedSigning;
 import org.ferrohsm.core.service.SlotService;
+import org.ferrohsm.core.service.TokenDeletion;
 import org.ferrohsm.core.session.UsedIvs;
 import org.ferrohsm.core.signing.FileSigner;
 import org.ferrohsm.core.signing.OpenPgpCertificates;
@@ -78,6 +80,7 @@ final class ServiceParts {
     final Coverage coverage;
     final Transactions transactions;
     final SlotService slots;
+    final TokenDeletion deletion;
     final SessionService sessions;
     final ObjectService objects;
     final KeyImport imports;
@@ -161,6 +164,7 @@ final class ServiceParts {
                 config.tokenProfile(),
                 config.showsFreeSlot(),
                 clock);
+        deletion = new TokenDeletion(directory, tokens.admin, new TokenRemoval(governed), config.isDropIn());
         pins = tokens.admin.pins();
         sessions = new SessionService(
                 directory,

@@ -65,7 +65,7 @@ final class TokenParts {
         writer = new ObjectWriter(transactions, directory, sealer, stateRoot, bindings, audit, Quota.NONE);
         rows = new LastRows(transactions, directory, stateRoot, ledger.tail());
         PinGuard pins = new PinGuard(store, root, new PinKdf(root, config.pinCost(), random), config.pinTries(), clock);
-        admin = new TokenAdmin(transactions, directory, pins, stateRoot, audit, random);
+        admin = new TokenAdmin(transactions, directory, pins, stateRoot, audit, random, config.isDropIn());
     }
 
     /** One application's view of a token. */

@@ -24,6 +24,7 @@ public final class SealKeyFile implements SealKeySource {
 
     private final Path file;
     private final String setting;
+    private final boolean isShared;
 
     /** The key in {@code file}; nothing is read yet. */
     public SealKeyFile(Path file) {
@@ -32,8 +33,18 @@ public final class SealKeyFile implements SealKeySource {
 
     /** The same, for a path that messages call {@code setting}. */
     public SealKeyFile(Path file, String setting) {
+        this(file, setting, false);
+    }
+
+    private SealKeyFile(Path file, String setting, boolean isShared) {
         this.setting = setting;
         this.file = file.toAbsolutePath();
+        this.isShared = isShared;
+    }
+
+    /** The key of a store for tests, whose folder people commit, copy into images and open to all. */
+    public static SealKeyFile shared(Path file) {
+        return new SealKeyFile(file, "the token folder", true);
     }
 
     @Override
@@ -82,7 +93,7 @@ public final class SealKeyFile implements SealKeySource {
             throw Fault.GENERAL_ERROR.because("the seal key " + file + " is not a regular file: check " + setting);
         }
         Access access = Access.of(file);
-        if (!access.isWithin(Access.Limit.PRIVATE)) {
+        if (!isShared && !access.isWithin(Access.Limit.PRIVATE)) {
             throw Fault.GENERAL_ERROR.because("the seal key " + file + " is open to other users ("
                     + access.description() + "): if nobody has read it, run "
                     + access.remedy(Access.Limit.PRIVATE, ShellCommand.quote(file)));
@@ -107,7 +118,7 @@ public final class SealKeyFile implements SealKeySource {
         Path temporary = Durable.aside(file);
         try {
             Access access = Access.of(PrivateFiles.createFolders(folder));
-            if (!access.isWithin(Access.Limit.NO_OTHER_WRITER)) {
+            if (!isShared && !access.isWithin(Access.Limit.NO_OTHER_WRITER)) {
                 throw Fault.GENERAL_ERROR.because("other users can write to " + folder + " (" + access.description()
                         + "), where the seal key would be created: run "
                         + access.remedy(Access.Limit.NO_OTHER_WRITER, ShellCommand.quote(folder))

@@ -38,7 +38,7 @@ public final class Slots {
     /** Among a token's entries, what tells that it is governed. */
     private static final String GOVERNANCE = "governance/book";
 
-    /** Which token is in which slot. Only a new token changes that, and it also moves the free slot. */
+    /** Which token is in which slot. Whatever changes that also moves the free slot. */
     private record Listing(long revision, long storedFree, NavigableMap<Long, Optional<UUID>> contents) {
         long free() {
             return contents.lastKey();
@@ -175,10 +175,17 @@ public final class Slots {
         }
         requireDistinct(tx, token.slot(), token.label());
         tx.insertToken(token.seal(key(), random));
-        tx.putEntry(
-                Scopes.STORE,
-                FREE,
-                ByteBuffer.allocate(4).putInt(token.slot() + 1).array());
+        putFree(tx, token.slot() + 1);
+    }
+
+    /** Removes a token with all that it has. The free slot moves on, because that is how every process learns of a new listing. */
+    public void remove(StoreWriter tx, TokenDescription token) {
+        putFree(tx, (int) free(tx, tx.tokens()) + 1);
+        tx.deleteToken(token.id());
+    }
+
+    private static void putFree(StoreWriter tx, int slot) {
+        tx.putEntry(Scopes.STORE, FREE, ByteBuffer.allocate(4).putInt(slot).array());
     }
 
     /** Returns a label that the token in a slot can get. It can always keep its own, which may be older than this rule. */

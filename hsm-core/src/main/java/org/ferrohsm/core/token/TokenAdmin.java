@@ -61,9 +61,18 @@ public final class TokenAdmin {
     private final StateRoot stateRoot;
     private final AuditLog audit;
     private final SecureRandom random;
+    private final boolean allowsColons;
 
+    /** With {@code allowsColons}, the PIN of a role may look like {@code alice:1234}, as in SoftHSM2. */
     public TokenAdmin(
-            Transactions store, Slots slots, PinGuard pins, StateRoot stateRoot, AuditLog audit, SecureRandom random) {
+            Transactions store,
+            Slots slots,
+            PinGuard pins,
+            StateRoot stateRoot,
+            AuditLog audit,
+            SecureRandom random,
+            boolean allowsColons) {
+        this.allowsColons = allowsColons;
         this.store = store;
         this.slots = slots;
         this.pins = pins;
@@ -94,7 +103,7 @@ public final class TokenAdmin {
         // The change checks this too, but approvers must not be asked for one that cannot be made.
         store.read(reader -> slots.requireDistinct(reader, slot, label));
         if (present.isEmpty()) {
-            requireRolePin(soPin);
+            requirePin(Holder.SO, soPin);
         }
         try (SecretBytes tokenKey = SecretBytes.random(KEY_BYTES, random)) {
             if (present.isEmpty()) {
@@ -309,11 +318,7 @@ public final class TokenAdmin {
             SecretBytes tokenKey,
             AuditAction action,
             Carrier carrier) {
-        if (holder.isNamed()) {
-            requireLength(pin);
-        } else {
-            requireRolePin(pin);
-        }
+        requirePin(holder, pin);
         PinGuard.NewPin prepared = pins.prepare(token.id(), holder, pin, tokenKey);
         carrier.carry(tx -> {
             boolean staysConfirmed = action == AuditAction.PIN_SET
@@ -395,6 +400,14 @@ public final class TokenAdmin {
                 .token(token.id())
                 .detail("role", holder.role().name());
         return holder.isNamed() ? event.detail("user", holder.name()) : event;
+    }
+
+    private void requirePin(Holder holder, SecretBytes pin) {
+        if (holder.isNamed() || allowsColons) {
+            requireLength(pin);
+        } else {
+            requireRolePin(pin);
+        }
     }
 
     /**

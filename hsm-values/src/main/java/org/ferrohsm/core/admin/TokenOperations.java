@@ -24,6 +24,12 @@ public interface TokenOperations {
     /** C_InitToken with a security profile, by default the configured one. */
     void initialize(long slot, SecretBytes soPin, String label, Optional<String> profile);
 
+    /** Deletes a token with all its keys. If it has a policy, its administration quorum must approve. */
+    void delete(long slot, SecretBytes soPin);
+
+    /** The same without a PIN, which only the store of the drop-in for SoftHSM2 allows. */
+    void discard(long slot);
+
     List<User> users(long session);
 
     /** Gives a person a PIN that the SO has chosen, which a policy of version 2 refuses. The SO must be logged in. */

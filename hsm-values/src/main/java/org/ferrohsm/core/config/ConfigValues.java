@@ -50,10 +50,16 @@ public final class ConfigValues {
     private final @Nullable Path file;
     private final Map<ConfigKey, String> values;
     private final Map<String, String> environment;
+    private final @Nullable DropInStore dropIn;
 
     private ConfigValues(
-            Folders folders, @Nullable Path file, Map<ConfigKey, String> values, Map<String, String> environment) {
+            Folders folders,
+            @Nullable Path file,
+            Map<ConfigKey, String> values,
+            Map<String, String> environment,
+            @Nullable DropInStore dropIn) {
         this.environment = environment;
+        this.dropIn = dropIn;
         this.folders = folders;
         this.file = file;
         this.values = values;
@@ -61,6 +67,11 @@ public final class ConfigValues {
 
     /** Reads the configuration. {@code overrides} has the same keys as the file, and takes precedence. */
     public static ConfigValues load(Map<String, String> environment, Map<String, String> overrides) {
+        Optional<DropInStore> dropIn = DropInStore.named(
+                overrides.getOrDefault(ConfigKey.STORE.key(), environment.getOrDefault("FERROHSM_STORE", "")));
+        if (dropIn.isPresent()) {
+            return only(dropIn.get().settings(), dropIn.get().folder(), dropIn.get());
+        }
         Folders folders = Folders.of(environment, System.getProperty("user.home"));
         Places places = new Places(folders);
         Path file = file(environment, folders);
@@ -83,7 +94,7 @@ public final class ConfigValues {
             given.put(key, places.given(name, key, value));
         });
         override(values, given);
-        ConfigValues config = new ConfigValues(folders, file, values, environment);
+        ConfigValues config = new ConfigValues(folders, file, values, environment, null);
         config.choice(ConfigKey.MODE);
         return config;
     }
@@ -100,12 +111,22 @@ public final class ConfigValues {
 
     /** These settings alone: no file and no variable is read, and every default path is in {@code folder}. */
     public static ConfigValues only(Map<ConfigKey, String> settings, Path folder) {
+        return only(settings, folder, null);
+    }
+
+    private static ConfigValues only(Map<ConfigKey, String> settings, Path folder, @Nullable DropInStore dropIn) {
         Optional<Path> own = Optional.of(folder);
         return new ConfigValues(
                 new Folders(new Locations(own, own, own, folder, folder), "localhost"),
                 null,
                 Map.copyOf(settings),
-                Map.of());
+                Map.of(),
+                dropIn);
+    }
+
+    /** Present if the store is that of the drop-in for SoftHSM2. No file, option or other variable has then been read. */
+    public Optional<DropInStore> dropIn() {
+        return Optional.ofNullable(dropIn);
     }
 
     /** Whether the store ends with this process. */

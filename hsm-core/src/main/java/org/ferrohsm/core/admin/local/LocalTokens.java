@@ -37,6 +37,16 @@ record LocalTokens(LocalAdministration hsm) implements TokenOperations {
     }
 
     @Override
+    public void delete(long slot, SecretBytes soPin) {
+        hsm.runtime().tokenDeletion().delete(hsm.application(), slot, soPin);
+    }
+
+    @Override
+    public void discard(long slot) {
+        hsm.runtime().tokenDeletion().discard(hsm.application(), slot);
+    }
+
+    @Override
     public List<User> users(long session) {
         List<User> users = new ArrayList<>();
         hsm.asOfficer("list a token's users")

@@ -180,6 +180,9 @@ final class CheckedWriter extends CheckedReader implements StoreWriter {
 
     @Override
     public void deleteToken(UUID token) {
+        recorded.remove(token);
+        unlisted.remove(token);
+        confirmed.remove(token);
         raw.deleteToken(token);
     }
 

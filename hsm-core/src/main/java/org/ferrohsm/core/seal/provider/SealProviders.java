@@ -54,7 +54,7 @@ public final class SealProviders {
             defaultKey = key;
             defaultSeal = key;
         } else {
-            defaultKey = new SealKeyFile(file);
+            defaultKey = settings.isKeyFileShared() ? SealKeyFile.shared(file) : new SealKeyFile(file);
             defaultSeal = new FileProvider(file);
         }
     }

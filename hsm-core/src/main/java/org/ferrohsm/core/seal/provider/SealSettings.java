@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * What the configuration says about seals.
  *
  * @param keyFile the key of the default seal; null for one in memory
+ * @param isKeyFileShared whether other users may read that file
  * @param folder has a file NAME.conf for each seal that needs one; looked up late, since an account may have no home
  * @param credentials systemd's folder of credentials, empty if there is none
  * @param cost of hashing a new passphrase
@@ -22,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record SealSettings(
         @Nullable Path keyFile,
+        boolean isKeyFileShared,
         Supplier<Path> folder,
         String credentials,
         AllowedSeals allowed,

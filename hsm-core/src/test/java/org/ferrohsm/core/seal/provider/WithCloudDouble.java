@@ -108,6 +108,7 @@ abstract class WithCloudDouble {
         address = "http://127.0.0.1:" + server.getAddress().getPort();
         settings = new SealSettings(
                 folder.resolve("seal.key"),
+                false,
                 () -> folder,
                 "",
                 new AllowedSeals(""),

@@ -1,0 +1,76 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.core.governance;
+
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Optional;
+import org.ferrohsm.audit.record.AuditAction;
+import org.ferrohsm.audit.record.AuditEvent;
+import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.core.governance.policy.GovernedOperation;
+import org.ferrohsm.core.token.TokenDescription;
+import org.ferrohsm.store.api.StoreWriter;
+
+/**
+ * Removes a token from the store. An erased token keeps its policy, its protected names, its identities and its say in the store's
+ * seals. A removed one takes them along, so its administration quorum always decides, even if the policy leaves erasing free (ADR 86).
+ */
+public record TokenRemoval(Governance governance) {
+    /**
+     * Spends the approval, removes the token and records that, in one transaction.
+     *
+     * @throws HsmException FUNCTION_REJECTED while a request waits; USER_NOT_LOGGED_IN if the token has been initialised again
+     */
+    public void remove(TokenDescription token, Requester requester) {
+        Optional<HsmException> refusal = governance.store().write(tx -> {
+            governance.slots().requireSame(tx, token.id(), token.initialisation());
+            Optional<HsmException> waiting = spendApproval(tx, token, requester);
+            if (waiting.isEmpty()) {
+                governance.slots().remove(tx, token);
+                // Spending an approval records the token's state, so only this last record tells verifiers that it has
+                // none.
+                governance
+                        .audit()
+                        .append(
+                                tx,
+                                AuditEvent.of(AuditAction.TOKEN_DESTROY)
+                                        .actor(requester.actor())
+                                        .token(token.id())
+                                        .detail("label", token.label())
+                                        .detail("slot", token.slot())
+                                        .build());
+            }
+            return waiting;
+        });
+        if (refusal.isPresent()) {
+            throw refusal.get();
+        }
+    }
+
+    private Optional<HsmException> spendApproval(StoreWriter tx, TokenDescription token, Requester requester) {
+        byte[] data = CallBytes.digest(ByteBuffer.allocate(Long.BYTES)
+                .putLong(token.initialisation().number())
+                .array());
+        return governance
+                .ledger()
+                .read(tx, token.id())
+                .flatMap(state -> Governance.policy(tx, state).flatMap(policy -> {
+                    GovernedAction action = action(token, requester, policy);
+                    return governance.perform(
+                            tx, state, policy, action, data, inside -> List.of(action.event(action.action())));
+                }));
+    }
+
+    private static GovernedAction action(TokenDescription token, Requester requester, ActivePolicy policy) {
+        // No policy can leave STATE free, and the approvers of release 1.0.0 know its name.
+        GovernedOperation operation = policy.policy().administered().contains(GovernedOperation.INITIALISE)
+                ? GovernedOperation.INITIALISE
+                : GovernedOperation.STATE;
+        String text = "delete the token " + GovernedAction.quoted(token.label())
+                + " with its policy and all its keys, even those on hold, so that any officer can give its label and its callers to"
+                + " another token";
+        return new GovernedAction(
+                token.id(), requester, AuditAction.TOKEN_DESTROY, operation, null, null, null, null, text);
+    }
+}

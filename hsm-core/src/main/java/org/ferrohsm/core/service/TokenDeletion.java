@@ -1,0 +1,59 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.core.service;
+
+import org.ferrohsm.audit.record.AuditAction;
+import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.core.governance.TokenRemoval;
+import org.ferrohsm.core.secret.SecretBytes;
+import org.ferrohsm.core.session.Application;
+import org.ferrohsm.core.token.Holder;
+import org.ferrohsm.core.token.Slots;
+import org.ferrohsm.core.token.TokenAdmin;
+import org.ferrohsm.core.token.TokenDescription;
+
+/**
+ * Checks who deletes a token. {@link TokenRemoval} then asks its quorum.
+ *
+ * @param isDropIn whether the store is that of the drop-in for SoftHSM2
+ */
+public record TokenDeletion(Slots slots, TokenAdmin admin, TokenRemoval removal, boolean isDropIn) {
+    /** Needs what erasing the token needs: an officer, and the SO PIN. */
+    public void delete(Application application, long slot, SecretBytes soPin) {
+        application.caller().requireOfficer("delete a token");
+        TokenDescription token = unused(application, slot);
+        admin.unlock(
+                        application.caller().actor(),
+                        application.quota(),
+                        token,
+                        Holder.SO,
+                        soPin,
+                        AuditAction.TOKEN_DESTROY)
+                .close();
+        remove(application, token);
+    }
+
+    /** Needs no PIN, as in SoftHSM2. */
+    public void discard(Application application, long slot) {
+        application.caller().requireOwner("delete a token without its SO PIN");
+        if (!isDropIn) {
+            throw Fault.ACTION_PROHIBITED.because(
+                    "only the drop-in for SoftHSM2 deletes a token without its SO PIN: use `ferrohsm token delete`");
+        }
+        remove(application, unused(application, slot));
+    }
+
+    private TokenDescription unused(Application application, long slot) {
+        TokenDescription token = slots.token(slot)
+                .orElseThrow(() -> Fault.TOKEN_NOT_RECOGNIZED.because("slot " + slot + " has no token"));
+        if (!application.sessions(slot).isEmpty()) {
+            throw Fault.SESSION_EXISTS.because("the token has open sessions");
+        }
+        return token;
+    }
+
+    private void remove(Application application, TokenDescription token) {
+        removal.remove(token, Gate.requester(application));
+        admin.pins().forgetRemembered(token.id());
+    }
+}

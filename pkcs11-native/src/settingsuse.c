@@ -1,0 +1,45 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+/* What follows from the settings, whether settings.c or the drop-in for SoftHSM2 has read them. */
+#include <errno.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "debug.h"
+#include "settings.h"
+
+const char *settings_store_file(const struct settings *settings)
+{
+    const size_t scheme = strlen(STORE_IN_FILE);
+    return strncmp(settings->store, STORE_IN_FILE, scheme) == 0 ? settings->store + scheme : NULL;
+}
+
+bool settings_lack_store(const struct settings *settings)
+{
+    char place[PATH_MAX];
+    struct os_file found;
+    const char *file = settings_store_file(settings);
+    if (file == NULL || !settings->plain || os_stat(file, &found) || errno != ENOENT) {
+        return false;
+    }
+    snprintf(place, sizeof place, "%s", file);
+    for (char *name; (name = strrchr(place, '/')) != NULL;) {
+        *name = '\0';
+        if (os_stat(place, &found)) {
+            return os_is_writable_folder(place);
+        }
+    }
+    return false;
+}
+
+void settings_report_unused(const struct settings *settings)
+{
+    if (settings->unused[0] != '\0' && settings->remote[0] != '\0') {
+        debug("%s: no effect here, because this program uses the nodes of %s, which have their own configuration", settings->unused, settings->remote);
+    } else if (settings->unused[0] != '\0') {
+        debug("%s: read by the machine's daemon from its own configuration, and not by this program", settings->unused);
+    }
+    if (settings->odd) {
+        debug("the configuration file has a malformed line, or an unknown or repeated setting, which has no effect: run `ferrohsm doctor`");
+    }
+}

@@ -1,0 +1,28 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+#ifndef FERROHSM_SOFTHSM2_DROPIN_H
+#define FERROHSM_SOFTHSM2_DROPIN_H
+
+#include <sys/file.h>
+
+#include "config.h"
+
+/*
+ * Where the drop-in for SoftHSM2 finds its tokens (docs/adr/0086-a-drop-in-for-softhsm2.md). It takes the place of settings.c and
+ * local.c, so no FerroHSM configuration, store or daemon can be reached.
+ */
+
+/* What the last C_Initialize has read. */
+const struct softhsm2_config *dropin_config(void);
+
+/*
+ * Locks the token folder as flock does, until dropin_unlock gets the result. Creating and deleting a token move the free slot. Without the
+ * lock, two programs could choose the same free slot, and the second would erase the first one's token.
+ */
+int dropin_lock(int operation);
+void dropin_unlock(int lock);
+
+/* For softhsm2-util, which has the library in itself: its own path. */
+void dropin_set_program(const char *path);
+
+#endif
