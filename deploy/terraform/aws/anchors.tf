@@ -51,6 +51,10 @@ resource "aws_iam_role_policy" "anchors" {
       Effect   = "Allow"
       Action   = ["s3:PutObject", "s3:PutObjectRetention", "s3:GetObject", "s3:GetObjectRetention"]
       Resource = "${aws_s3_bucket.anchors.arn}/*"
+      }, {
+      Effect   = "Allow"
+      Action   = ["s3:ListBucket"]
+      Resource = aws_s3_bucket.anchors.arn
     }]
   })
 }

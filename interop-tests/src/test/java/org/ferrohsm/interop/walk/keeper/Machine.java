@@ -7,21 +7,18 @@ import static org.ferrohsm.interop.walk.Node.unchecked;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 import org.ferrohsm.client.Cryptoki;
 import org.ferrohsm.client.Session;
 import org.ferrohsm.core.admin.AuditOperations;
@@ -43,6 +40,7 @@ final class Machine implements AutoCloseable {
     private final Path anchor;
     private final boolean isGit;
     private final Node node;
+    private final StateFolder files;
     private final Map<String, String> settings = new TreeMap<>();
     private volatile Instant time;
     private boolean isPaused;
@@ -56,6 +54,7 @@ final class Machine implements AutoCloseable {
         this.isGit = isGit;
         this.time = time;
         state = unchecked(() -> Files.createDirectories(folder.resolve("state")));
+        files = new StateFolder(state);
         anchor = unchecked(() -> Files.createDirectories(folder.resolve("server")))
                 .resolve("anchor");
         node = new Node(folder.resolve("home"), "sqlite:" + state.resolve("hsm.db"));
@@ -153,6 +152,9 @@ final class Machine implements AutoCloseable {
     /** A daemon that refuses its store because of the anchor is started without it. */
     private void start(boolean withoutAnchor) {
         node.useStore(node.store());
+        if (withoutAnchor) {
+            files.forgetContradiction();
+        }
         Map<String, String> all = new TreeMap<>(settings);
         if (isGit) {
             all.put("audit.anchors", "git:" + state.resolve("tree"));
@@ -164,10 +166,28 @@ final class Machine implements AutoCloseable {
         try {
             node.start(new Wall(), UnaryOperator.identity());
         } catch (HsmException refusal) {
-            if (withoutAnchor || !String.valueOf(refusal.getMessage()).contains("an older copy")) {
+            if (withoutAnchor || !isContradicted(refusal)) {
                 throw refusal;
             }
             start(true);
+        }
+    }
+
+    private static boolean isContradicted(HsmException refusal) {
+        return String.valueOf(refusal.getMessage()).contains("an older copy");
+    }
+
+    /** A daemon that the anchor has stopped meanwhile is started again without it. */
+    private void despiteAnchor(Runnable use) {
+        try {
+            use.run();
+        } catch (HsmException refusal) {
+            if (!isContradicted(refusal)) {
+                throw refusal;
+            }
+            close();
+            start(true);
+            use.run();
         }
     }
 
@@ -183,6 +203,10 @@ final class Machine implements AutoCloseable {
     }
 
     void beginSignature() {
+        despiteAnchor(this::begin);
+    }
+
+    private void begin() {
         if (!isSigning) {
             long key = session()
                     .search(Template.builder()
@@ -195,8 +219,10 @@ final class Machine implements AutoCloseable {
     }
 
     void sign() {
-        beginSignature();
-        session().signFinal();
+        despiteAnchor(() -> {
+            begin();
+            session().signFinal();
+        });
         isSigning = false;
     }
 
@@ -259,30 +285,12 @@ final class Machine implements AutoCloseable {
 
     /** As of a virtual machine: the daemon goes on. */
     void snapshot(int number) {
-        copy(state, folder.resolve("snapshot-" + number));
+        files.copyTo(folder.resolve("snapshot-" + number));
     }
 
     void putBack(int number) {
         close();
-        for (Path file : files(state).stream().sorted(Comparator.reverseOrder()).toList()) {
-            unchecked(() -> Files.deleteIfExists(file));
-        }
-        copy(folder.resolve("snapshot-" + number), state);
-    }
-
-    private static void copy(Path from, Path to) {
-        for (Path file : files(from)) {
-            unchecked(() -> Files.copy(file, to.resolve(from.relativize(file)), StandardCopyOption.COPY_ATTRIBUTES));
-        }
-    }
-
-    /** In an order that has a database before its write-ahead log. */
-    private static List<Path> files(Path folder) {
-        return unchecked(() -> {
-            try (Stream<Path> files = Files.walk(folder)) {
-                return files.sorted().toList();
-            }
-        });
+        files.replaceWith(folder.resolve("snapshot-" + number));
     }
 
     private static void append(Path file, String text) {
