@@ -173,8 +173,8 @@ class ProtectedCertificatesTest extends LineTest {
     void a_swapped_certificate_gives_no_list_until_the_administration_has_seen_both_names() throws IOException {
         authority();
         enact(rule("root", "\"sign\"", "board"));
-        user("cert import %forged.pem");
         user("cert revoke root --certificate %web.pem");
+        user("cert import %forged.pem");
 
         Outcome waiting = user(ExitCode.APPROVAL_NEEDED, CRL);
         assertContains(waiting.err(), "import the earlier certificate");

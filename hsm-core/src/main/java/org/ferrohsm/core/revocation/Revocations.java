@@ -85,11 +85,7 @@ public record Revocations(Registry registry, RowUpdates updates, Clock clock) {
             if (before.revocation().isPresent()) {
                 return new Planned<>(before, Optional.empty());
             }
-            // Whoever swaps the CA's certificate must not stop a revocation.
-            if (!row.issuer().equals(IssuedRow.canonical(own.name()))
-                    && rows.issuer()
-                            .filter(issuer -> issuer.canonicalName().equals(row.issuer()))
-                            .isEmpty()) {
+            if (!row.issuer().equals(IssuedRow.canonical(own.name()))) {
                 throw Fault.ACTION_PROHIBITED.because(
                         "the CA issued it under another name than " + GovernedAction.quoted(own.owner())
                                 + ", so verifiers would not look for it in the list: import the CA's earlier certificate");
