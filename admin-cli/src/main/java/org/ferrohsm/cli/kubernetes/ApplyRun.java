@@ -67,6 +67,13 @@ record ApplyRun(Status.State state, List<String> report) {
                 .map(JsonNode::asText)
                 .filter(note -> !note.contains(clients.toString()))
                 .forEach(report::add);
+        token.path("protection").path("verdicts").forEach(verdict -> {
+            report.add(verdict.path("keys").asText() + ": "
+                    + verdict.path("verdict").asText());
+            verdict.path("gaps")
+                    .forEach(gap -> report.add("  - " + gap.path("problem").asText() + ": "
+                            + gap.path("remedy").asText()));
+        });
         return new ApplyRun(
                 switch (status) {
                     case "applied", "unchanged" -> Status.State.APPLIED;

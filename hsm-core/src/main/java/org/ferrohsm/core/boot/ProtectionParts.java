@@ -2,20 +2,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.boot;
 
-import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.ferrohsm.core.admin.SealOperations;
 import org.ferrohsm.core.maintenance.StoredLog;
 import org.ferrohsm.core.named.NamedKeys;
 import org.ferrohsm.core.protection.Deployment;
@@ -96,7 +92,11 @@ final class ProtectionParts implements Protection.Sources {
                         .filter(caller -> caller.program().equals(SERVICE))
                         .map(Caller::account)
                         .collect(Collectors.toSet()),
-                files(),
+                Stream.concat(
+                                config.storeFile().stream(),
+                                runtime.seals().secretFiles(type -> type == SealType.FILE).stream())
+                        .toList(),
+                runtime.seals().secretFiles(type -> type != SealType.FILE),
                 new StoredLog(runtime.store(), null, config.auditKeyFolder()).keyFile(),
                 anchors,
                 clock.instant());
@@ -109,21 +109,5 @@ final class ProtectionParts implements Protection.Sources {
                 .filter(name -> !name.isEmpty())
                 .anyMatch(name -> name.startsWith("@")
                         || !owners.contains(Accounts.ofUser(name).orElse("uid:" + name)));
-    }
-
-    private List<Path> files() {
-        List<Path> files = new ArrayList<>();
-        runtime.config().storeFile().ifPresent(files::add);
-        Set<String> inFiles = runtime.seals().status().seals().stream()
-                .filter(seal -> seal.type().equals(SealType.FILE.toString()))
-                .map(SealOperations.Seal::name)
-                .collect(Collectors.toSet());
-        runtime.seals().recovery().stream()
-                .filter(seal -> inFiles.contains(seal.name()))
-                .flatMap(seal -> seal.files().stream())
-                .filter(file -> !file.endsWith(".conf"))
-                .map(Path::of)
-                .forEach(files::add);
-        return files;
     }
 }

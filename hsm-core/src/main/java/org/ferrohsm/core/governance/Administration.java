@@ -70,7 +70,11 @@ public final class Administration {
                     requester,
                     AuditAction.POLICY_CHANGE,
                     GovernedOperation.POLICY,
-                    "put version " + policy.version() + " of the policy in force");
+                    FirstPolicy.describe(
+                            "put version " + policy.version() + " of the policy in force",
+                            governance.slots(),
+                            tx,
+                            state));
             ChangeText change = ChangeText.ofPolicy(present.map(ActivePolicy::text), text);
             byte[] digest = Digests.ofPolicy(text);
             Optional<RequestRecord> request = governance.requestStore().open(tx, state, governedAction.subject(digest));

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.maintenance;
 
+import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -13,6 +14,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import org.ferrohsm.audit.log.AuditLog;
 import org.ferrohsm.audit.record.AuditAction;
 import org.ferrohsm.audit.record.AuditEvent;
@@ -142,6 +144,14 @@ public final class SealService implements AutoCloseable {
     /** See {@link SealOperations#recovery}. */
     public List<SealOperations.Recovery> recovery() {
         return review.recovery(slots());
+    }
+
+    /** The files on this machine whose secrets open one of the seals that have such a type. */
+    public List<Path> secretFiles(Predicate<SealType> types) {
+        return slots().stream()
+                .filter(slot -> types.test(slot.type()))
+                .flatMap(slot -> providers.secretFiles(slot).stream())
+                .toList();
     }
 
     /** See {@link SealOperations#warnings}. */

@@ -15,13 +15,13 @@ public enum Condition {
             "The HTTP service runs neither as root nor under the daemon's account, and has no credential for those.",
             "Run it under an account of its own, and give it its credentials with `ferrohsm apply --account USER`."),
     PRIVATE_FILES(
-            "No other account has access to the SQLite store, or to the key of a `file` seal.",
+            "No other account has access to the SQLite store or the key of a `file` seal, and no credential, token or PIN of a seal is readable by all.",
             "Give the files the mode 600."),
     ANCHOR(
             "The audit log has an anchor on another machine that keeps its checkpoints.",
             "Add a git server, a bucket or a witness to `audit.anchors`, and restart the daemon."),
     ANCHOR_COMPARED(
-            "The log was compared with such an anchor in the last three days.",
+            "The log was compared with such an anchor in the last 3 days.",
             "Run `ferrohsm audit anchor`, and repair what it reports."),
     VERIFICATION_KEY(
             "The log's verification key is not in `audit.key.folder`.", "Give it to the auditor, and delete it here."),
@@ -34,8 +34,10 @@ public enum Condition {
     VERSION("The policy has version 2, so no older row of the store is believed.", "Run `ferrohsm policy upgrade`."),
     ADMINISTRATION(
             "Every administrative act but a backup needs the quorum.",
-            "Remove `except` from the policy's `administration`."),
-    CERTIFICATE("Nobody replaces or destroys the key's certificate alone.", "Remove `certificate` from `except`."),
+            "Remove the act from `except`. Under version 1, run `ferrohsm policy upgrade`."),
+    CERTIFICATE(
+            "Nobody replaces or destroys the key's certificate alone.",
+            "Remove `certificate` from `except`. Under version 1, run `ferrohsm policy upgrade`."),
     OWNER_PINS(
             "Nobody else has chosen the PIN of a client's owner.",
             "The owner runs `ferrohsm user request`, and the SO `ferrohsm user add --replace --request`."),
@@ -60,7 +62,7 @@ public enum Condition {
     FORMAT("The key signs only one format.", "Name one in the rule's `formats`, and use another key for the others."),
     ORIGIN(
             "The key was generated in the token, was never extractable, and is not marked as compromised.",
-            "Replace it with a new key."),
+            "Replace it with `ferrohsm key rotate`, or with `ferrohsm key generate` if it is extractable."),
     CLEAN(
             "No other object has the key's name, CKA_ID or value.",
             "Run `ferrohsm doctor --keys`, and mend what it lists."),

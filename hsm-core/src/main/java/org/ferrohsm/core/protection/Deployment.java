@@ -3,8 +3,10 @@
 package org.ferrohsm.core.protection;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -23,7 +25,8 @@ import org.ferrohsm.platform.Access;
  * @param servesOthers whether this is the machine's daemon, and admits accounts that do not own the store
  * @param isScratch whether the store is in memory, or was named for one session instead of being configured
  * @param services the accounts of the HTTP services that are connected
- * @param files those that are enough to read the store
+ * @param files the store, and the keys of its file seals
+ * @param secrets those of other seals, which a platform may hand to the daemon through its group
  * @param anchors when the log was last compared with each anchor that is on another machine
  */
 public record Deployment(
@@ -33,6 +36,7 @@ public record Deployment(
         boolean officersApplyFirst,
         Set<String> services,
         List<Path> files,
+        List<Path> secrets,
         Optional<Path> verificationKey,
         Map<String, Optional<Instant>> anchors,
         Instant now) {
@@ -51,6 +55,9 @@ public record Deployment(
             service(presenters).ifPresent(failures::add);
         }
         files.forEach(file -> exposure(file).ifPresent(failures::add));
+        secrets.stream()
+                .filter(Deployment::isPublic)
+                .forEach(file -> exposure(file).ifPresent(failures::add));
         anchor().ifPresent(failures::add);
         verificationKey.ifPresent(file -> failures.add(Condition.VERIFICATION_KEY.fails(
                 "the log's verification key is still on this machine, and whoever reads it can forge records",
@@ -99,6 +106,14 @@ public record Deployment(
 
     private static String inWords(String owner) {
         return owner.equals(ROOT) ? "root" : "the daemon's user";
+    }
+
+    private static boolean isPublic(Path file) {
+        try {
+            return Files.getPosixFilePermissions(file).contains(PosixFilePermission.OTHERS_READ);
+        } catch (IOException | UnsupportedOperationException e) {
+            return true;
+        }
     }
 
     private static Optional<Failure> exposure(Path file) {

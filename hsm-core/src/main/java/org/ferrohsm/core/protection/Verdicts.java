@@ -146,7 +146,7 @@ final class Verdicts {
 
     private String unverifiable(Set<KeyTraits> keys) {
         List<String> all = new ArrayList<>();
-        all.add("who can become root or the daemon's user, or has a copy of the store and a seal");
+        all.add("who can become root or the daemon's user, or has copies of the store, a seal or the verification key");
         all.add("how other nodes are set up");
         if (policy.quorums().containsValue(true)) {
             all.add("whether the service shows the true request to those who vote with passkeys");

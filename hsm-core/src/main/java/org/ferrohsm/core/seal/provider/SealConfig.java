@@ -20,6 +20,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.core.seal.SealType;
 import org.ferrohsm.core.text.Setting;
 import org.ferrohsm.core.text.ShellCommand;
 import org.ferrohsm.core.text.SmallText;
@@ -140,6 +141,15 @@ public final class SealConfig {
                                 .filter(key -> key.endsWith("-file") && !key.equals("identity-token-file"))
                                 .map(this::path))
                 .toList();
+    }
+
+    /** The files that it names with a token, a PIN or another secret. */
+    Stream<Path> secretFiles() {
+        // Google's file may only describe a federation.
+        boolean isGoogle = text("type", "").equals(SealType.GCP.toString());
+        return Stream.of("token-file", "pin-file", "client-secret-file", "credentials-file")
+                .filter(key -> has(key) && !isGoogle)
+                .map(this::path);
     }
 
     Path path(String key) {

@@ -278,6 +278,21 @@ public final class SealProviders {
                 .toList();
     }
 
+    /** The files on this machine whose secrets open a seal. A seal that cannot be used here has none. */
+    public List<Path> secretFiles(SealSlot slot) {
+        try {
+            return switch (slot.type()) {
+                case PASSPHRASE, SHARES -> List.of();
+                case FILE -> isInMemory(slot) ? List.of() : files(slot).subList(0, 1);
+                case CREDENTIAL ->
+                    List.of(Path.of(automatic(slot.name(), slot.type()).location()));
+                default -> config(slot.name()).secretFiles().toList();
+            };
+        } catch (HsmException e) {
+            return List.of();
+        }
+    }
+
     /** The token with which a transit or guardian seal logs in; empty for other types, and if it cannot be read. */
     public Optional<String> transitToken(String name, SealType type) {
         try {

@@ -373,6 +373,18 @@ class ProtectionTest {
     }
 
     @Test
+    void a_seals_credential_may_be_read_by_its_group_but_not_by_all() throws IOException {
+        Path secret = server.node.write("credentials/ferrohsm.seal", new byte[32]);
+        server.restart("daemon.allow", "seal.credentials.folder = " + secret.getParent() + "\ndaemon.allow");
+        server.approved("seal add unit --type credential");
+
+        Files.setPosixFilePermissions(secret, PosixFilePermissions.fromString("r--r-----"));
+        assertProtected(server.run("doctor" + USER));
+        Files.setPosixFilePermissions(secret, PosixFilePermissions.fromString("r--r--r--"));
+        assertTrue(server.node.run("doctor").result().contains("other accounts may have access to " + secret));
+    }
+
+    @Test
     void a_daemon_that_runs_as_root_protects_no_key() {
         server.node.pretendAccount("uid:0");
         assertTrue(server.node.run("doctor").result().contains("the daemon runs as root"));
