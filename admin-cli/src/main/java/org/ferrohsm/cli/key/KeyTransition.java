@@ -47,7 +47,7 @@ abstract class KeyTransition extends Verb {
         key.among(places);
     }
 
-    void confirm(Plan plan) {}
+    void confirm(Plan plan, StoredKey first) {}
 
     @Override
     protected final ExitCode run() {
@@ -57,8 +57,8 @@ abstract class KeyTransition extends Verb {
             NamedChange change =
                     NamedChange.move(key.target(hsm, session), transition).because(reason);
             Plan plan = changes.plan(change);
-            confirm(plan);
             StoredKey first = changes.keysOf(plan.effects().get(0)).get(0);
+            confirm(plan, first);
             Outcome outcome = changes.apply(change, plan);
             Map<String, Object> fields;
             if (transition == Transition.PURGE) {
@@ -71,8 +71,19 @@ abstract class KeyTransition extends Verb {
                         .fields();
             }
             changes.report(outcome.plan(), Groups.unaffected(first), fields);
+            Object state = fields.get("state");
+            if (transition == Transition.RESTORE
+                    && isOfKmipClient(first)
+                    && (KeyState.RETIRED.toString().equals(state) || KeyState.COMPROMISED.toString().equals(state))) {
+                invocation.remark("The key is " + state + ". `ferrohsm key resume` makes it active again.");
+            }
         }
         return ExitCode.OK;
+    }
+
+    private static boolean isOfKmipClient(StoredKey key) {
+        Map<String, Object> fields = key.fields();
+        return fields.containsKey("heldFor") || fields.containsKey("kmipClient");
     }
 
     /** A transition that cannot be undone. */
@@ -85,8 +96,9 @@ abstract class KeyTransition extends Verb {
         }
 
         @Override
-        final void confirm(Plan plan) {
-            confirmation.require(invocation.terminal(), plan.text() + ". That cannot be undone");
+        final void confirm(Plan plan, StoredKey first) {
+            boolean isFinal = super.transition == Transition.PURGE || !isOfKmipClient(first);
+            confirmation.require(invocation.terminal(), plan.text() + (isFinal ? ". That cannot be undone" : ""));
         }
     }
 
@@ -97,7 +109,7 @@ abstract class KeyTransition extends Verb {
         }
     }
 
-    @Command(name = "resume", description = "puts a suspended key back in use")
+    @Command(name = "resume", description = "puts a suspended key back in use, or a key that its KMIP client has revoked")
     static final class Resume extends KeyTransition {
         Resume(Invocation invocation) {
             super(invocation, Transition.RESUME, KeyState.ACTIVE);

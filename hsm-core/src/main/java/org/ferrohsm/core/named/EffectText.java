@@ -89,6 +89,10 @@ final class EffectText {
             case PRESENT -> "leave " + what + " as it is: the token already has it, and it is " + first.detail;
             case RELABEL -> "relabel " + what + " as " + quoted(steps.size() == 1 ? first.detail : first.name() + "@N");
             case COMPROMISE -> "mark " + what + " as compromised";
+            case RESUME ->
+                first.undoesRevocation()
+                        ? "make " + what + " active again, although it is " + first.detail + holder(first.object())
+                        : "resume " + what;
             case TRASH -> "move " + what + " to the trash";
             case RENAME -> "give " + what + " the label " + quoted(first.detail) + draft.remark;
             case RETAG -> "give " + what + " " + first.detail + holder(first.object());

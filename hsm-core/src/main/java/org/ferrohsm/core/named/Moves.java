@@ -54,12 +54,15 @@ final class Moves {
     }
 
     static void move(Draft draft, HsmObject key, Transition transition) {
-        check(draft, key, transition);
+        boolean undoes = undoesRevocation(draft, key, transition);
+        if (!undoes) {
+            check(draft, key, transition);
+        }
         Step step = draft.add(
                 transition == Transition.PURGE ? Action.DESTROY : Action.valueOf(transition.name()),
                 draft.key,
                 key,
-                "");
+                undoes ? draft.change.state(key).toString() : "");
         switch (transition) {
             case SUSPEND, RESUME, RETIRE, COMPROMISE ->
                 draft.change.move(key, step.valueState().orElseThrow(), draft.time);
@@ -71,6 +74,19 @@ final class Moves {
         if (destroys(transition)) {
             draft.disposed.add(key);
         }
+    }
+
+    /** A KMIP client revokes its keys without approval, so that must not be final. No client can undo it. */
+    private static boolean undoesRevocation(Draft draft, HsmObject key, Transition transition) {
+        return transition == Transition.RESUME
+                && draft.authority == Authority.USER
+                && KmipKey.is(key.attributes())
+                && !Version.isHidden(key)
+                && isRevoked(draft.change.status(key).state());
+    }
+
+    static boolean isRevoked(KeyState state) {
+        return state == KeyState.RETIRED || state == KeyState.COMPROMISED;
     }
 
     /** Refuses a transition that the key's state, its attributes or the policy's lifecycle rules do not allow. */

@@ -68,15 +68,20 @@ final class Parts {
     /** All copies share a state, so their public keys follow too. */
     private void move(Step step, HsmObject part) {
         KeyState state = KeyStatus.ofValue(change.after(part)).state();
-        if (part.isKey()
-                && !Version.isHidden(part)
-                && (step.action == Action.ACTIVATE
-                        ? state == KeyState.PLANNED
-                        : Moves.origins(Transition.valueOf(step.action.name()), part)
-                                .contains(state))) {
+        if (part.isKey() && !Version.isHidden(part) && follows(step, part, state)) {
             change.move(part, step.valueState().orElseThrow(), draft.time);
             step.parts.add(part);
         }
+    }
+
+    private static boolean follows(Step step, HsmObject part, KeyState state) {
+        if (step.action == Action.ACTIVATE) {
+            return state == KeyState.PLANNED;
+        }
+        if (step.undoesRevocation()) {
+            return Moves.isRevoked(state);
+        }
+        return Moves.origins(Transition.valueOf(step.action.name()), part).contains(state);
     }
 
     /** Java and NSS find a key through its certificate's label. One that has a label of its own keeps it. */

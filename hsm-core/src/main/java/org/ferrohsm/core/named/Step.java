@@ -53,6 +53,11 @@ final class Step {
         return key == null ? NamedKey.nameOf(object()) : key.name();
     }
 
+    /** Whether it resumes a KMIP client's key that is not suspended. The detail then has its state. */
+    boolean undoesRevocation() {
+        return action == Action.RESUME && !detail.isEmpty();
+    }
+
     /** The state that this gives to the key's value, and so to all its copies. */
     Optional<KeyState> valueState() {
         return switch (action) {

@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
+import org.ferrohsm.core.admin.KmipOperations.ManagedObject;
 import org.ferrohsm.core.admin.KmipOperations.State;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a policy can demand of a KMIP client. */
@@ -54,6 +56,43 @@ class HeldKeyPolicyTest {
 
     private static void waits(Executable call) {
         assertNotNull(refused(Fault.FUNCTION_REJECTED, "approval", call).request());
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"DEACTIVATED", "COMPROMISED"})
+    void the_administration_undoes_a_clients_revoke_also_after_a_destroy(State revoked) {
+        rule("'destroy'", QUORUM);
+        UUID key = server.active("master");
+        server.move(key, revoked);
+        assertThrows(HsmException.class, () -> server.move(key, State.ACTIVE));
+        waits(() -> server.move(key, State.DESTROYED));
+        server.approve();
+        server.move(key, State.DESTROYED);
+        server.node.asUser("key restore db/master");
+        server.approve();
+        String restored = server.node.asUser("key restore db/master").succeeded().text();
+        assertTrue(restored.contains("`ferrohsm key resume` makes it active again"), restored);
+
+        assertEquals(17, server.node.asUser("key resume db/master").code());
+        String requests = server.node.run("approval list --json").succeeded().text();
+        assertTrue(requests.contains("active again, although it is"), requests);
+        assertEquals(revoked, server.state(key));
+        server.approve();
+        server.node.asUser("key resume db/master").succeeded();
+
+        assertEquals(State.ACTIVE, server.state(key));
+        assertArrayEquals(value(1), server.fetch(key));
+    }
+
+    @Test
+    void the_public_key_of_a_pair_is_active_again_with_its_private_key() {
+        ManagedObject pair = server.kmip.createPair(server.db, 2048, named("pair"), named(""));
+        server.move(pair.id(), State.ACTIVE);
+        server.move(pair.id(), State.COMPROMISED);
+
+        server.node.asUser("key resume --unique-id {}", pair.id()).succeeded();
+
+        assertEquals(State.ACTIVE, server.state(pair.otherHalf().orElseThrow()));
     }
 
     @Test
