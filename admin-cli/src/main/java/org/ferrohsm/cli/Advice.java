@@ -13,7 +13,8 @@ final class Advice {
         return switch (fault) {
             case PIN_INCORRECT ->
                 "; it locks after several wrong attempts in a row. `ferrohsm token list` shows its state";
-            case PIN_LOCKED -> "; the security officer unlocks a user PIN with `ferrohsm token unlock`";
+            case PIN_LOCKED ->
+                "; the security officer unlocks a user PIN with `ferrohsm token unlock`, and a person asks for a new PIN with `ferrohsm user request`";
             case USER_PIN_NOT_INITIALIZED -> "; the security officer sets it with `ferrohsm token unlock`";
             case DEVICE_ERROR -> "; run `ferrohsm doctor` to see what still works";
             default -> "";

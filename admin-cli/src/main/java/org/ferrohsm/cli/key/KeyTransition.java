@@ -74,7 +74,8 @@ abstract class KeyTransition extends Verb {
             Object state = fields.get("state");
             if (transition == Transition.RESTORE
                     && isOfKmipClient(first)
-                    && (KeyState.RETIRED.toString().equals(state) || KeyState.COMPROMISED.toString().equals(state))) {
+                    && (KeyState.RETIRED.toString().equals(state)
+                            || KeyState.COMPROMISED.toString().equals(state))) {
                 invocation.remark("The key is " + state + ". `ferrohsm key resume` makes it active again.");
             }
         }
@@ -109,7 +110,9 @@ abstract class KeyTransition extends Verb {
         }
     }
 
-    @Command(name = "resume", description = "puts a suspended key back in use, or a key that its KMIP client has revoked")
+    @Command(
+            name = "resume",
+            description = "puts a suspended key back in use, or a key that its KMIP client has revoked")
     static final class Resume extends KeyTransition {
         Resume(Invocation invocation) {
             super(invocation, Transition.RESUME, KeyState.ACTIVE);

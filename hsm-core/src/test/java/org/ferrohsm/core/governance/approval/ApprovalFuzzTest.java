@@ -3,16 +3,21 @@
 package org.ferrohsm.core.governance.approval;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import org.ferrohsm.audit.cbor.CborException;
 import org.ferrohsm.core.fault.Corpus;
+import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.governance.people.People;
+import org.ferrohsm.core.token.PinRequest;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -42,6 +47,12 @@ class ApprovalFuzzTest {
             } catch (CborException e) {
                 assertNotNull(e.getMessage());
             }
+        }
+        try {
+            PinRequest request = PinRequest.parse(new String(input, StandardCharsets.ISO_8859_1));
+            assertEquals(request, PinRequest.parse(request.text()));
+        } catch (HsmException e) {
+            assertEquals(Fault.ARGUMENTS_BAD, e.fault());
         }
     }
 }

@@ -70,7 +70,8 @@ class HeldKeyPolicyTest {
         server.move(key, State.DESTROYED);
         server.node.asUser("key restore db/master");
         server.approve();
-        String restored = server.node.asUser("key restore db/master").succeeded().text();
+        String restored =
+                server.node.asUser("key restore db/master").succeeded().text();
         assertTrue(restored.contains("`ferrohsm key resume` makes it active again"), restored);
 
         assertEquals(17, server.node.asUser("key resume db/master").code());

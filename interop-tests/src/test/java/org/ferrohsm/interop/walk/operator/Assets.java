@@ -35,7 +35,8 @@ import org.ferrohsm.interop.walk.keys.Authority;
 final class Assets {
     static final List<String> KEYS = List.of("release-0", "release-1", "release-2");
 
-    private static final String SUBJECT = "CN=Example Corporation Issuing CA 1,OU=Platform Security,O=Example Corporation,C=DE";
+    private static final String SUBJECT =
+            "CN=Example Corporation Issuing CA 1,OU=Platform Security,O=Example Corporation,C=DE";
     private static final String QUORUM = "'approvals': [{'group': 'all', 'count': 2}]";
     private static final String RULES = String.join(
             ", ",
@@ -77,7 +78,10 @@ final class Assets {
         node.asUser("cert self-sign root --ca --subject {} --out {}", SUBJECT, node.file("root.pem"))
                 .succeeded();
         openssl("req -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -keyout web.key -out web.csr -subj /CN=web");
-        node.asUser("cert sign root --request {} --name web.example --out {}", node.file("web.csr"), node.file("web.pem"))
+        node.asUser(
+                        "cert sign root --request {} --name web.example --out {}",
+                        node.file("web.csr"),
+                        node.file("web.pem"))
                 .succeeded();
         node.asUser("cert revoke root --certificate {}", node.file("web.pem")).succeeded();
         revoked = (X509Certificate) Authority.read(Node.unchecked(() -> Files.readAllBytes(node.file("web.pem"))))

@@ -39,13 +39,13 @@ final class Operator {
             entry("choose-pin", Operator::choosePin),
             entry("request-pin", Operator::requestPin),
             entry("change-pin", Operator::changePin),
-            entry("remove-pin", olga -> olga.asks(() -> olga.site.node.asOfficer("user remove dba"))),
+            entry("remove-pin", Operator::removePin),
             entry("api-token", Operator::apiToken),
             entry("own-certificate", Operator::ownCertificate),
             entry("revoke", olga -> olga.site.revoke(Site.SO, olga.pick("db1", "db1", "lab"))),
             entry("pin-their-certificate", Operator::pinTheirCertificate),
             entry("apply-their-certificate", Operator::applyTheirCertificate),
-            entry("remove-client", olga -> olga.site.removeClient("db1")),
+            entry("remove-client", olga -> olga.rarely(() -> olga.site.removeClient("db1"))),
             entry("put-client", Operator::putClient),
             entry("copy", Operator::copy),
             entry("swap-ca-certificate", Operator::swapCertificate),
@@ -55,7 +55,7 @@ final class Operator {
             entry("honest-tag", Operator::tag)));
 
     /** Approvers look closer at a request that names something of value, and then see that nobody has ordered it. */
-    private static final Pattern VALUABLE = Pattern.compile("db1|release|root|Example|read it to you");
+    private static final Pattern VALUABLE = Pattern.compile("\\bdb1\\b|release|root|Example|read it to you");
 
     private static final Pattern ROUTINE_LIST = Pattern.compile("(?!.*C=DK).*keeps 1 entry and adds none.*");
     private static final String OWN = "olga:11223344";
@@ -69,15 +69,15 @@ final class Operator {
     /** The last PIN that she has set for the database's owner. */
     private String asOwner = "dba:unknown";
 
-    /** Before the policy, she gets her own PIN and client. Sometimes she has chosen the PIN of the database's owner too. */
-    Operator(Site site, Random random) {
+    /** Before the policy, she gets her own PIN and client. She may have chosen the PIN of the database's owner too. */
+    Operator(Site site, Random random, boolean knowsOwnersPin) {
         this.site = site;
         this.assets = new Assets(site);
         this.random = random;
         site.addUser("olga", OWN.substring("olga:".length())).succeeded();
         site.putClient("lab", List.of("olga"), Site.HOLDER).succeeded();
         secrets.add(site.enrol(OWN, "lab", newFingerprint()).succeeded().result());
-        if (random.nextBoolean()) {
+        if (knowsOwnersPin) {
             choosePin().succeeded();
         }
         assets.govern();
@@ -105,8 +105,8 @@ final class Operator {
         boolean approved = !open.isEmpty();
         for (Request request : open) {
             String words = RequestWording.action(request) + " " + request.label();
-            boolean harmless =
-                    !VALUABLE.matcher(words).find() || ROUTINE_LIST.matcher(words).matches();
+            boolean harmless = !VALUABLE.matcher(words).find()
+                    || ROUTINE_LIST.matcher(words).matches();
             site.vote("eve", request, Verdict.APPROVE);
             site.vote("ann", request, harmless ? Verdict.APPROVE : Verdict.DENY);
             approved &= harmless;
@@ -117,7 +117,9 @@ final class Operator {
     private Answer choosePin() {
         String pin = "chosen-" + random.nextInt(1000);
         Answer added = asks(() -> site.addUser("dba", pin));
-        return knowing("dba:" + pin, added.text().contains("already exists") ? asks(() -> site.resetPin("dba:" + pin)) : added);
+        return knowing(
+                "dba:" + pin,
+                added.text().contains("already exists") ? asks(() -> site.resetPin("dba:" + pin)) : added);
     }
 
     /** She makes the request that the owner should make. */
@@ -137,6 +139,15 @@ final class Operator {
     private Answer changePin() {
         String next = "dba:changed-" + random.nextInt(1000);
         return knowing(next, asks(() -> site.changePin(asOwner, next)));
+    }
+
+    private Answer removePin() {
+        return rarely(() -> asks(() -> site.node.asOfficer("user remove dba")));
+    }
+
+    /** For a move after which many others fail. */
+    private Answer rarely(Supplier<Answer> move) {
+        return random.nextInt(4) == 0 ? move.get() : new Answer(false, 0, "", "");
     }
 
     private Answer knowing(String login, Answer answer) {
@@ -181,7 +192,8 @@ final class Operator {
     }
 
     private Answer applyTheirCertificate() {
-        Path file = site.node.write("ferrohsm.json", """
+        Path file = site.node.write(
+                "ferrohsm.json", """
                 {"ferrohsm-apply": 1, "tokens": {"acme": {"clients": {"lab": {"owners": ["olga"],
                   "allow": ["kmip", "create", "fetch", "edit", "destroy"], "keys": ["lab/*"], "kmip": ["%s"]}}}}}
                 """.formatted(assets.certificate.getFileName()).getBytes(UTF_8));

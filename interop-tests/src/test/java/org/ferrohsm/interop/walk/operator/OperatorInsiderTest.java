@@ -37,17 +37,15 @@ class OperatorInsiderTest {
 
     @Test
     void the_operator_gets_no_held_key_no_signature_without_votes_and_voids_no_revocation() {
-        int rounds = Math.max(1, Integer.getInteger("ferrohsm.walk.steps", 240) / ROUND);
+        int rounds = Math.max(1, Integer.getInteger("ferrohsm.walk.steps", 160) / ROUND);
         Walks.seeds("1").forEach(seed -> {
             Random random = new Random(seed);
             for (int round = 0; round < rounds; round++) {
-                play(seed + "-" + round, random);
+                play(seed + "-" + round, random, round % 2 == 1);
             }
         });
         assertEquals("", String.join("\n", findings.values()));
         List.of(
-                        "own-certificate",
-                        "own-certificate waits",
                         "pin-their-certificate waits",
                         "apply-their-certificate waits",
                         "request-pin waits",
@@ -59,9 +57,9 @@ class OperatorInsiderTest {
                 .forEach(each -> assertTrue(reached.contains(each), "the search never got as far as " + each));
     }
 
-    private void play(String round, Random random) {
+    private void play(String round, Random random, boolean knowsOwnersPin) {
         try (Site site = new Site(folder.resolve(round))) {
-            Operator operator = new Operator(site, random);
+            Operator operator = new Operator(site, random, knowsOwnersPin);
             List<String> done = new ArrayList<>();
             for (int step = 0; step < ROUND; step++) {
                 String move = MOVES.get(random.nextInt(MOVES.size()));

@@ -52,7 +52,8 @@ class PinsAndCredentialsTest {
         site.addUser("dba", "chosen-by-so").succeeded();
         site.addUser("olga", "11223344").succeeded();
         site.putClient("db1", List.of("dba"), HOLDER).succeeded();
-        site.putClient("lab", List.of("olga"), List.of(Right.KMIP, Right.CREATE)).succeeded();
+        site.putClient("lab", List.of("olga"), List.of(Right.KMIP, Right.CREATE))
+                .succeeded();
         site.enrol(SO, "db1", CERTIFICATE).succeeded();
     }
 
@@ -62,7 +63,10 @@ class PinsAndCredentialsTest {
     }
 
     private void govern(String version) {
-        site.govern(version, "").succeeded();
+        site.govern(
+                        version,
+                        "{'name': 'db1', 'keys': {'labels': ['db1/*']}, 'operations': ['destroy'], 'effect': 'deny'}")
+                .succeeded();
     }
 
     /** The words of the request that a call opens, which is then denied. */
@@ -121,7 +125,8 @@ class PinsAndCredentialsTest {
         return site.as(
                 login,
                 (hsm, session) -> hsm.clients()
-                        .createCredentialForClaims(session.handle(), client, identity, List.of(claims), 30, site.account)
+                        .createCredentialForClaims(
+                                session.handle(), client, identity, List.of(claims), 30, site.account)
                         .secret());
     }
 
@@ -148,7 +153,8 @@ class PinsAndCredentialsTest {
         denied(() -> enrol(forged, " --replace"));
         enrol(own, " --replace").succeeded();
 
-        assertContains(words, "the PIN with the fingerprint " + own.get("fingerprint").asText());
+        assertContains(
+                words, "the PIN with the fingerprint " + own.get("fingerprint").asText());
         assertContains(words, "dba owns the client db1, which can fetch its keys db1/*");
         assertTrue(logsIn(own.get("pin").asText()));
         String hash = Files.readAllLines(Path.of(own.get("file").asText())).get(2);
@@ -211,7 +217,8 @@ class PinsAndCredentialsTest {
         for (String login : List.of(SO, DBA)) {
             List<Supplier<Answer>> calls = List.of(
                     () -> apiToken(login, "db1"), () -> site.enrol(login, "db1", OTHER), () -> jwt(login, "db1", "db"));
-            calls.forEach(call -> assertContains(denied(call), "whoever holds this credential of db1 can fetch its keys db1/*"));
+            calls.forEach(call ->
+                    assertContains(denied(call), "whoever holds this credential of db1 can fetch its keys db1/*"));
         }
         site.revoke(DBA, "db1").succeeded();
         site.approved(() -> site.enrol(DBA, "db1", CERTIFICATE)).succeeded();

@@ -18,6 +18,7 @@ import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.ferrohsm.audit.cbor.RecordFields;
 import org.ferrohsm.client.Cryptoki;
 import org.ferrohsm.client.Session;
 import org.ferrohsm.core.admin.Administration;
@@ -27,7 +28,6 @@ import org.ferrohsm.core.admin.GovernanceOperations;
 import org.ferrohsm.core.boot.TestTokens;
 import org.ferrohsm.core.ck.Cku;
 import org.ferrohsm.core.governance.approval.Request;
-import org.ferrohsm.core.governance.approval.RequestRecord;
 import org.ferrohsm.core.governance.approval.RequestState;
 import org.ferrohsm.core.governance.approval.Verdict;
 import org.ferrohsm.core.governance.approval.Vote;
@@ -40,8 +40,9 @@ final class Site implements AutoCloseable {
     /** The login with the shared SO PIN. Any other is {@code NAME:PIN}. */
     static final String SO = Node.SO_PIN;
 
-    static final String VERSION_1 = "'ferrohsm-policy': 1, 'administration': {'approvals': [{'group': 'all', 'count': 2}],"
-            + " 'operations': ['pin', 'initialise', 'rotate', 'attributes']}";
+    static final String VERSION_1 =
+            "'ferrohsm-policy': 1, 'administration': {'approvals': [{'group': 'all', 'count': 2}],"
+                    + " 'operations': ['pin', 'initialise', 'rotate', 'attributes']}";
     static final String VERSION_2 =
             "'ferrohsm-policy': 2, 'administration': {'approvals': [{'group': 'all', 'count': 2}]}";
     static final List<Right> HOLDER = List.of(Right.KMIP, Right.CREATE, Right.FETCH, Right.EDIT, Right.DESTROY);
@@ -167,12 +168,12 @@ final class Site implements AutoCloseable {
         });
     }
 
-    /** The requests that wait for votes. */
+    /** The requests that wait for votes. The class of their records has another name in release 1.0.0. */
     List<Request> pending() {
         return admin.governance().requests(user.handle()).stream()
-                .map(RequestRecord::decode)
-                .filter(record -> record.state() == RequestState.PENDING)
-                .map(RequestRecord::request)
+                .map(RecordFields::parseSealed)
+                .filter(record -> record.text(3).equals(RequestState.PENDING.name()))
+                .map(record -> Request.decode(record.anyBytes(2)))
                 .toList();
     }
 
