@@ -50,6 +50,8 @@ public final class PolicyCheck extends Verb {
                                     + "; operations that no rule covers are "
                                     + (read.allowsByDefault() ? "allowed" : "denied") + ".",
                             Map.of(
+                                    "format",
+                                    read.format(),
                                     "version",
                                     read.version(),
                                     "rules",

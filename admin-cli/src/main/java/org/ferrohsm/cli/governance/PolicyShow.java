@@ -41,6 +41,8 @@ public final class PolicyShow extends Verb {
                                     .lines()
                                     .toList(),
                             Map.of(
+                                    "format",
+                                    PolicyReader.read(inForce.text()).format(),
                                     "version",
                                     PolicyReader.read(inForce.text()).version(),
                                     "digest",

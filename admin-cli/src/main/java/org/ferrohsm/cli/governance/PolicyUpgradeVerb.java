@@ -183,6 +183,14 @@ public final class PolicyUpgradeVerb extends Verb {
                     "Keys that need approval must be clean, and the change says what to mend if one is not."
                             + " A key with an OpenPGP certificate then signs only in that format, unless its rule lists more in \"formats\".");
         }
+        upgrade.after().rules().stream()
+                .filter(rule -> rule.approval() != null && rule.accounts().isEmpty())
+                .filter(rule -> rule.operations().stream()
+                        .anyMatch(operation -> operation.use().isPresent()))
+                .forEach(
+                        rule -> lines.add(
+                                "Consider listing who may ask in the \"accounts\" of " + rule.named()
+                                        + " before the vote. Otherwise `ferrohsm doctor` calls its keys protected only if each approver's account is on record."));
         lines.add(
                 "Upgrade every node first: release 1.0.0 cannot use this token afterwards, and there is no way back.");
         return lines;

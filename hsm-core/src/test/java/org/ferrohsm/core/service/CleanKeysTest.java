@@ -12,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.ferrohsm.core.admin.KeyOperations.Transition;
@@ -19,9 +20,12 @@ import org.ferrohsm.core.admin.NamedChange;
 import org.ferrohsm.core.admin.NamedChange.Target;
 import org.ferrohsm.core.attribute.Template;
 import org.ferrohsm.core.boot.HsmRuntime;
+import org.ferrohsm.core.call.MechanismCall;
+import org.ferrohsm.core.call.Output;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Ckf;
 import org.ferrohsm.core.ck.Ckk;
+import org.ferrohsm.core.ck.Ckm;
 import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.ck.Cku;
 import org.ferrohsm.core.fault.HsmException;
@@ -127,6 +131,30 @@ class CleanKeysTest {
                 "is a copy of",
                 () -> hsm.objects().create(user, known("guarded", "release").build()));
         secret("fresh", "release");
+    }
+
+    @Test
+    void a_copy_of_a_free_key_cannot_be_unwrapped_under_a_protecting_tag() {
+        approved(this::applyPolicy);
+        long wrapping = governed.fixture.wrappingKey(user);
+        long key = governed.fixture.aesKey(user, 32, stored("plain", "").put(Cka.CKA_EXTRACTABLE, true));
+        MechanismCall call = MechanismCall.of(Ckm.CKM_AES_KEY_WRAP);
+        byte[] wrapped = Objects.requireNonNull(
+                hsm.keys().wrap(user, call, wrapping, key, Output.UNLIMITED).bytes());
+        Template template = stored("guarded", "release")
+                .put(Cka.CKA_CLASS, Cko.CKO_SECRET_KEY)
+                .put(Cka.CKA_KEY_TYPE, Ckk.CKK_AES)
+                .build();
+        assertUnclean("is a copy of", () -> hsm.keys().unwrap(user, call, wrapping, wrapped, template));
+    }
+
+    @Test
+    void a_protected_key_can_be_rotated_and_stays_clean() {
+        approved(this::applyPolicy);
+        governed.key(user, "release", "release");
+        approved(() -> change(NamedChange.rotate("release")));
+        approved(() -> change(NamedChange.rotate("release")));
+        assertEquals(Map.of("release", List.of()), objections());
     }
 
     @Test
