@@ -1,0 +1,160 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.interop.walk.job;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import org.ferrohsm.audit.cbor.RecordFields;
+import org.ferrohsm.core.call.OperationKind;
+import org.ferrohsm.core.call.MechanismCall;
+import java.util.function.Function;
+import org.ferrohsm.core.boot.TestTokens;
+import org.ferrohsm.core.attribute.Template;
+import java.util.function.Supplier;
+import org.ferrohsm.core.governance.approval.RequestState;
+import org.ferrohsm.core.governance.approval.RequestRecord;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.ferrohsm.core.openpgp.OpenPgpCertificate;
+import java.util.List;
+import java.io.IOException;
+import java.nio.file.Files;
+import org.ferrohsm.crypto.engine.Engines;
+import org.ferrohsm.client.Cryptoki;
+import java.time.Clock;
+import org.ferrohsm.core.ck.Cko;
+import org.ferrohsm.core.ck.Cka;
+import org.ferrohsm.core.governance.people.ApproverKey;
+import org.ferrohsm.rest.boot.ServiceInThisJvm;
+import org.ferrohsm.jca.FerroHsmProvider;
+import org.ferrohsm.core.governance.approval.Vote;
+import org.ferrohsm.core.governance.approval.Verdict;
+import org.ferrohsm.core.governance.approval.Request;
+import org.ferrohsm.client.Session;
+import org.ferrohsm.interop.walk.Answer;
+import org.ferrohsm.interop.walk.Web;
+import org.ferrohsm.interop.walk.Node;
+
+/** A token whose keys sign after one vote, with its service and a job that has the PIN and an API token. */
+final class Project implements AutoCloseable {
+    private static final String POLICY = """
+            {"ferrohsm-policy": %d, "version": 1, "default": "allow",
+             "administration": {"approvals": [{"group": "board", "count": 1}]},
+             "rules": [{"name": "each", "keys": {"labels": ["key-*"]}, "operations": ["sign"],
+                        "approvals": [{"group": "board", "count": 1}]}%s]}
+            """;
+
+    /** A key of the token. Its public key is the file LABEL.pem, and its OpenPGP certificate, if it has one, LABEL.gpg. */
+    record Key(String label, String type, boolean isCertified) {
+        boolean isRsa() {
+            return type.startsWith("rsa");
+        }
+
+        boolean isEc() {
+            return type.startsWith("ec");
+        }
+    }
+
+    /** A CA's key. Its certificate is root.crt. */
+    static final Key ROOT = new Key("key-root", "ec:P-256", false);
+
+    static final List<Key> KEYS = List.of(
+            ROOT,
+            new Key("key-rsa", "rsa:2048", false),
+            new Key("key-ed", "ed25519", false),
+            new Key("key-pgp-ec", "ec:P-256", true),
+            new Key("key-pgp-rsa", "rsa:2048", true),
+            new Key("key-pgp-ed", "ed25519", true));
+
+    final Node node;
+    final Web web;
+    private final Cryptoki cryptoki;
+    private final Session user;
+    final FerroHsmProvider provider;
+    private final ServiceInThisJvm service;
+    private final ApproverKey ann;
+
+    /** A release that cannot read that version of the policy gets version 1. {@code rules} are further ones, each after a comma. */
+    Project(Path home, int version, String rules) throws IOException {
+        node = new Node(home, "memory:");
+        node.start();
+        node.asOfficer("token init --label acme --pin env:PIN").succeeded();
+        node.asOfficer("client add ci --owner dev --keys * --allow sign").succeeded();
+        String token = node.asOfficer("client token ci").succeeded().result().strip();
+        node.environment().put("FERROHSM_CREDENTIAL_FILE", node.write("token", token.getBytes(UTF_8)).toString());
+        node.environment().put("PHRASE", "six words make a long passphrase");
+        node.run("approver keygen {} --passphrase env:PHRASE", node.file("ann.key")).succeeded();
+        node.asOfficer("approver enroll ann --group board --public {}", node.file("ann.key.pub")).succeeded();
+        ann = ApproverKey.open(
+                new Engines(), Files.readString(node.file("ann.key")), TestTokens.pin(node.environment().get("PHRASE")));
+        for (Key key : KEYS) {
+            node.asUser("key generate --type {} --usage sign --label {}", key.type, key.label).succeeded();
+            node.asUser("key export {} --out {}", key.label, node.file(key.label + ".pem")).succeeded();
+            if (key.isCertified) {
+                Path armored = node.file(key.label + ".asc");
+                node.asUser("key export {} --format openpgp --user-id Acme --out {}", key.label, armored).succeeded();
+                node.write(key.label + ".gpg", OpenPgpCertificate.read(Files.readAllBytes(armored)).encoded());
+            }
+        }
+        node.asUser("cert self-sign {} --ca --subject CN=Root --out {}", ROOT.label, node.file("root.crt")).succeeded();
+        cryptoki = node.connect();
+        user = cryptoki.open(0);
+        user.login(TestTokens.pin(Node.PIN));
+        Path policy = node.write("policy.json", POLICY.formatted(version, rules).getBytes(UTF_8));
+        if (node.run("policy check {}", policy).text().contains("\"ferrohsm-policy\" must be 1")) {
+            node.write("policy.json", POLICY.formatted(1, rules).getBytes(UTF_8));
+        }
+        approved(() -> node.asOfficer("policy apply {}", policy)).succeeded();
+        service = new ServiceInThisJvm(node.environment(), Clock.systemUTC());
+        web = new Web(service.url(), token);
+        provider = (FerroHsmProvider) new FerroHsmProvider().configure("mode = daemon\ntoken = acme\ndaemon.socket = " + node.socket());
+    }
+
+    long handle(String label) {
+        return user.search(Template.builder().put(Cka.CKA_CLASS, Cko.CKO_PRIVATE_KEY).put(Cka.CKA_LABEL, label).build())[0];
+    }
+
+    Session newSession() {
+        return cryptoki.open(0);
+    }
+
+    byte[] sign(String label, MechanismCall mechanism, byte[] data) {
+        try {
+            user.signInit(mechanism, handle(label));
+            return user.sign(data);
+        } finally {
+            user.cancel(OperationKind.SIGN);
+        }
+    }
+
+    /** It reads the fields of docs/spec/approval.md itself, so that the search also runs against earlier releases. */
+    Optional<Request> pending() {
+        return cryptoki.administration().governance().requests(user.handle()).stream()
+                .map(RecordFields::parseSealed)
+.filter(record -> record.text(3).equals("PENDING"))
+.map(record -> Request.decode(record.anyBytes(2)))
+                .findFirst();
+    }
+
+    void vote(Request request, Verdict verdict) {
+        cryptoki.administration().governance().vote(
+                user.handle(), request.id(), Vote.cast(request.digest(), verdict, ann, request.opened()).encode());
+    }
+
+    /** Does something, with a vote for each request that it opens. */
+    Answer approved(Supplier<Answer> work) {
+        Answer answer = work.get();
+        for (Optional<Request> next = pending(); !answer.done() && next.isPresent(); next = pending()) {
+            vote(next.get(), Verdict.APPROVE);
+            answer = work.get();
+        }
+        return answer;
+    }
+
+    @Override
+    public void close() throws IOException {
+        try (node; service; cryptoki) {
+            provider.close();
+        }
+    }
+}
