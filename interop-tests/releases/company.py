@@ -24,7 +24,7 @@ class Company(Service):
         self.start_servers()
         self.approved("apply", "github/ferrohsm.json", *SO, "--pin", "env:PIN")
         self.run("key", "export", "release", "--out", "release.pem")
-        self.approved("key", "export", "release", "--format", "openpgp", "--user-id", "Acme <release@example.org>",
+        self.approved("key", "export", "release-openpgp", "--format", "openpgp", "--user-id", "Acme <release@example.org>",
                       "--out", "release.asc", "--pin", "env:PIN")
         subprocess.run(["gpg", "--no-options", "--dearmor", "-o", "release.gpg", "release.asc"], cwd=self.folder, env=self.env, check=True)
 

@@ -19,7 +19,8 @@ from pathlib import Path
 import forge
 from company import Company
 
-MAVEN = {"format": "openpgp", "public-key": "release.asc", "directory": "staging", "files": "**/*.jar\n**/*.pom\n"}
+OPENPGP = {"key": "release-openpgp", "public-key": "release.asc"}
+MAVEN = {**OPENPGP, "format": "openpgp", "directory": "staging", "files": "**/*.jar\n**/*.pom\n"}
 
 
 def setUpModule():
@@ -150,7 +151,7 @@ class Release(unittest.TestCase):
         mirror = shutil.move(self.workspace / ".ferrohsm", f"{self.workspace}.mirror")
         script = "cd $0; git init -q; git add .; git -c user.name=a -c user.email=a@example.org commit -qm a; git rev-parse @"
         commit = self.tool("sh", "-ec", script, mirror)
-        inputs = {"repository": f"file://{mirror}", "commit": commit.strip(), "format": "openpgp-clear", "output": "signed"}
+        inputs = {**OPENPGP, "repository": f"file://{mirror}", "commit": commit.strip(), "format": "openpgp-clear", "output": "signed"}
         job = self.gitlab(inputs, Path(mirror, "templates/sign.yml"))
         company.approve_files(job.request(), self.workspace / "SHA256SUMS")
         self.assertEqual(0, job.end(), job.log)

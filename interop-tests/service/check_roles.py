@@ -77,7 +77,8 @@ def job(run, attempt=1, ref="refs/tags/v1.4.2"):
 
 def ask(caller, files, purpose, signatures="bare"):
     body = {"format": signatures, "files": [{"name": name, "data": b64(data)} for name, data in files.items()]}
-    answer = caller.post(url + "/api/v1/keys/release/sign-files", json=body, headers={"FerroHSM-Purpose": purpose})
+    key = "release" if signatures == "bare" else "release-openpgp"
+    answer = caller.post(f"{url}/api/v1/keys/{key}/sign-files", json=body, headers={"FerroHSM-Purpose": purpose})
     assert answer.status_code == 202, answer.text
     return answer.json()
 
@@ -143,7 +144,7 @@ def tell_requests_apart():
 
 
 def approve_the_certificate(caller):
-    waiting = caller.post(url + "/api/v1/keys/release/openpgp", json={"userId": "Acme <release@example.org>"}).json()
+    waiting = caller.post(url + "/api/v1/keys/release-openpgp/openpgp", json={"userId": "Acme <release@example.org>"}).json()
     for page in ann, bob:
         page.goto(waiting["page"])
         see(page, "release@example.org")
@@ -217,7 +218,7 @@ def suspend():
     press(ann, "Keys")
     see(ann, "All keys of this token")
     photograph(ann, "roles-keys")
-    ann.get_by_role("link", name="release").press("Enter")
+    ann.get_by_role("link", name=re.compile("release(?!-)")).press("Enter")
     see(ann, "is active")
     photograph(ann, "roles-key")
     enter(ann, "Reason", "The runner was compromised")

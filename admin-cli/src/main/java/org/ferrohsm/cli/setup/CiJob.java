@@ -23,6 +23,7 @@ record CiJob(Platform platform, String owner, Optional<CiIdentity> jwt) {
                   - uses: ./.ferrohsm
                     with:
                       url: "%1$s"
+                      # For OpenPGP: the key release-openpgp, the public-key release.asc, and `format: openpgp`.
                       key: release
                       # The output of `ferrohsm key export release`. No other key's signature is accepted.
                       public-key: release.pem
@@ -34,6 +35,7 @@ record CiJob(Platform platform, String owner, Optional<CiIdentity> jwt) {
                   - local: .ferrohsm/templates/sign.yml
                     inputs:
                       url: "%1$s"
+                      # For OpenPGP: the key release-openpgp, the public-key release.asc, and `format: openpgp`.
                       key: release
                       # The output of `ferrohsm key export release`. No other key's signature is accepted.
                       public-key: release.pem
@@ -49,6 +51,7 @@ record CiJob(Platform platform, String owner, Optional<CiIdentity> jwt) {
                 #!/bin/sh
                 # FERROHSM_CREDENTIAL_FILE must name a file with the output of `ferrohsm client token ci --wait`.
                 # release.pem is the output of `ferrohsm key export release`. No other key's signature is accepted.
+                # For OpenPGP: the key release-openpgp, with --format openpgp --public release.asc.
                 exec ferrohsm key sign release --in SHA256SUMS --out SHA256SUMS.sig --server '%1$s' --public release.pem --wait
                 """);
 

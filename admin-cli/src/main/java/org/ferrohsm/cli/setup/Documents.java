@@ -13,23 +13,26 @@ import java.util.List;
 final class Documents {
     static final String POLICY = "policy.json";
     static final String APPLY = "ferrohsm.json";
+    static final String OPENPGP_KEY = "release-openpgp";
 
     /** The rules for the label keep the key from being renamed, and cover its public key and certificate, which have no tags. */
     private static final String POLICY_TEXT = """
             {
               "ferrohsm-policy": 2,
               "version": 1,
-              "description": "It takes a quorum to use, destroy, retire or replace the release key.",
+              "description": "It takes a quorum to use, destroy, retire or replace a release key.",
               "default": "allow",
               "administration": {"approvals": [{"group": "admins", "count": %1$d}]},
               "rules": [
-                {"name": "release", "keys": {"tags": ["release"]}, "operations": ["sign"],
+                {"name": "release", "keys": {"tags": ["release"]}, "operations": ["sign"], "formats": ["bare"],
                  "approvals": [{"group": "release", "count": %1$d}], "passkeys": "allow"},
-                {"name": "release-only-signs", "keys": {"tags": ["release"]}, "effect": "deny",
+                {"name": "release-openpgp", "keys": {"tags": ["release-openpgp"]}, "operations": ["sign"], "formats": ["openpgp"],
+                 "approvals": [{"group": "release", "count": %1$d}], "passkeys": "allow"},
+                {"name": "release-only-signs", "keys": {"tags": ["release", "release-openpgp"]}, "effect": "deny",
                  "operations": ["export", "decrypt", "unwrap", "derive", "decapsulate", "digest"]},
-                {"name": "release-stays", "keys": {"tags": ["release"]}, "operations": ["destroy"],
+                {"name": "release-stays", "keys": {"tags": ["release", "release-openpgp"]}, "operations": ["destroy"],
                  "approvals": [{"group": "admins", "count": %1$d}]},
-                {"name": "release-label", "keys": {"labels": ["release"]}, "operations": ["destroy"],
+                {"name": "release-label", "keys": {"labels": ["release", "release-openpgp"]}, "operations": ["destroy"],
                  "approvals": [{"group": "admins", "count": %1$d}]}%2$s
               ]
             }
@@ -37,6 +40,7 @@ final class Documents {
 
     private static final String AUTHORITY_RULES = """
             ,
+                {"name": "ca", "keys": {"tags": ["ca"]}, "operations": ["sign"], "formats": ["x509"]},
                 {"name": "ca-stays", "keys": {"tags": ["ca"]}, "operations": ["destroy"],
                  "approvals": [{"group": "admins", "count": %1$d}]},
                 {"name": "ca-label", "keys": {"labels": ["root"]}, "operations": ["destroy"],
@@ -55,9 +59,11 @@ final class Documents {
         ObjectMapper json = new ObjectMapper();
         ObjectNode file = json.createObjectNode().put("ferrohsm-apply", 1);
         ObjectNode token = file.putObject("tokens").putObject(plan.token()).put("policy", POLICY);
-        addKey(token, "release", "release");
+        addKey(token, "release", "ec:P-256", "release");
+        // Neither rpm nor the Terraform Registry takes ECDSA.
+        addKey(token, OPENPGP_KEY, "rsa:3072", OPENPGP_KEY);
         if (plan.hasAuthority()) {
-            addKey(token, "root", "ca");
+            addKey(token, "root", "ec:P-256", "ca");
         }
         addPeople(token, plan);
         plan.ci().ifPresent(job -> addClient(token, job, plan));
@@ -81,8 +87,8 @@ final class Documents {
         }
     }
 
-    private static void addKey(ObjectNode token, String label, String tag) {
-        ObjectNode key = token.withObjectProperty("keys").putObject(label).put("type", "ec:P-256");
+    private static void addKey(ObjectNode token, String label, String type, String tag) {
+        ObjectNode key = token.withObjectProperty("keys").putObject(label).put("type", type);
         key.putArray("usage").add("sign");
         key.putArray("tags").add(tag);
     }
@@ -109,7 +115,7 @@ final class Documents {
         ObjectNode client = token.putObject("clients").putObject(CiJob.CLIENT);
         client.putArray("owners").add(job.owner());
         client.putArray("allow").add("sign");
-        client.putArray("keys").add("release");
+        client.putArray("keys").add("release").add(OPENPGP_KEY);
         job.jwt().ifPresent(identity -> addIdentity(client.putObject("jwt"), identity, plan));
     }
 
