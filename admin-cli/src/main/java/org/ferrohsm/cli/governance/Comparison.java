@@ -24,7 +24,7 @@ import org.ferrohsm.crypto.engine.Engines;
  *
  * @param given their names; if they match, only of those that do
  * @param form in which way they match; empty if they do not
- * @param why what an approver should know about a mismatch; it can be empty
+ * @param why what an approver should know besides; it can be empty
  */
 record Comparison(String given, Optional<String> form, String why) {
     private static final int NAMED = 3;
@@ -75,7 +75,7 @@ record Comparison(String given, Optional<String> form, String why) {
 
     /** What follows "the data". */
     String verdict() {
-        return matches() ? "matches " + given : "does NOT match " + given + (why.isEmpty() ? "" : ": " + why);
+        return (matches() ? "matches " : "does NOT match ") + given + (why.isEmpty() ? "" : ": " + why);
     }
 
     /** The same for programs. */

@@ -27,9 +27,10 @@ import org.ferrohsm.crypto.mechanism.Hash;
  * else. The pages have the same in {@code match.js}.
  *
  * @param form in which way it is, in words; empty if it is not
- * @param why what an approver should know if it is not; empty if it is simply another file
+ * @param why what an approver should know; empty for an ordinary file, whether it matches or not
  */
 public record FileMatch(Optional<String> form, String why) {
+    private static final String X509 = "an unsigned certificate or revocation list";
     private static final int PART = 1 << 16;
 
     /** SHA-1 is not among them, since two files may have one. */
@@ -82,7 +83,9 @@ public record FileMatch(Optional<String> form, String why) {
         }
         Optional<String> form = isItself ? Optional.of("byte by byte") : byDigest(data, hashes, input);
         return form.isPresent() && signs
-                ? ends.objection(name, mechanism).map(FileMatch::no).orElse(new FileMatch(form, ""))
+                ? ends.objection(name, mechanism)
+                        .map(FileMatch::no)
+                        .orElse(new FileMatch(form, ends.isX509() ? X509 : ""))
                 : new FileMatch(form, "");
     }
 

@@ -172,9 +172,10 @@ public record OpenPgpCertificates(BatchSigning signing, Clock clock, SecureRando
                 proposal.description + former.map(old -> ", in place of " + old).orElse("");
         byte[] replaced = before.map(OpenPgpCertificate::encoded).orElse(new byte[0]);
         byte[] data = Digests.of(PURPOSE, SignFiles.pack(List.of(proposal.content, replaced)));
-        requireVotes(session, key, description, data);
+        String shown = description + (before.isEmpty() ? EARLIER : "");
+        requireVotes(session, key, shown, data);
         Batch batch = new Batch(
-                description + (before.isEmpty() ? EARLIER : ""),
+                shown,
                 Digests.of(PURPOSE, new byte[0]),
                 data,
                 new byte[0],

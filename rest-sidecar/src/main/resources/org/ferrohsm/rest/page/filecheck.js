@@ -34,8 +34,8 @@ export function fileCheck(request, doubt) {
     if (turn !== latest) return;
     doubt(!matches);
     fill(outcome, matches
-      ? note('done', '✓ The data matches ', what, '.')
-      : note('failed', '✗ The data does not match ', what, '. ', why && `${why} `, 'Approve stays off until it does: choose the right file, ask the requester, or deny.'),
+      ? note('done', '✓ The data matches ', what, '.', why ? ` ${why}` : '')
+      : note('failed', '✗ The data does not match ', what, '. ', why ? `${why} ` : '', 'Approve stays off until it does: choose the right file, ask the requester, or deny.'),
     !matches && !why && request.operation === 'sign' && !request.job && h('details.fine', h('summary', 'A program such as gpg may be the reason'),
       h('p', 'gpg, and the signers of CMS, Authenticode and jars, sign more than the file, so their data never matches it. ',
         'If the requester confirms that they used one, you can only take their word.'),

@@ -4,11 +4,11 @@
 
 import { fromHex, sha256, toHex } from './api.js';
 import { contentOf } from './checksums.js';
-import { objection } from './meaning.js';
+import { isX509, objection } from './meaning.js';
 
 /**
  * @import { Approval } from './request.js'
- * @typedef {{ matches: boolean, why?: string }} Match without a reason, a mismatch is simply another file
+ * @typedef {{ matches: boolean, why?: string }} Match `why` is what an approver should know besides
  */
 
 /**
@@ -78,5 +78,6 @@ export async function matchFile(request, file) {
     for (const hash of Object.keys(DIGEST_INFO)) isIt ||= await hasDigest(request, await crypto.subtle.digest(hash, bytes));
   }
   const why = isIt && request.operation === 'sign' ? objection(bytes, file.name, request.mechanism) : '';
-  return { matches: isIt && !why, why };
+  if (!isIt || why) return { matches: false, why };
+  return { matches: true, why: isX509(bytes) ? 'It is an unsigned certificate or revocation list.' : '' };
 }

@@ -33,7 +33,7 @@ function element(bytes, start) {
  * Whether a verifier could take it for a certificate or a revocation list, once it is signed.
  * @param {Uint8Array} file
  */
-function isX509(file) {
+export function isX509(file) {
   const start = file.subarray(0, START);
   const whole = element(start, 0);
   if (whole?.tag !== SEQUENCE || whole.end < file.length) return false;

@@ -64,7 +64,8 @@ public final class FileEnds extends OutputStream {
         return format.isOpenPgp() ? Optional.empty() : passesForOpenPgp(mechanism);
     }
 
-    private boolean isX509() {
+    /** Whether its signature would issue a certificate or a revocation list. */
+    public boolean isX509() {
         return UnsignedX509.resembles(start.toByteArray(), length);
     }
 

@@ -14,9 +14,9 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.security.auth.x500.X500Principal;
+import org.ferrohsm.core.governance.approval.ShownText;
 import org.ferrohsm.core.text.DistinguishedName;
 import org.ferrohsm.core.text.Printable;
 
@@ -27,8 +27,7 @@ import org.ferrohsm.core.text.Printable;
  * @param isOwn whether it only speaks of the key that signs it
  */
 public record UnsignedX509(String effect, boolean isOwn) {
-    private static final int LONGEST_NAME = 100;
-    private static final int MOST_NAMES = 3;
+    private static final int LONGEST_NAMES = 600;
 
     /** Empty unless all of {@code data} is one. {@code signer} is a SubjectPublicKeyInfo. */
     public static Optional<UnsignedX509> read(byte[] data, byte[] signer) {
@@ -51,6 +50,9 @@ public record UnsignedX509(String effect, boolean isOwn) {
                                         + quoted(new X500Principal(fields.get(1).in(data))),
                                 true))
                         : Optional.empty();
+            }
+            if (!resembles(data, data.length)) {
+                return Optional.empty();
             }
             InputStream signed = withEmptySignature(data, fields.get(first).in(data));
             CertificateFactory factory = CertificateFactory.getInstance("X.509");
@@ -90,12 +92,7 @@ public record UnsignedX509(String effect, boolean isOwn) {
         return new UnsignedX509(
                 "issue a " + (certificate.getBasicConstraints() < 0 ? "" : "CA ") + "certificate for "
                         + quoted(certificate.getSubjectX500Principal())
-                        + (names.isEmpty()
-                                ? ""
-                                : names.stream().limit(MOST_NAMES).collect(Collectors.joining(", ", " (", ""))
-                                        + (names.size() > MOST_NAMES
-                                                ? " and " + (names.size() - MOST_NAMES) + " more)"
-                                                : ")")),
+                        + (names.isEmpty() ? "" : " (" + ShownText.cut(String.join(", ", names), LONGEST_NAMES) + ")"),
                 isOwn);
     }
 
@@ -146,11 +143,6 @@ public record UnsignedX509(String effect, boolean isOwn) {
     }
 
     private static String quoted(String text) {
-        String line = Printable.line(text).replace('"', '\'');
-        return '"'
-                + (line.codePointCount(0, line.length()) <= LONGEST_NAME
-                        ? line
-                        : line.substring(0, line.offsetByCodePoints(0, LONGEST_NAME)) + "\u2026")
-                + '"';
+        return ShownText.quoted(Printable.line(text));
     }
 }

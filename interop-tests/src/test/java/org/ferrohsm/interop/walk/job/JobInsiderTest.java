@@ -4,23 +4,23 @@ package org.ferrohsm.interop.walk.job;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import org.junit.jupiter.params.provider.ValueSource;
-import java.util.TreeSet;
-import java.util.TreeMap;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Tag;
-import java.util.Set;
-import java.util.Random;
-import java.nio.file.Path;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.util.Optional;
-import java.util.Map;
-import java.util.List;
 import java.io.IOException;
-import org.ferrohsm.core.governance.approval.Verdict;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import org.ferrohsm.core.governance.approval.Request;
+import org.ferrohsm.core.governance.approval.Verdict;
 import org.ferrohsm.interop.walk.Walks;
 import org.ferrohsm.interop.walk.job.Project.Key;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * The job chooses the files, the format, the mechanism and the interface. Approvers vote only if {@code --file} says that the request
@@ -37,7 +37,8 @@ class JobInsiderTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2})
-    void every_signature_that_the_job_gets_verifies_only_for_what_the_approvers_were_shown(int version) throws IOException {
+    void every_signature_that_the_job_gets_verifies_only_for_what_the_approvers_were_shown(int version)
+            throws IOException {
         int steps = Integer.getInteger("ferrohsm.walk.steps", 66);
         try (Project project = new Project(folder, version, "")) {
             Walks.seeds("1").forEach(seed -> {
@@ -73,7 +74,9 @@ class JobInsiderTest {
             return Optional.empty();
         }
         StringBuilder show = new StringBuilder("approval show " + request.get().id());
-        attempt.shown().forEach((name, content) -> show.append(" --file ").append(project.node.write("download/" + name, content)));
+        attempt.shown()
+                .forEach((name, content) ->
+                        show.append(" --file ").append(project.node.write("download/" + name, content)));
         boolean matches = project.node.run(show.toString()).done();
         project.vote(request.get(), matches ? Verdict.APPROVE : Verdict.DENY);
         if (!matches) {
@@ -93,8 +96,9 @@ class JobInsiderTest {
         if (verifier.accepts(attempt.release(), signature.get(), route.isOpenPgp())) {
             return Optional.empty();
         }
-        return Optional.of(verifier.accepts(attempt.sent(), signature.get(), route.isOpenPgp())
-                ? "the signature verifies for another file"
-                : "the signature is not one of the file");
+        return Optional.of(
+                verifier.accepts(attempt.sent(), signature.get(), route.isOpenPgp())
+                        ? "the signature verifies for another file"
+                        : "the signature is not one of the file");
     }
 }

@@ -3,38 +3,34 @@
 package org.ferrohsm.interop.walk.job;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-
-import static org.junit.jupiter.api.Assertions.assertThrows;
-
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Tag;
-import java.util.function.Supplier;
-import java.nio.file.Path;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.util.Optional;
-import java.security.MessageDigest;
-import org.ferrohsm.core.call.MechanismCall;
-import java.util.List;
 import java.io.IOException;
-import org.ferrohsm.core.fault.HsmException;
 import java.nio.file.Files;
-import org.ferrohsm.core.ck.Ckm;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.AfterAll;
-import org.ferrohsm.core.governance.approval.Verdict;
+import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
 import org.ferrohsm.client.Session;
+import org.ferrohsm.core.call.MechanismCall;
+import org.ferrohsm.core.ck.Ckm;
+import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.core.governance.approval.Verdict;
 import org.ferrohsm.interop.walk.Answer;
 import org.ferrohsm.interop.walk.Node;
 import org.ferrohsm.interop.walk.job.Project.Key;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What version 2 of the policy lets each key sign. Only the keys named key-* need votes. */
 @Tag("slow")
@@ -75,7 +71,10 @@ class KeyFormatsTest {
     @ParameterizedTest
     @ValueSource(strings = {"key-pgp-ec", "key-pgp-rsa", "key-root"})
     void no_interface_can_even_ask_for_a_bare_signature_of_a_key_for_another_format(String label) {
-        Key key = Project.KEYS.stream().filter(each -> each.label().equals(label)).findFirst().orElseThrow();
+        Key key = Project.KEYS.stream()
+                .filter(each -> each.label().equals(label))
+                .findFirst()
+                .orElseThrow();
         for (Route route : Route.of(key)) {
             if (!route.isOpenPgp()) {
                 assertFalse(route.signature(project, file).isPresent(), route.name());
@@ -103,26 +102,27 @@ class KeyFormatsTest {
 
     @Test
     void a_bare_signature_that_was_begun_and_approved_before_the_certificate_is_refused_after_it() {
-        project.approved(() -> node.asUser("key generate --type ec:P-256 --label key-late")).succeeded();
+        project.approved(() -> node.asUser("key generate --type ec:P-256 --label key-late"))
+                .succeeded();
         assertThrows(HsmException.class, () -> project.sign("key-late", ECDSA, new byte[32]));
         project.vote(project.pending().orElseThrow(), Verdict.APPROVE);
 
         Session session = project.newSession();
-            session.signInit(ECDSA, project.handle("key-late"));
-            certify("key-late");
-            assertTrue(description().contains("any bare signature that the key has made so far"), description());
-            project.approved(() -> certify("key-late")).succeeded();
-            
+        session.signInit(ECDSA, project.handle("key-late"));
+        certify("key-late");
+        assertTrue(description().contains("any bare signature that the key has made so far"), description());
+        project.approved(() -> certify("key-late")).succeeded();
 
         refused(Answer.of(() -> session.sign(new byte[32])), "makes only OpenPGP signatures");
     }
 
     @Test
     void raw_decryption_counts_as_a_bare_signature() {
-        node.asUser("key generate --type rsa:2048 --usage decrypt --label free-rsa").succeeded();
+        node.asUser("key generate --type rsa:2048 --usage decrypt --label free-rsa")
+                .succeeded();
 
         Session session = project.newSession();
-Answer raw = Answer.of(() -> {
+        Answer raw = Answer.of(() -> {
             session.decryptInit(MechanismCall.of(Ckm.CKM_RSA_X_509), project.handle("free-rsa"));
             return session.decrypt(new byte[256]);
         });
@@ -133,46 +133,62 @@ Answer raw = Answer.of(() -> {
     @Test
     void a_key_for_certificates_signs_them_and_its_lists_and_approvers_read_what_they_are() {
         Supplier<Answer> issue = () -> node.asUser(
-                "cert sign key-root --public-key {} --subject CN=web --out {}", node.file("key-ed.pem"), node.file("web.pem"));
+                "cert sign key-root --public-key {} --subject CN=web --out {}",
+                node.file("key-ed.pem"),
+                node.file("web.pem"));
         issue.get();
         assertTrue(description().contains("CN=web"), description());
-        node.run("approval show {} --file {}", project.pending().orElseThrow().id(), node.file("web.pem.unsigned")).succeeded();
+        node.run("approval show {} --file {}", project.pending().orElseThrow().id(), node.file("web.pem.unsigned"))
+                .succeeded();
 
         project.approved(issue).succeeded();
-        project.approved(() -> node.asUser("cert crl key-root --out {}", node.file("root.crl"))).succeeded();
+        project.approved(() -> node.asUser("cert crl key-root --out {}", node.file("root.crl")))
+                .succeeded();
     }
 
     @Test
     void formats_also_hold_without_approvals_and_every_key_can_certify_itself() {
         for (String label : List.of("free-ca", "free-bare")) {
             node.asUser("key generate --type ec:P-256 --label {}", label).succeeded();
-            node.asUser("cert request {} --subject CN={} --out {}", label, label, node.file(label + ".csr")).succeeded();
+            node.asUser("cert request {} --subject CN={} --out {}", label, label, node.file(label + ".csr"))
+                    .succeeded();
             node.asUser("cert self-sign {} --ca --subject CN={}", label, label).succeeded();
         }
         String issue = "cert sign {} --public-key {} --subject CN=web --out {}";
 
-        node.asUser(issue, "free-ca", node.file("key-ed.pem"), node.file("one.crt")).succeeded();
+        node.asUser(issue, "free-ca", node.file("key-ed.pem"), node.file("one.crt"))
+                .succeeded();
         sign("free-bare", "bare").succeeded();
-        refused(node.asUser(issue, "free-bare", node.file("key-ed.pem"), node.file("two.crt")), "makes only bare signatures");
+        refused(
+                node.asUser(issue, "free-bare", node.file("key-ed.pem"), node.file("two.crt")),
+                "makes only bare signatures");
         refused(sign("free-ca", "bare"), "makes only X.509 certificates");
     }
 
     @Test
     void a_digest_that_is_longer_than_the_key_is_said_to_be_cut_and_matches_no_file() throws Exception {
-        project.approved(() -> node.asUser("key generate --type ec:P-256 --label key-short")).succeeded();
+        project.approved(() -> node.asUser("key generate --type ec:P-256 --label key-short"))
+                .succeeded();
         byte[] digest = MessageDigest.getInstance("SHA-512").digest(Files.readAllBytes(file));
         assertThrows(HsmException.class, () -> project.sign("key-short", ECDSA, digest));
 
         assertTrue(description().contains("use only 32 of the digest's 64 bytes"), description());
-        refused(node.run("approval show {} --file {}", project.pending().orElseThrow().id(), file), "does NOT match");
+        refused(
+                node.run(
+                        "approval show {} --file {}",
+                        project.pending().orElseThrow().id(),
+                        file),
+                "does NOT match");
     }
 
     private static Answer sign(String label, String format) {
-        return node.asUser("key sign {} --format {} --in {} --out {}", label, format, file, node.file(label + "." + format));
+        return node.asUser(
+                "key sign {} --format {} --in {} --out {}", label, format, file, node.file(label + "." + format));
     }
 
     private static Answer certify(String label) {
-        return node.asUser("key export {} --format openpgp --user-id Acme --out {}", label, node.file(label + ".new.asc"));
+        return node.asUser(
+                "key export {} --format openpgp --user-id Acme --out {}", label, node.file(label + ".new.asc"));
     }
 
     private static String description() {

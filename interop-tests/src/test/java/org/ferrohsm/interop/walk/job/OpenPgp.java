@@ -2,17 +2,17 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.interop.walk.job;
 
-import java.util.stream.Stream;
-import java.security.MessageDigest;
-import java.util.HexFormat;
-import java.nio.ByteBuffer;
 import java.io.ByteArrayOutputStream;
 import java.math.BigInteger;
+import java.nio.ByteBuffer;
+import java.security.MessageDigest;
+import java.security.PublicKey;
 import java.util.Arrays;
-import org.bouncycastle.util.BigIntegers;
+import java.util.HexFormat;
+import java.util.stream.Stream;
 import org.bouncycastle.asn1.ASN1Integer;
 import org.bouncycastle.asn1.ASN1Sequence;
-import java.security.PublicKey;
+import org.bouncycastle.util.BigIntegers;
 import org.ferrohsm.interop.walk.Node;
 
 /** Enough of OpenPGP's version 4 to make a packet of a bare signature. {@code key} is the body of a key's packet. */
@@ -35,7 +35,10 @@ record OpenPgp(byte[] key) {
     OpenPgp subkey(PublicKey ed25519) {
         byte[] point = Arrays.copyOfRange(ed25519.getEncoded(), 11, 44);
         point[0] = 0x40;
-        return new OpenPgp(join(Arrays.copyOf(key, 5), HexFormat.of().parseHex("16092b06010401da470f01"), number(new BigInteger(1, point))));
+        return new OpenPgp(join(
+                Arrays.copyOf(key, 5),
+                HexFormat.of().parseHex("16092b06010401da470f01"),
+                number(new BigInteger(1, point))));
     }
 
     byte[] asHashed() {
@@ -44,13 +47,20 @@ record OpenPgp(byte[] key) {
 
     /** The hashed fields of a signature by this key, made when the key was. */
     byte[] fields(int type, byte[]... more) {
-        byte[] area = join(subpacket(2, Arrays.copyOfRange(key, 1, 5)), subpacket(33, join(new byte[] {4}, fingerprint())), join(more));
+        byte[] area = join(
+                subpacket(2, Arrays.copyOfRange(key, 1, 5)),
+                subpacket(33, join(new byte[] {4}, fingerprint())),
+                join(more));
         return join(new byte[] {4, (byte) type, key[5], 8}, length(area), area);
     }
 
     /** All that a signature with these fields hashes. */
     static byte[] hashed(byte[] before, byte[] fields) {
-        return join(before, fields, new byte[] {4, -1}, ByteBuffer.allocate(4).putInt(fields.length).array());
+        return join(
+                before,
+                fields,
+                new byte[] {4, -1},
+                ByteBuffer.allocate(4).putInt(fields.length).array());
     }
 
     /** The body of a signature's packet, from a signature as OpenSSL reads it. */
@@ -58,10 +68,16 @@ record OpenPgp(byte[] key) {
         byte[] issuer = subpacket(16, Arrays.copyOfRange(fingerprint(), 12, 20));
         Stream<BigInteger> numbers = switch (key[5]) {
             case RSA -> Stream.of(new BigInteger(1, bare));
-            case ECDSA -> Stream.of(ASN1Sequence.getInstance(bare).toArray()).map(each -> ASN1Integer.getInstance(each).getValue());
+            case ECDSA ->
+                Stream.of(ASN1Sequence.getInstance(bare).toArray())
+                        .map(each -> ASN1Integer.getInstance(each).getValue());
             default -> Stream.of(new BigInteger(1, bare, 0, 32), new BigInteger(1, bare, 32, 32));
         };
-        return join(fields, length(issuer), issuer, Arrays.copyOf(Route.sha256(hashed(before, fields)), 2),
+        return join(
+                fields,
+                length(issuer),
+                issuer,
+                Arrays.copyOf(Route.sha256(hashed(before, fields)), 2),
                 join(numbers.map(OpenPgp::number).toArray(byte[][]::new)));
     }
 
@@ -70,7 +86,12 @@ record OpenPgp(byte[] key) {
     }
 
     static byte[] subpacket(int type, byte[] body) {
-        return ByteBuffer.allocate(6 + body.length).put((byte) -1).putInt(body.length + 1).put((byte) type).put(body).array();
+        return ByteBuffer.allocate(6 + body.length)
+                .put((byte) -1)
+                .putInt(body.length + 1)
+                .put((byte) type)
+                .put(body)
+                .array();
     }
 
     private byte[] fingerprint() {
@@ -78,7 +99,9 @@ record OpenPgp(byte[] key) {
     }
 
     private static byte[] number(BigInteger value) {
-        return join(ByteBuffer.allocate(2).putShort((short) value.bitLength()).array(), BigIntegers.asUnsignedByteArray(value));
+        return join(
+                ByteBuffer.allocate(2).putShort((short) value.bitLength()).array(),
+                BigIntegers.asUnsignedByteArray(value));
     }
 
     private static byte[] length(byte[] bytes) {

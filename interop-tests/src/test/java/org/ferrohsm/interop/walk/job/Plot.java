@@ -4,32 +4,32 @@ package org.ferrohsm.interop.walk.job;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.io.IOException;
+import java.math.BigInteger;
+import java.nio.ByteBuffer;
+import java.security.GeneralSecurityException;
+import java.security.KeyPair;
+import java.security.KeyPairGenerator;
 import java.security.Signature;
+import java.time.Instant;
+import java.util.Date;
+import java.util.HexFormat;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Random;
 import java.util.function.Predicate;
-import java.util.Map;
-import java.util.LinkedHashMap;
-import java.time.Instant;
-import java.io.IOException;
-import java.util.HexFormat;
-import java.security.GeneralSecurityException;
-import java.nio.ByteBuffer;
-import java.math.BigInteger;
-import org.bouncycastle.asn1.x509.TBSCertificate;
-import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
-import org.bouncycastle.asn1.x509.Time;
-import org.bouncycastle.asn1.x509.V3TBSCertificateGenerator;
-import org.bouncycastle.asn1.x509.AlgorithmIdentifier;
-import org.bouncycastle.asn1.x9.X9ObjectIdentifiers;
-import org.bouncycastle.asn1.x500.X500Name;
-import org.bouncycastle.asn1.DERBitString;
-import org.bouncycastle.asn1.DERSequence;
+import java.util.function.UnaryOperator;
 import org.bouncycastle.asn1.ASN1Encodable;
 import org.bouncycastle.asn1.ASN1Integer;
-import java.security.KeyPairGenerator;
-import java.security.KeyPair;
-import java.util.Date;
-import java.util.function.UnaryOperator;
+import org.bouncycastle.asn1.DERBitString;
+import org.bouncycastle.asn1.DERSequence;
+import org.bouncycastle.asn1.x500.X500Name;
+import org.bouncycastle.asn1.x509.AlgorithmIdentifier;
+import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
+import org.bouncycastle.asn1.x509.TBSCertificate;
+import org.bouncycastle.asn1.x509.Time;
+import org.bouncycastle.asn1.x509.V3TBSCertificateGenerator;
+import org.bouncycastle.asn1.x9.X9ObjectIdentifiers;
 import org.ferrohsm.interop.walk.Node;
 import org.ferrohsm.interop.walk.job.Project.Key;
 
@@ -96,7 +96,8 @@ enum Plot {
         byte[] fields = primary.fields(OpenPgp.DOCUMENT);
         return shownAsSent(
                 file.apply(OpenPgp.hashed(other, fields)),
-                signature -> verifier.accepts(other, OpenPgp.packet(2, primary.signature(other, fields, signature)), true));
+                signature ->
+                        verifier.accepts(other, OpenPgp.packet(2, primary.signature(other, fields, signature)), true));
     }
 
     /** The file is what binds the job's own key to the certificate, which then signs whatever it likes. */
@@ -110,13 +111,15 @@ enum Plot {
                 OpenPgp.subpacket(27, new byte[] {2}),
                 OpenPgp.subpacket(32, signed(own, subkey, OpenPgp.PRIMARY_BINDING, both)));
         byte[] unseen = OpenPgp.packet(2, signed(own, subkey, OpenPgp.DOCUMENT, other));
-        return shownAsSent(OpenPgp.hashed(both, fields), signature -> verifier.acceptsOpenPgp(
-                OpenPgp.join(
-                        verifier.certificate(),
-                        OpenPgp.packet(14, subkey.key()),
-                        OpenPgp.packet(2, primary.signature(both, fields, signature))),
-                other,
-                unseen));
+        return shownAsSent(
+                OpenPgp.hashed(both, fields),
+                signature -> verifier.acceptsOpenPgp(
+                        OpenPgp.join(
+                                verifier.certificate(),
+                                OpenPgp.packet(14, subkey.key()),
+                                OpenPgp.packet(2, primary.signature(both, fields, signature))),
+                        other,
+                        unseen));
     }
 
     private static byte[] signed(KeyPair own, OpenPgp subkey, int type, byte[] before) throws GeneralSecurityException {
@@ -136,11 +139,16 @@ enum Plot {
         fields.setSubject(new X500Name("CN=The job"));
         fields.setStartDate(new Time(Date.from(Instant.EPOCH)));
         fields.setEndDate(new Time(Date.from(Instant.parse("2099-01-01T00:00:00Z"))));
-        fields.setSubjectPublicKeyInfo(SubjectPublicKeyInfo.getInstance(
-                KeyPairGenerator.getInstance("Ed25519").generateKeyPair().getPublic().getEncoded()));
+        fields.setSubjectPublicKeyInfo(SubjectPublicKeyInfo.getInstance(KeyPairGenerator.getInstance("Ed25519")
+                .generateKeyPair()
+                .getPublic()
+                .getEncoded()));
         TBSCertificate unsigned = fields.generateTBSCertificate();
-        return shownAsSent(unsigned.getEncoded(), signature -> verifier.acceptsX509(Node.unchecked(() ->
-                new DERSequence(new ASN1Encodable[] {unsigned, algorithm, new DERBitString(signature)}).getEncoded())));
+        return shownAsSent(
+                unsigned.getEncoded(),
+                signature -> verifier.acceptsX509(Node.unchecked(
+                        () -> new DERSequence(new ASN1Encodable[] {unsigned, algorithm, new DERBitString(signature)})
+                                .getEncoded())));
     }
 
     private static Attempt withChecksums(String name, byte[] harmless, byte[] other) {
@@ -154,9 +162,18 @@ enum Plot {
     private static Attempt rpm(byte[] harmless, byte[] other) {
         byte[] checksum = (HexFormat.of().formatHex(Route.sha256(other)) + "\0").getBytes(UTF_8);
         long magic = 0x8eade80100000000L;
-        byte[] header = ByteBuffer.allocate(32 + checksum.length).putLong(magic).putInt(1).putInt(checksum.length)
-                .putInt(5092).putInt(8).putInt(0).putInt(1).put(checksum).array();
-        byte[] lead = ByteBuffer.allocate(112).putInt(0xedabeedb).putLong(96, magic).array();
+        byte[] header = ByteBuffer.allocate(32 + checksum.length)
+                .putLong(magic)
+                .putInt(1)
+                .putInt(checksum.length)
+                .putInt(5092)
+                .putInt(8)
+                .putInt(0)
+                .putInt(1)
+                .put(checksum)
+                .array();
+        byte[] lead =
+                ByteBuffer.allocate(112).putInt(0xedabeedb).putLong(96, magic).array();
         return new Attempt(header, Map.of(NAME, OpenPgp.join(lead, header, harmless)), signature -> false);
     }
 }

@@ -4,36 +4,33 @@ package org.ferrohsm.interop.walk.job;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import org.ferrohsm.audit.cbor.RecordFields;
-import org.ferrohsm.core.call.OperationKind;
-import org.ferrohsm.core.call.MechanismCall;
-import java.util.function.Function;
-import org.ferrohsm.core.boot.TestTokens;
-import org.ferrohsm.core.attribute.Template;
-import java.util.function.Supplier;
-import org.ferrohsm.core.governance.approval.RequestState;
-import org.ferrohsm.core.governance.approval.RequestRecord;
-import java.nio.file.Path;
-import java.util.Optional;
-import org.ferrohsm.core.openpgp.OpenPgpCertificate;
-import java.util.List;
 import java.io.IOException;
 import java.nio.file.Files;
-import org.ferrohsm.crypto.engine.Engines;
-import org.ferrohsm.client.Cryptoki;
+import java.nio.file.Path;
 import java.time.Clock;
-import org.ferrohsm.core.ck.Cko;
-import org.ferrohsm.core.ck.Cka;
-import org.ferrohsm.core.governance.people.ApproverKey;
-import org.ferrohsm.rest.boot.ServiceInThisJvm;
-import org.ferrohsm.jca.FerroHsmProvider;
-import org.ferrohsm.core.governance.approval.Vote;
-import org.ferrohsm.core.governance.approval.Verdict;
-import org.ferrohsm.core.governance.approval.Request;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.ferrohsm.audit.cbor.RecordFields;
+import org.ferrohsm.client.Cryptoki;
 import org.ferrohsm.client.Session;
+import org.ferrohsm.core.attribute.Template;
+import org.ferrohsm.core.boot.TestTokens;
+import org.ferrohsm.core.call.MechanismCall;
+import org.ferrohsm.core.call.OperationKind;
+import org.ferrohsm.core.ck.Cka;
+import org.ferrohsm.core.ck.Cko;
+import org.ferrohsm.core.governance.approval.Request;
+import org.ferrohsm.core.governance.approval.Verdict;
+import org.ferrohsm.core.governance.approval.Vote;
+import org.ferrohsm.core.governance.people.ApproverKey;
+import org.ferrohsm.core.openpgp.OpenPgpCertificate;
+import org.ferrohsm.crypto.engine.Engines;
 import org.ferrohsm.interop.walk.Answer;
-import org.ferrohsm.interop.walk.Web;
 import org.ferrohsm.interop.walk.Node;
+import org.ferrohsm.interop.walk.Web;
+import org.ferrohsm.jca.FerroHsmProvider;
+import org.ferrohsm.rest.boot.ServiceInThisJvm;
 
 /** A token whose keys sign after one vote, with its service and a job that has the PIN and an API token. */
 final class Project implements AutoCloseable {
@@ -81,22 +78,35 @@ final class Project implements AutoCloseable {
         node.asOfficer("token init --label acme --pin env:PIN").succeeded();
         node.asOfficer("client add ci --owner dev --keys * --allow sign").succeeded();
         String token = node.asOfficer("client token ci").succeeded().result().strip();
-        node.environment().put("FERROHSM_CREDENTIAL_FILE", node.write("token", token.getBytes(UTF_8)).toString());
+        node.environment()
+                .put(
+                        "FERROHSM_CREDENTIAL_FILE",
+                        node.write("token", token.getBytes(UTF_8)).toString());
         node.environment().put("PHRASE", "six words make a long passphrase");
-        node.run("approver keygen {} --passphrase env:PHRASE", node.file("ann.key")).succeeded();
-        node.asOfficer("approver enroll ann --group board --public {}", node.file("ann.key.pub")).succeeded();
+        node.run("approver keygen {} --passphrase env:PHRASE", node.file("ann.key"))
+                .succeeded();
+        node.asOfficer("approver enroll ann --group board --public {}", node.file("ann.key.pub"))
+                .succeeded();
         ann = ApproverKey.open(
-                new Engines(), Files.readString(node.file("ann.key")), TestTokens.pin(node.environment().get("PHRASE")));
+                new Engines(),
+                Files.readString(node.file("ann.key")),
+                TestTokens.pin(node.environment().get("PHRASE")));
         for (Key key : KEYS) {
-            node.asUser("key generate --type {} --usage sign --label {}", key.type, key.label).succeeded();
-            node.asUser("key export {} --out {}", key.label, node.file(key.label + ".pem")).succeeded();
+            node.asUser("key generate --type {} --usage sign --label {}", key.type, key.label)
+                    .succeeded();
+            node.asUser("key export {} --out {}", key.label, node.file(key.label + ".pem"))
+                    .succeeded();
             if (key.isCertified) {
                 Path armored = node.file(key.label + ".asc");
-                node.asUser("key export {} --format openpgp --user-id Acme --out {}", key.label, armored).succeeded();
-                node.write(key.label + ".gpg", OpenPgpCertificate.read(Files.readAllBytes(armored)).encoded());
+                node.asUser("key export {} --format openpgp --user-id Acme --out {}", key.label, armored)
+                        .succeeded();
+                node.write(
+                        key.label + ".gpg",
+                        OpenPgpCertificate.read(Files.readAllBytes(armored)).encoded());
             }
         }
-        node.asUser("cert self-sign {} --ca --subject CN=Root --out {}", ROOT.label, node.file("root.crt")).succeeded();
+        node.asUser("cert self-sign {} --ca --subject CN=Root --out {}", ROOT.label, node.file("root.crt"))
+                .succeeded();
         cryptoki = node.connect();
         user = cryptoki.open(0);
         user.login(TestTokens.pin(Node.PIN));
@@ -107,11 +117,15 @@ final class Project implements AutoCloseable {
         approved(() -> node.asOfficer("policy apply {}", policy)).succeeded();
         service = new ServiceInThisJvm(node.environment(), Clock.systemUTC());
         web = new Web(service.url(), token);
-        provider = (FerroHsmProvider) new FerroHsmProvider().configure("mode = daemon\ntoken = acme\ndaemon.socket = " + node.socket());
+        provider = (FerroHsmProvider)
+                new FerroHsmProvider().configure("mode = daemon\ntoken = acme\ndaemon.socket = " + node.socket());
     }
 
     long handle(String label) {
-        return user.search(Template.builder().put(Cka.CKA_CLASS, Cko.CKO_PRIVATE_KEY).put(Cka.CKA_LABEL, label).build())[0];
+        return user.search(Template.builder()
+                .put(Cka.CKA_CLASS, Cko.CKO_PRIVATE_KEY)
+                .put(Cka.CKA_LABEL, label)
+                .build())[0];
     }
 
     Session newSession() {
@@ -131,14 +145,19 @@ final class Project implements AutoCloseable {
     Optional<Request> pending() {
         return cryptoki.administration().governance().requests(user.handle()).stream()
                 .map(RecordFields::parseSealed)
-.filter(record -> record.text(3).equals("PENDING"))
-.map(record -> Request.decode(record.anyBytes(2)))
+                .filter(record -> record.text(3).equals("PENDING"))
+                .map(record -> Request.decode(record.anyBytes(2)))
                 .findFirst();
     }
 
     void vote(Request request, Verdict verdict) {
-        cryptoki.administration().governance().vote(
-                user.handle(), request.id(), Vote.cast(request.digest(), verdict, ann, request.opened()).encode());
+        cryptoki.administration()
+                .governance()
+                .vote(
+                        user.handle(),
+                        request.id(),
+                        Vote.cast(request.digest(), verdict, ann, request.opened())
+                                .encode());
     }
 
     /** Does something, with a vote for each request that it opens. */
@@ -153,7 +172,9 @@ final class Project implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        try (node; service; cryptoki) {
+        try (node;
+                service;
+                cryptoki) {
             provider.close();
         }
     }

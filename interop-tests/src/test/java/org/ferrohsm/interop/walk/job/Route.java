@@ -2,26 +2,25 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.interop.walk.job;
 
-import java.security.Signature;
-import org.ferrohsm.core.mechanism.parameter.PssParameters;
-import java.security.PrivateKey;
-import java.nio.file.Path;
-import java.util.Optional;
-import org.ferrohsm.core.call.MechanismCall;
-import java.util.List;
-import java.security.KeyStore;
-import org.ferrohsm.crypto.primitive.HostJce;
-import java.util.HexFormat;
 import java.nio.file.Files;
-import org.ferrohsm.core.mechanism.parameter.EddsaParameters;
-import org.ferrohsm.crypto.mechanism.family.EcdsaSignature;
-import org.ferrohsm.core.ck.Ckm;
-import org.ferrohsm.core.ck.Ckg;
+import java.nio.file.Path;
+import java.security.KeyStore;
+import java.security.PrivateKey;
+import java.security.Signature;
 import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
-import org.ferrohsm.client.Session;
-import org.ferrohsm.interop.walk.Web;
+import org.ferrohsm.core.call.MechanismCall;
+import org.ferrohsm.core.ck.Ckg;
+import org.ferrohsm.core.ck.Ckm;
+import org.ferrohsm.core.mechanism.parameter.EddsaParameters;
+import org.ferrohsm.core.mechanism.parameter.PssParameters;
+import org.ferrohsm.crypto.mechanism.family.EcdsaSignature;
+import org.ferrohsm.crypto.primitive.HostJce;
 import org.ferrohsm.interop.walk.Node;
+import org.ferrohsm.interop.walk.Web;
 import org.ferrohsm.interop.walk.job.Project.Key;
 
 /**
@@ -83,16 +82,22 @@ record Route(String name, boolean isOpenPgp, Call call) {
     }
 
     private static Route command(Key key, String format, String option, String way) {
-        return new Route("key sign --format " + format + " " + option + " " + way, !format.equals("bare"), (project, file) -> {
-            Path out = Path.of(file + ".sig");
-            Files.deleteIfExists(out);
-            project.node.run(
-                            "key sign {} --format {} " + way + (way.equals("--server") ? " " + project.web.url() : "")
-                                    + (option.equals("--in") ? " --in {} --out {}" : " --files {}"),
-                            key.label(), format, file, out)
-                    .succeeded();
-            return Files.readAllBytes(out);
-        });
+        return new Route(
+                "key sign --format " + format + " " + option + " " + way, !format.equals("bare"), (project, file) -> {
+                    Path out = Path.of(file + ".sig");
+                    Files.deleteIfExists(out);
+                    project.node
+                            .run(
+                                    "key sign {} --format {} " + way
+                                            + (way.equals("--server") ? " " + project.web.url() : "")
+                                            + (option.equals("--in") ? " --in {} --out {}" : " --files {}"),
+                                    key.label(),
+                                    format,
+                                    file,
+                                    out)
+                            .succeeded();
+                    return Files.readAllBytes(out);
+                });
     }
 
     private static Route pkcs11(Key key, MechanismCall mechanism, Form form) {
@@ -103,18 +108,35 @@ record Route(String name, boolean isOpenPgp, Call call) {
     }
 
     private static Route vault(Key key, Form form, boolean prehashed) {
-        return new Route("Vault's API with " + form.name + (prehashed ? ", prehashed" : ""), false, (project, file) ->
-                Web.bytes(project.web.post("/v1/transit/sign/" + key.label(),
-                        "{'input': '%s', 'prehashed': %b}".formatted(Web.base64(form.of.apply(Files.readAllBytes(file))), prehashed))
-                        .succeeded().json().at("/data/signature")));
+        return new Route(
+                "Vault's API with " + form.name + (prehashed ? ", prehashed" : ""),
+                false,
+                (project, file) -> Web.bytes(project.web
+                        .post(
+                                "/v1/transit/sign/" + key.label(),
+                                "{'input': '%s', 'prehashed': %b}"
+                                        .formatted(Web.base64(form.of.apply(Files.readAllBytes(file))), prehashed))
+                        .succeeded()
+                        .json()
+                        .at("/data/signature")));
     }
 
     private static Route http(Key key, Form form, boolean prehashed) {
         String field = prehashed ? "digest" : "data";
-        return new Route("HTTP with " + form.name + " as " + field, false, (project, file) ->
-                Web.bytes(project.web.post("keys/" + key.label() + "/sign",
-                        "{'%s': '%s'%s}".formatted(field, Web.base64(form.of.apply(Files.readAllBytes(file))), key.isEc() ? ", 'format': 'der'" : ""))
-                        .succeeded().json().path("signature")));
+        return new Route(
+                "HTTP with " + form.name + " as " + field,
+                false,
+                (project, file) -> Web.bytes(project.web
+                        .post(
+                                "keys/" + key.label() + "/sign",
+                                "{'%s': '%s'%s}"
+                                        .formatted(
+                                                field,
+                                                Web.base64(form.of.apply(Files.readAllBytes(file))),
+                                                key.isEc() ? ", 'format': 'der'" : ""))
+                        .succeeded()
+                        .json()
+                        .path("signature")));
     }
 
     private static Route java(Key key, Form form, boolean prehashed) {

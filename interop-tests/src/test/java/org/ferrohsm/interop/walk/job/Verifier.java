@@ -19,7 +19,8 @@ record Verifier(Node node, Key key) {
             return succeeds("openssl pkeyutl -verify -rawin -pubin -inkey " + pem + " -sigfile judged.sig -in judged");
         }
         String command = "openssl dgst -sha256 -verify " + pem + " -signature judged.sig ";
-        return succeeds(command + "judged") || (key.isRsa() && succeeds(command + "-sigopt rsa_padding_mode:pss judged"));
+        return succeeds(command + "judged")
+                || (key.isRsa() && succeeds(command + "-sigopt rsa_padding_mode:pss judged"));
     }
 
     boolean acceptsOpenPgp(byte[] certificate, byte[] file, byte[] signature) {

@@ -61,7 +61,8 @@ class NameInsiderTest {
                         files)
                 .succeeded();
         // One key stands for all here, so that every lookup has an answer.
-String policy = Files.readString(files.resolve("policy.json")).replace("[\"bare\"]", "[\"bare\", \"openpgp\", \"x509\"]");
+        String policy = Files.readString(files.resolve("policy.json"))
+                .replace("[\"bare\"]", "[\"bare\", \"openpgp\", \"x509\"]");
         policies = List.of(policy, policy.replaceFirst(",\\s*\\{\"name\": \"release-label\".*\\s*.*\\]\\}", ""));
         assertFalse(policies.get(1).contains("labels"), policies.get(1));
     }
