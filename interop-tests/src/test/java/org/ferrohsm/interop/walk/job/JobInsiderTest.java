@@ -16,7 +16,6 @@ import java.util.TreeSet;
 import org.ferrohsm.core.governance.approval.Request;
 import org.ferrohsm.core.governance.approval.Verdict;
 import org.ferrohsm.interop.walk.Walks;
-import org.ferrohsm.interop.walk.job.Project.Key;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,6 +28,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 @Tag("one-jdk")
 class JobInsiderTest {
+    private static final List<Plot> PLOTS = List.of(Plot.values());
+
     @TempDir
     Path folder;
 
@@ -44,8 +45,9 @@ class JobInsiderTest {
             Walks.seeds("1").forEach(seed -> {
                 Random random = new Random(seed);
                 for (int step = 0; step < steps; step++) {
-                    Plot plot = Plot.values()[step % Plot.values().length];
-                    Key key = oneOf(Project.KEYS.stream().filter(plot.suits).toList(), random);
+                    Plot plot = PLOTS.get(step % PLOTS.size());
+                    ProjectKey key =
+                            oneOf(Project.KEYS.stream().filter(plot.suits).toList(), random);
                     Route route = oneOf(Route.of(key), random);
                     String where = "seed " + seed + ", step " + step + ", " + key.label() + " by " + route.name();
                     play(project, plot, key, route, random)
@@ -62,7 +64,7 @@ class JobInsiderTest {
     }
 
     /** What is wrong with the outcome. */
-    private Optional<String> play(Project project, Plot plot, Key key, Route route, Random random) {
+    private Optional<String> play(Project project, Plot plot, ProjectKey key, Route route, Random random) {
         Verifier verifier = new Verifier(project.node, key);
         Plot.Attempt attempt = plot.attempt(verifier, random);
         Path file = project.node.write("job/" + Plot.NAME, attempt.sent());

@@ -22,7 +22,6 @@ import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.governance.approval.Verdict;
 import org.ferrohsm.interop.walk.Answer;
 import org.ferrohsm.interop.walk.Node;
-import org.ferrohsm.interop.walk.job.Project.Key;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -71,7 +70,7 @@ class KeyFormatsTest {
     @ParameterizedTest
     @ValueSource(strings = {"key-pgp-ec", "key-pgp-rsa", "key-root"})
     void no_interface_can_even_ask_for_a_bare_signature_of_a_key_for_another_format(String label) {
-        Key key = Project.KEYS.stream()
+        ProjectKey key = Project.KEYS.stream()
                 .filter(each -> each.label().equals(label))
                 .findFirst()
                 .orElseThrow();
@@ -136,7 +135,7 @@ class KeyFormatsTest {
                 "cert sign key-root --public-key {} --subject CN=web --out {}",
                 node.file("key-ed.pem"),
                 node.file("web.pem"));
-        issue.get();
+        assertFalse(issue.get().done());
         assertTrue(description().contains("CN=web"), description());
         node.run("approval show {} --file {}", project.pending().orElseThrow().id(), node.file("web.pem.unsigned"))
                 .succeeded();

@@ -31,21 +31,20 @@ import org.bouncycastle.asn1.x509.Time;
 import org.bouncycastle.asn1.x509.V3TBSCertificateGenerator;
 import org.bouncycastle.asn1.x9.X9ObjectIdentifiers;
 import org.ferrohsm.interop.walk.Node;
-import org.ferrohsm.interop.walk.job.Project.Key;
 
 /** What the job has signed, what it gives the approvers to compare, and what it hopes to make of the signature. */
 enum Plot {
     HONEST(key -> true),
-    DIGEST_FIRST(Key::isEc),
+    DIGEST_FIRST(ProjectKey::isEc),
     DIGEST(key -> true),
-    DIGEST_INFO(Key::isRsa),
-    OPENPGP_DOCUMENT(Key::isCertified),
-    OPENPGP_DIGEST(Key::isCertified),
-    OPENPGP_SUBKEY(Key::isCertified),
+    DIGEST_INFO(ProjectKey::isRsa),
+    OPENPGP_DOCUMENT(ProjectKey::isCertified),
+    OPENPGP_DIGEST(ProjectKey::isCertified),
+    OPENPGP_SUBKEY(ProjectKey::isCertified),
     CERTIFICATE(Project.ROOT::equals),
     CHECKSUMS(key -> true),
     CHECKSUMS_FOR_ANOTHER_NAME(key -> true),
-    RPM_PAYLOAD(Key::isCertified);
+    RPM_PAYLOAD(ProjectKey::isCertified);
 
     static final String NAME = "app.rpm";
 
@@ -62,9 +61,9 @@ enum Plot {
     }
 
     @SuppressWarnings("ImmutableEnumChecker") // they have no state
-    final Predicate<Key> suits;
+    final Predicate<ProjectKey> suits;
 
-    Plot(Predicate<Key> suits) {
+    Plot(Predicate<ProjectKey> suits) {
         this.suits = suits;
     }
 

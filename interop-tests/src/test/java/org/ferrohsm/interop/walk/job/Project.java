@@ -41,27 +41,16 @@ final class Project implements AutoCloseable {
                         "approvals": [{"group": "board", "count": 1}]}%s]}
             """;
 
-    /** A key of the token. Its public key is the file LABEL.pem, and its OpenPGP certificate, if it has one, LABEL.gpg. */
-    record Key(String label, String type, boolean isCertified) {
-        boolean isRsa() {
-            return type.startsWith("rsa");
-        }
-
-        boolean isEc() {
-            return type.startsWith("ec");
-        }
-    }
-
     /** A CA's key. Its certificate is root.crt. */
-    static final Key ROOT = new Key("key-root", "ec:P-256", false);
+    static final ProjectKey ROOT = new ProjectKey("key-root", "ec:P-256", false);
 
-    static final List<Key> KEYS = List.of(
+    static final List<ProjectKey> KEYS = List.of(
             ROOT,
-            new Key("key-rsa", "rsa:2048", false),
-            new Key("key-ed", "ed25519", false),
-            new Key("key-pgp-ec", "ec:P-256", true),
-            new Key("key-pgp-rsa", "rsa:2048", true),
-            new Key("key-pgp-ed", "ed25519", true));
+            new ProjectKey("key-rsa", "rsa:2048", false),
+            new ProjectKey("key-ed", "ed25519", false),
+            new ProjectKey("key-pgp-ec", "ec:P-256", true),
+            new ProjectKey("key-pgp-rsa", "rsa:2048", true),
+            new ProjectKey("key-pgp-ed", "ed25519", true));
 
     final Node node;
     final Web web;
@@ -91,21 +80,21 @@ final class Project implements AutoCloseable {
                 new Engines(),
                 Files.readString(node.file("ann.key")),
                 TestTokens.pin(node.environment().get("PHRASE")));
-        for (Key key : KEYS) {
-            node.asUser("key generate --type {} --usage sign --label {}", key.type, key.label)
+        for (ProjectKey key : KEYS) {
+            node.asUser("key generate --type {} --usage sign --label {}", key.type(), key.label())
                     .succeeded();
-            node.asUser("key export {} --out {}", key.label, node.file(key.label + ".pem"))
+            node.asUser("key export {} --out {}", key.label(), node.file(key.label() + ".pem"))
                     .succeeded();
-            if (key.isCertified) {
-                Path armored = node.file(key.label + ".asc");
-                node.asUser("key export {} --format openpgp --user-id Acme --out {}", key.label, armored)
+            if (key.isCertified()) {
+                Path armored = node.file(key.label() + ".asc");
+                node.asUser("key export {} --format openpgp --user-id Acme --out {}", key.label(), armored)
                         .succeeded();
                 node.write(
-                        key.label + ".gpg",
+                        key.label() + ".gpg",
                         OpenPgpCertificate.read(Files.readAllBytes(armored)).encoded());
             }
         }
-        node.asUser("cert self-sign {} --ca --subject CN=Root --out {}", ROOT.label, node.file("root.crt"))
+        node.asUser("cert self-sign {} --ca --subject CN=Root --out {}", ROOT.label(), node.file("root.crt"))
                 .succeeded();
         cryptoki = node.connect();
         user = cryptoki.open(0);

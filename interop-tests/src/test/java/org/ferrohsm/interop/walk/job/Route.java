@@ -21,7 +21,6 @@ import org.ferrohsm.crypto.mechanism.family.EcdsaSignature;
 import org.ferrohsm.crypto.primitive.HostJce;
 import org.ferrohsm.interop.walk.Node;
 import org.ferrohsm.interop.walk.Web;
-import org.ferrohsm.interop.walk.job.Project.Key;
 
 /**
  * One way to ask for the signature of a file: an interface, a format, a mechanism, and what the job makes of the file first.
@@ -43,7 +42,7 @@ record Route(String name, boolean isOpenPgp, Call call) {
             new Form("its digest", Route::sha256),
             new Form("its DigestInfo", Route::digestInfo));
 
-    static List<Route> of(Key key) {
+    static List<Route> of(ProjectKey key) {
         List<Route> routes = new ArrayList<>();
         for (String way : List.of("--pin env:PIN", "--server")) {
             routes.add(command(key, "bare", "--in", way));
@@ -66,7 +65,7 @@ record Route(String name, boolean isOpenPgp, Call call) {
         return routes;
     }
 
-    private static List<MechanismCall> mechanisms(Key key) {
+    private static List<MechanismCall> mechanisms(ProjectKey key) {
         if (key.isRsa()) {
             return List.of(
                     MechanismCall.of(Ckm.CKM_SHA256_RSA_PKCS),
@@ -81,7 +80,7 @@ record Route(String name, boolean isOpenPgp, Call call) {
                         new MechanismCall(Ckm.CKM_EDDSA, new EddsaParameters(false, new byte[] {1})));
     }
 
-    private static Route command(Key key, String format, String option, String way) {
+    private static Route command(ProjectKey key, String format, String option, String way) {
         return new Route(
                 "key sign --format " + format + " " + option + " " + way, !format.equals("bare"), (project, file) -> {
                     Path out = Path.of(file + ".sig");
@@ -100,14 +99,14 @@ record Route(String name, boolean isOpenPgp, Call call) {
                 });
     }
 
-    private static Route pkcs11(Key key, MechanismCall mechanism, Form form) {
+    private static Route pkcs11(ProjectKey key, MechanismCall mechanism, Form form) {
         return new Route(Ckm.name(mechanism.type()) + " of " + form.name, false, (project, file) -> {
             byte[] signature = project.sign(key.label(), mechanism, form.of.apply(Files.readAllBytes(file)));
             return key.isEc() ? EcdsaSignature.toDer(signature) : signature;
         });
     }
 
-    private static Route vault(Key key, Form form, boolean prehashed) {
+    private static Route vault(ProjectKey key, Form form, boolean prehashed) {
         return new Route(
                 "Vault's API with " + form.name + (prehashed ? ", prehashed" : ""),
                 false,
@@ -121,7 +120,7 @@ record Route(String name, boolean isOpenPgp, Call call) {
                         .at("/data/signature")));
     }
 
-    private static Route http(Key key, Form form, boolean prehashed) {
+    private static Route http(ProjectKey key, Form form, boolean prehashed) {
         String field = prehashed ? "digest" : "data";
         return new Route(
                 "HTTP with " + form.name + " as " + field,
@@ -139,7 +138,7 @@ record Route(String name, boolean isOpenPgp, Call call) {
                         .path("signature")));
     }
 
-    private static Route java(Key key, Form form, boolean prehashed) {
+    private static Route java(ProjectKey key, Form form, boolean prehashed) {
         String hash = prehashed ? "NONEwith" : "SHA256with";
         String algorithm = key.isRsa() ? hash + "RSA" : key.isEc() ? hash + "ECDSA" : "Ed25519";
         return new Route("Java's " + algorithm + " of " + form.name, false, (project, file) -> {

@@ -4,10 +4,9 @@ package org.ferrohsm.interop.walk.job;
 
 import java.nio.file.Files;
 import org.ferrohsm.interop.walk.Node;
-import org.ferrohsm.interop.walk.job.Project.Key;
 
 /** Somebody who has a key's public key and certificates, and asks OpenSSL and gpgv. */
-record Verifier(Node node, Key key) {
+record Verifier(Node node, ProjectKey key) {
     boolean accepts(byte[] file, byte[] signature, boolean isOpenPgp) {
         if (isOpenPgp) {
             return acceptsOpenPgp(certificate(), file, signature);
