@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.cli.command;
 
+import java.util.List;
 import org.ferrohsm.cli.input.Token;
 import org.ferrohsm.cli.input.TokenChoice;
 import org.ferrohsm.core.text.ShellCommand;
@@ -27,6 +28,11 @@ public class TokenOption {
 
     /** The token that is meant. */
     public final Token in(Hsm hsm) {
-        return TokenChoice.of(token, hsm.tokens());
+        List<Token> tokens = hsm.tokens();
+        if (tokens.isEmpty()) {
+            // Tokens that cannot be used are left out of the list. Asking for one fails with the reason.
+            tokens = hsm.damagedSlots().stream().map(hsm::token).toList();
+        }
+        return TokenChoice.of(token, tokens);
     }
 }

@@ -356,7 +356,7 @@ public final class AuditLog implements AutoCloseable {
             throw Fault.CRYPTOKI_NOT_INITIALIZED.because("the audit log is closed");
         }
         byte[] head = tx.entry(Scopes.STORE, AuditHead.ENTRY)
-                .orElseThrow(() -> guard.refuse(Fault.DEVICE_ERROR.because("the audit log's head is missing")));
+                .orElseThrow(() -> guard.refuseStore("the audit log's head is missing"));
         ChainState known = cached;
         if (known == null || !known.isCurrent(head)) {
             forget();

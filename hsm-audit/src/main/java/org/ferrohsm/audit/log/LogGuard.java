@@ -7,6 +7,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.store.api.StoreException;
 import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.TokenStore;
 import org.jspecify.annotations.Nullable;
@@ -45,10 +46,16 @@ final class LogGuard {
     void requireExtended(StoreReader tx, AuditHead head) {
         AuditHead lost = longest.accept(tx, head);
         if (lost != null) {
-            throw refuse(Fault.DEVICE_ERROR.because("the audit log no longer continues the " + lost.count()
+            throw refuseStore("the audit log no longer continues the " + lost.count()
                     + " records that this process has seen: an older copy of the store has been put back, or the log is damaged. "
-                    + WAY_OUT));
+                    + WAY_OUT);
         }
+    }
+
+    /** Its cause tells callers that the whole store has failed, so that they do not skip one token or object as damaged. */
+    HsmException refuseStore(String reason) {
+        return refuse(
+                Fault.DEVICE_ERROR.because(reason, new StoreException(StoreException.Kind.CONFLICT, reason, null)));
     }
 
     void appended(AuditHead head) {

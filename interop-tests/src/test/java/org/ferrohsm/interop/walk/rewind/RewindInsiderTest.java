@@ -4,6 +4,7 @@ package org.ferrohsm.interop.walk.rewind;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -109,6 +110,8 @@ class RewindInsiderTest {
             }
 
             if (succeeded.isEmpty()) {
+                String answer = nodes.get(suspending).asUser("key list").text();
+                assertTrue(answer.contains("the audit log"), answer);
                 database.run(database.putBack("new" + step));
                 programs.forEach(program -> program.sign("other").succeeded());
                 programs.forEach(program -> assertFalse(program.sign(key).done()));
