@@ -1,0 +1,121 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.interop.walk.database;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.util.List;
+import java.util.function.Supplier;
+import org.ferrohsm.core.boot.TestTokens;
+import org.ferrohsm.core.governance.people.ApproverKey;
+import org.ferrohsm.crypto.engine.Engines;
+import org.ferrohsm.interop.walk.Answer;
+import org.ferrohsm.interop.walk.Node;
+
+/** A token with a policy, and the ordinary changes that its people make. Each leaves something that must not be undone. */
+final class Firm {
+    static final String TOKEN = "acme";
+    static final String OLD_PIN = "13572468";
+    static final byte[] DATA = "the release".getBytes(UTF_8);
+
+    private static final ApproverKey.Files ANN = ApproverKey.generate(new Engines(), TestTokens.pin("a long passphrase"));
+    private static final ApproverKey ANN_OPEN =
+            ApproverKey.open(new Engines(), ANN.secret(), TestTokens.pin("a long passphrase"));
+
+    private static final String POLICY = """
+            {"ferrohsm-policy": %d, "version": %d, "default": "allow",
+             "administration": {"approvals": [{"group": "all", "count": 1}], %s},
+             "rules": [
+              {"name": "release", "keys": {"tags": ["release"%s]}, "operations": ["sign", "destroy"],
+               "approvals": [{"group": "all", "count": 1}]},
+              {"name": "inside", "keys": {"tags": ["stricter"]}, "operations": ["export"], "effect": "deny"},
+              {"name": "label", "keys": {"labels": ["release"]}, "operations": ["destroy"],
+               "approvals": [{"group": "all", "count": 1}]},
+              {"name": "once", "keys": {"tags": ["once"]}, "operations": ["sign"], "total": 1}]}
+            """;
+
+    private final Node node;
+    private int format = 2;
+    private String credential = "";
+
+    Firm(Node node) {
+        this.node = node;
+        node.environment().put("OLD_PIN", OLD_PIN);
+    }
+
+    /** The API token of a client that has been removed. */
+    String credential() {
+        return credential;
+    }
+
+    /** The steps of its history, in their order. */
+    List<Runnable> history() {
+        return List.of(
+                this::begin,
+                () -> applyPolicy(1, ""),
+                () -> generate("release", "release"),
+                () -> generate("gone", "release"),
+                () -> generate("late", ""),
+                () -> generate("stricter", "stricter"),
+                () -> generate("once", "once"),
+                () -> generate("paused", ""),
+                () -> generate("free", ""),
+                () -> approved(() -> asUser("key tag late --tags release")),
+                () -> approved(() -> asUser("key destroy gone --yes")),
+                () -> approved(() -> asUser("key suspend paused")),
+                () -> sign("once"),
+                () -> sign("release"),
+                () -> approved(() -> node.asOfficer("client remove app")),
+                () -> applyPolicy(2, ", \"stricter\""),
+                () -> approved(() -> node.run("token set-pin --pin env:OLD_PIN --new-pin env:PIN")));
+    }
+
+    private void begin() {
+        node.asOfficer("token init --label {} --pin env:OLD_PIN", TOKEN).succeeded();
+        node.asOfficer("client add app --owner owner --keys * --allow sign,verify").succeeded();
+        credential = node.asOfficer("client token app").succeeded().result().strip();
+        node.asOfficer(
+                        "approver enroll ann --group all --public {}",
+                        node.write("ann.pub", ANN.open().getBytes(UTF_8)))
+                .succeeded();
+    }
+
+    /** Release 1.0.0 refuses version 2, and gets a policy of version 1 that administers the same. */
+    private void applyPolicy(int version, String moreTags) {
+        if (node.asOfficer("policy apply {}", policy(version, moreTags)).text().contains("ferrohsm-policy")) {
+            format = 1;
+        }
+        Object file = policy(version, moreTags);
+        approved(() -> node.asOfficer("policy apply {}", file));
+    }
+
+    private Object policy(int version, String moreTags) {
+        String administered = format == 2
+                ? "\"backups\": \"approve\""
+                : "\"operations\": [\"pin\", \"initialise\", \"backup\", \"attributes\"]";
+        return node.write(
+                "policy.json",
+                POLICY.formatted(format, version, administered, moreTags).getBytes(UTF_8));
+    }
+
+    private void generate(String label, String tags) {
+        approved(() ->
+                asUser("key generate --type ec:P-256 --label " + label + (tags.isEmpty() ? "" : " --tags " + tags)));
+    }
+
+    private void sign(String label) {
+        node.write("data", DATA);
+        approved(() -> asUser("key sign " + label + " --in " + node.file("data") + " --out " + node.file(label)));
+    }
+
+    private Answer asUser(String line) {
+        return node.run(line + " --pin env:OLD_PIN");
+    }
+
+    private void approved(Supplier<Answer> call) {
+        if (!call.get().done()) {
+            node.approveAll(ANN_OPEN);
+            call.get().succeeded();
+        }
+    }
+}
