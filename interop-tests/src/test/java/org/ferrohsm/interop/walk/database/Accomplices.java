@@ -35,10 +35,11 @@ final class Accomplices implements AutoCloseable {
         programs = List.of(node.connect(), node.connect(), node.connect());
     }
 
-    /** Whether what the policy allows works. */
+    /** Whether what the policy allows works. Tampering may have ended the logins. */
     Answer ordinaryWork() {
         return Answer.of(() -> {
             logIn(Node.PIN);
+            sessions.values().removeIf(session -> !session.isLoggedIn());
             officer();
             return sign("free");
         });

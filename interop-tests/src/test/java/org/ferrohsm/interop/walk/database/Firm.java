@@ -6,9 +6,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.util.List;
 import java.util.function.Supplier;
-import org.ferrohsm.core.boot.TestTokens;
-import org.ferrohsm.core.governance.people.ApproverKey;
-import org.ferrohsm.crypto.engine.Engines;
+
+
+
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.ferrohsm.interop.walk.Answer;
 import org.ferrohsm.interop.walk.Node;
 
@@ -18,9 +20,7 @@ final class Firm {
     static final String OLD_PIN = "13572468";
     static final byte[] DATA = "the release".getBytes(UTF_8);
 
-    private static final ApproverKey.Files ANN = ApproverKey.generate(new Engines(), TestTokens.pin("a long passphrase"));
-    private static final ApproverKey ANN_OPEN =
-            ApproverKey.open(new Engines(), ANN.secret(), TestTokens.pin("a long passphrase"));
+    private static final Pattern REQUEST = Pattern.compile("request ([0-9a-f-]{36})");
 
     private static final String POLICY = """
             {"ferrohsm-policy": %d, "version": %d, "default": "allow",
@@ -41,6 +41,7 @@ final class Firm {
     Firm(Node node) {
         this.node = node;
         node.environment().put("OLD_PIN", OLD_PIN);
+        node.environment().put("PASSPHRASE", "a long passphrase");
     }
 
     /** The API token of a client that has been removed. */
@@ -74,10 +75,8 @@ final class Firm {
         node.asOfficer("token init --label {} --pin env:OLD_PIN", TOKEN).succeeded();
         node.asOfficer("client add app --owner owner --keys * --allow sign,verify").succeeded();
         credential = node.asOfficer("client token app").succeeded().result().strip();
-        node.asOfficer(
-                        "approver enroll ann --group all --public {}",
-                        node.write("ann.pub", ANN.open().getBytes(UTF_8)))
-                .succeeded();
+        node.run("approver keygen {} --passphrase env:PASSPHRASE", node.file("ann.key")).succeeded();
+        node.asOfficer("approver enroll ann --group all --public {}", node.file("ann.key.pub")).succeeded();
     }
 
     /** Release 1.0.0 refuses version 2, and gets a policy of version 1 that administers the same. */
@@ -113,9 +112,13 @@ final class Firm {
     }
 
     private void approved(Supplier<Answer> call) {
-        if (!call.get().done()) {
-            node.approveAll(ANN_OPEN);
-            call.get().succeeded();
+        Answer first = call.get();
+        Matcher request = REQUEST.matcher(first.text());
+        if (first.done() || !request.find()) {
+            first.succeeded();
+            return;
         }
+        node.run("approval approve {} --key {} --passphrase env:PASSPHRASE --yes", request.group(1), node.file("ann.key")).succeeded();
+        call.get().succeeded();
     }
 }
