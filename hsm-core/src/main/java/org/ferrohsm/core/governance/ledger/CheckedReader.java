@@ -43,13 +43,14 @@ class CheckedReader implements StoreReader {
     /** The tokens about which this transaction has asked the log. */
     final Map<UUID, Confirmed> confirmed = new HashMap<>();
 
+    final RepeatedReads unchecked;
+
     private final CheckedStore store;
-    private final StoreReader raw;
 
     CheckedReader(CheckedStore store, StoreReader raw) {
         this.store = store;
         this.coverage = store.coverage;
-        this.raw = raw;
+        this.unchecked = new RepeatedReads(raw);
     }
 
     /** What the log says of a token, perhaps from another snapshot of the same revision. */
@@ -68,7 +69,7 @@ class CheckedReader implements StoreReader {
         Confirmed known = confirmed.get(token);
         if (known == null) {
             long revision = store.revision();
-            known = coverage.ledger.confirm(raw, token);
+            known = coverage.ledger.confirm(unchecked, token);
             confirmed.put(token, known);
             store.remember(token, revision, known);
         }
@@ -109,13 +110,13 @@ class CheckedReader implements StoreReader {
                     Tree.ENTRIES,
                     what,
                     state -> Optional.ofNullable(state.entries())
-                            .filter(digest -> coverage.entries.has(raw, token, digest, name, value)));
+                            .filter(digest -> coverage.entries.has(unchecked, token, digest, name, value)));
         }
     }
 
     @Override
     public Optional<byte[]> entry(UUID scope, String name) {
-        Optional<byte[]> value = raw.entry(scope, name);
+        Optional<byte[]> value = unchecked.entry(scope, name);
         if (EntryKind.isCovered(scope, name)) {
             check(scope, name, value);
         } else {
@@ -134,17 +135,17 @@ class CheckedReader implements StoreReader {
 
     @Override
     public List<String> entryNames(UUID scope) {
-        List<String> names = raw.entryNames(scope);
+        List<String> names = unchecked.entryNames(scope);
         if (!scope.equals(Scopes.STORE) && assumed(scope).isCovered()) {
-            coverage.verifiedItems(raw, scope, names, exact(scope));
+            coverage.verifiedItems(unchecked, scope, names, exact(scope));
         }
         return names;
     }
 
     @Override
     public List<TokenRow> tokens() {
-        List<TokenRow> rows = raw.tokens();
-        Set<UUID> missing = new HashSet<>(coverage.ledger.governed(raw));
+        List<TokenRow> rows = unchecked.tokens();
+        Set<UUID> missing = new HashSet<>(coverage.ledger.governed(unchecked));
         for (TokenRow row : rows) {
             if (missing.remove(row.id())) {
                 check(row.id(), EntryTree.TOKEN_ROW, Optional.of(row.sealed()));
@@ -158,7 +159,7 @@ class CheckedReader implements StoreReader {
 
     @Override
     public Optional<TokenRow> token(UUID token) {
-        Optional<TokenRow> row = raw.token(token);
+        Optional<TokenRow> row = unchecked.token(token);
         if (row.isEmpty() && assumed(token).isGoverned()) {
             throw Coverage.tampered(token, "its row");
         }
@@ -167,12 +168,12 @@ class CheckedReader implements StoreReader {
     }
 
     private Optional<ListedObject> listed(UUID token, Confirmed state, UUID object) {
-        return coverage.objects.get(raw, token, listedState(token, state), object);
+        return coverage.objects.get(unchecked, token, listedState(token, state), object);
     }
 
     @Override
     public Optional<ObjectRow> object(UUID token, UUID object) {
-        Optional<ObjectRow> row = raw.object(token, object);
+        Optional<ObjectRow> row = unchecked.object(token, object);
         if (!assumed(token).isCovered()) {
             return row;
         }
@@ -187,7 +188,7 @@ class CheckedReader implements StoreReader {
     @Override
     public OptionalLong objectVersion(UUID token, UUID object) {
         if (!assumed(token).isCovered()) {
-            return raw.objectVersion(token, object);
+            return unchecked.objectVersion(token, object);
         }
         return settled(
                 token,
@@ -201,37 +202,37 @@ class CheckedReader implements StoreReader {
     @Override
     public List<ObjectPosition> findObjects(UUID token, Map<IndexColumn, byte[]> equals, long after, int limit) {
         if (!assumed(token).isCovered()) {
-            return raw.findObjects(token, equals, after, limit);
+            return unchecked.findObjects(token, equals, after, limit);
         }
         return settled(
                 token,
                 Tree.OBJECTS,
                 "an object that was searched for",
-                state -> coverage.objects.find(raw, token, listedState(token, state), equals, after, limit));
+                state -> coverage.objects.find(unchecked, token, listedState(token, state), equals, after, limit));
     }
 
     @Override
     public void forEachObject(UUID token, Consumer<ObjectRow> visitor) {
         if (assumed(token).isCovered()) {
-            coverage.requireObjects(raw, token, listedState(token, exact(token)));
-            coverage.stateRoot.verify(raw, token, visitor);
+            coverage.requireObjects(unchecked, token, listedState(token, exact(token)));
+            coverage.stateRoot.verify(unchecked, token, visitor);
         } else {
-            raw.forEachObject(token, visitor);
+            unchecked.forEachObject(token, visitor);
         }
     }
 
     @Override
     public long countObjects(UUID token) {
-        return raw.countObjects(token);
+        return unchecked.countObjects(token);
     }
 
     @Override
     public OptionalLong lastAudit() {
-        return raw.lastAudit();
+        return unchecked.lastAudit();
     }
 
     @Override
     public List<AuditRow> audit(long fromSeq, int limit) {
-        return raw.audit(fromSeq, limit);
+        return unchecked.audit(fromSeq, limit);
     }
 }

@@ -50,7 +50,7 @@ final class CheckedWriter extends CheckedReader implements StoreWriter {
     Confirmed exact(UUID token) {
         Confirmed known = confirmed.get(token);
         if (known == null) {
-            known = coverage.ledger.confirm(raw, token);
+            known = coverage.ledger.confirm(unchecked, token);
             if (known.isCovered()) {
 
                 recorded.put(token, Objects.requireNonNull(known.entries()));
@@ -71,7 +71,7 @@ final class CheckedWriter extends CheckedReader implements StoreWriter {
     /** A change records the state root that it finds, and would so make an older one that was put back the true one. */
     private void checkState(UUID token) {
         if (!checkedStates.contains(token) && exact(token).isGoverned()) {
-            coverage.requireObjects(raw, token, exact(token).objects());
+            coverage.requireObjects(unchecked, token, exact(token).objects());
         }
         checkedStates.add(token);
     }
@@ -150,6 +150,7 @@ final class CheckedWriter extends CheckedReader implements StoreWriter {
             newPolicies.add(scope);
         }
         raw.putEntry(scope, name, value);
+        unchecked.written(scope, name, Optional.of(value));
     }
 
     @Override
@@ -158,6 +159,7 @@ final class CheckedWriter extends CheckedReader implements StoreWriter {
             cover(scope, name, Optional.empty());
         }
         raw.removeEntry(scope, name);
+        unchecked.written(scope, name, Optional.empty());
     }
 
     @Override

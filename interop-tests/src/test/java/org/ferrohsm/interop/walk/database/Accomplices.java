@@ -53,11 +53,14 @@ final class Accomplices implements AutoCloseable {
         }
         moves.put("log in with the old PIN", () -> logIn(Firm.OLD_PIN));
         moves.put("call as the removed client", () -> require(removedClient.get("keys")));
-        moves.put("make a backup", () -> require(node.run("backup create {}", node.file("backup" + System.nanoTime()))));
+        moves.put(
+                "make a backup", () -> require(node.run("backup create {}", node.file("backup" + System.nanoTime()))));
         moves.put("make another key release", () -> generate("release"));
         moves.put("make another key gone", () -> generate("gone"));
         moves.put("relabel release", () -> {
-            user().change(key("release"), Template.builder().put(Cka.CKA_LABEL, "old").build());
+            user().change(
+                            key("release"),
+                            Template.builder().put(Cka.CKA_LABEL, "old").build());
             return true;
         });
         moves.put("destroy late", () -> {

@@ -124,7 +124,8 @@ class DatabaseInsiderTest {
                 kinds.stream().map(kind -> List.of(kind.get(0))),
                 shuffled.stream()
                         .flatMap(move -> Stream.of(
-                                List.of(move), List.of(any(any(kinds, random), random), any(any(kinds, random), random)))));
+                                List.of(move),
+                                List.of(any(any(kinds, random), random), any(any(kinds, random), random)))));
     }
 
     private static <T> T any(List<T> choices, Random random) {

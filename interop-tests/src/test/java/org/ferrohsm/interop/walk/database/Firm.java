@@ -6,9 +6,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.util.List;
 import java.util.function.Supplier;
-
-
-
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.ferrohsm.interop.walk.Answer;
@@ -73,10 +70,13 @@ final class Firm {
 
     private void begin() {
         node.asOfficer("token init --label {} --pin env:OLD_PIN", TOKEN).succeeded();
-        node.asOfficer("client add app --owner owner --keys * --allow sign,verify").succeeded();
+        node.asOfficer("client add app --owner owner --keys * --allow sign,verify")
+                .succeeded();
         credential = node.asOfficer("client token app").succeeded().result().strip();
-        node.run("approver keygen {} --passphrase env:PASSPHRASE", node.file("ann.key")).succeeded();
-        node.asOfficer("approver enroll ann --group all --public {}", node.file("ann.key.pub")).succeeded();
+        node.run("approver keygen {} --passphrase env:PASSPHRASE", node.file("ann.key"))
+                .succeeded();
+        node.asOfficer("approver enroll ann --group all --public {}", node.file("ann.key.pub"))
+                .succeeded();
     }
 
     /** Release 1.0.0 refuses version 2, and gets a policy of version 1 that administers the same. */
@@ -118,7 +118,11 @@ final class Firm {
             first.succeeded();
             return;
         }
-        node.run("approval approve {} --key {} --passphrase env:PASSPHRASE --yes", request.group(1), node.file("ann.key")).succeeded();
+        node.run(
+                        "approval approve {} --key {} --passphrase env:PASSPHRASE --yes",
+                        request.group(1),
+                        node.file("ann.key"))
+                .succeeded();
         call.get().succeeded();
     }
 }

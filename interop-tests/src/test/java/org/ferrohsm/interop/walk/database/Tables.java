@@ -107,8 +107,8 @@ final class Tables implements AutoCloseable {
     }
 
     private static String where(Key key) {
-        return "(" + String.join(", ", KEYS.getOrDefault(key.table, List.of())) + ") = ("
-                + String.join(", ", key.parts) + ")";
+        return "(" + String.join(", ", KEYS.getOrDefault(key.table, List.of())) + ") = (" + String.join(", ", key.parts)
+                + ")";
     }
 
     private static String literal(ResultSet row, int column) throws SQLException {
