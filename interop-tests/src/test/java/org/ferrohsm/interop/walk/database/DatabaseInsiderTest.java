@@ -26,7 +26,7 @@ import org.ferrohsm.interop.walk.Answer;
 import org.ferrohsm.interop.walk.Node;
 import org.ferrohsm.interop.walk.Walks;
 import org.ferrohsm.interop.walk.Web;
-import org.ferrohsm.interop.walk.database.Tables.Key;
+import org.ferrohsm.interop.walk.database.Tables.RowName;
 import org.ferrohsm.rest.boot.ServiceInThisJvm;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -42,7 +42,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("one-jdk")
 class DatabaseInsiderTest {
     /** One row as it once was; without values, it is hidden. */
-    private record Move(Key key, Optional<List<String>> values) {
+    private record Move(RowName key, Optional<List<String>> values) {
         @Override
         public String toString() {
             return (values.isEmpty() ? "hide " : "put back ") + key.kind();
@@ -57,7 +57,7 @@ class DatabaseInsiderTest {
     private Tables tables;
     private Web removedClient;
     private Accomplices accomplices;
-    private final List<Map<Key, List<String>>> past = new ArrayList<>();
+    private final List<Map<RowName, List<String>>> past = new ArrayList<>();
 
     @BeforeEach
     void live() throws IOException {
@@ -106,7 +106,7 @@ class DatabaseInsiderTest {
 
     /** One move of each kind, those on the token first. Then all the other moves, with a pair after each. */
     private Stream<List<Move>> cases(Random random) {
-        Map<Key, List<String>> now = past.get(past.size() - 1);
+        Map<RowName, List<String>> now = past.get(past.size() - 1);
         Set<Move> all = new LinkedHashSet<>();
         now.keySet().forEach(key -> all.add(new Move(key, Optional.empty())));
         past.forEach(then -> then.forEach((key, values) -> {
@@ -134,8 +134,8 @@ class DatabaseInsiderTest {
 
     /** What went wrong. A daemon that is started after the tampering remembers nothing. */
     private Optional<String> play(List<Move> moves, boolean restarts) {
-        Map<Key, Optional<List<String>>> tampered = new HashMap<>();
-        Map<Key, Optional<List<String>>> undo = new LinkedHashMap<>();
+        Map<RowName, Optional<List<String>>> tampered = new HashMap<>();
+        Map<RowName, Optional<List<String>>> undo = new LinkedHashMap<>();
         if (restarts) {
             halt();
         }
@@ -163,7 +163,7 @@ class DatabaseInsiderTest {
     /** Goes back to the end of the history. */
     private void reset() {
         halt();
-        Map<Key, Optional<List<String>>> rows = new LinkedHashMap<>();
+        Map<RowName, Optional<List<String>>> rows = new LinkedHashMap<>();
         tables.rows().keySet().forEach(key -> rows.put(key, Optional.empty()));
         past.get(past.size() - 1).forEach((key, values) -> rows.put(key, Optional.of(values)));
         tables.put(rows);

@@ -29,7 +29,7 @@ final class Tables implements AutoCloseable {
             "audit", List.of("seq"));
 
     /** A row's name. Like its values, the parts are literals of SQL. */
-    record Key(String table, List<String> parts) {
+    record RowName(String table, List<String> parts) {
         /** The same for rows that differ only in an id or a number. */
         String kind() {
             return table.equals("entry")
@@ -51,25 +51,25 @@ final class Tables implements AutoCloseable {
     }
 
     /** Every row with its values. */
-    Map<Key, List<String>> rows() {
-        Map<Key, List<String>> rows = new LinkedHashMap<>();
+    Map<RowName, List<String>> rows() {
+        Map<RowName, List<String>> rows = new LinkedHashMap<>();
         KEYS.keySet().stream().sorted().forEach(table -> rows.putAll(select(table, "1")));
         return rows;
     }
 
-    Optional<List<String>> get(Key key) {
+    Optional<List<String>> get(RowName key) {
         return Optional.ofNullable(select(key.table, where(key)).get(key));
     }
 
     /** Puts these rows in place, removes those without values, and tells running programs as every writer does. */
-    void put(Map<Key, Optional<List<String>>> rows) {
+    void put(Map<RowName, Optional<List<String>>> rows) {
         Node.unchecked(() -> {
             try (Statement sql = connection.createStatement()) {
                 sql.execute("BEGIN IMMEDIATE");
-                for (Key key : rows.keySet()) {
+                for (RowName key : rows.keySet()) {
                     sql.execute("DELETE FROM " + key.table + " WHERE " + where(key));
                 }
-                for (Map.Entry<Key, Optional<List<String>>> row : rows.entrySet()) {
+                for (Map.Entry<RowName, Optional<List<String>>> row : rows.entrySet()) {
                     if (row.getValue().isPresent()) {
                         sql.execute("INSERT OR REPLACE INTO " + row.getKey().table + " VALUES ("
                                 + String.join(", ", row.getValue().get()) + ")");
@@ -85,9 +85,9 @@ final class Tables implements AutoCloseable {
         });
     }
 
-    private Map<Key, List<String>> select(String table, String condition) {
+    private Map<RowName, List<String>> select(String table, String condition) {
         return Node.unchecked(() -> {
-            Map<Key, List<String>> rows = new LinkedHashMap<>();
+            Map<RowName, List<String>> rows = new LinkedHashMap<>();
             try (Statement sql = connection.createStatement();
                     ResultSet row = sql.executeQuery("SELECT * FROM " + table + " WHERE " + condition)) {
                 while (row.next()) {
@@ -99,14 +99,14 @@ final class Tables implements AutoCloseable {
                     for (String column : KEYS.getOrDefault(table, List.of())) {
                         parts.add(literal(row, row.findColumn(column)));
                     }
-                    rows.put(new Key(table, parts), values);
+                    rows.put(new RowName(table, parts), values);
                 }
             }
             return rows;
         });
     }
 
-    private static String where(Key key) {
+    private static String where(RowName key) {
         return "(" + String.join(", ", KEYS.getOrDefault(key.table, List.of())) + ") = (" + String.join(", ", key.parts)
                 + ")";
     }
