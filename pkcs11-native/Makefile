@@ -55,7 +55,7 @@ TRANSPORTS := $(PORTABLE) $(POSIX) connection daemonlog embedded entryclass jvm_
 	privatedaemon remote/tlslibrary signals socketfolder spawn surroundings systemdaemon unixsocket
 COMMON := $(OS) attributes_in attributes_out call debug decode encode environment handles interfaces introduction lifecycle mechanisms message messageparameters pending process special table threadmessage
 GENERATED := entry functionlists names wiretables
-DROP_IN := $(filter-out entry special settings local,$(COMMON) $(GENERATED) $(TRANSPORTS)) $(addprefix softhsm2/,config dropin functions slotids) \
+DROP_IN := $(filter-out entry special settings local,$(COMMON) $(GENERATED) $(TRANSPORTS)) $(addprefix softhsm2/,config dropin sessioncalls slotcalls slotids) \
 	plain/entry plain/special
 DROP_IN_TOOL := $(DROP_IN) $(addprefix softhsm2/,import objectfile tokens tool util)
 PLAIN_NAMES := $(shell sed -n 's/^CK_RV plain_\([A-Za-z]*\).*/-DC_\1=plain_\1/p' src/softhsm2/plain.h)
@@ -98,7 +98,7 @@ all: $(patsubst %,$(OUT)/libferrohsm-%.so,pkcs11 platform) $(TLS) $(ARGON2) $(SO
 windows: $(OUT)/ferrohsm-pkcs11.dll $(OUT)/libferrohsm-tls.properties  ## the library for Windows, with the CC and OPENSSL of scripts/cross
 windows-tests: $(patsubst %,$(OUT)/test_%.exe,$(TESTS_32))  ## its tests, which `make windows-test` in the project's root runs
 macos: $(OUT)/libferrohsm-pkcs11.dylib $(OUT)/libferrohsm-tls.properties  ## the same for macOS
-asan: $(OUT)/asan/libferrohsm-pkcs11.so $(OUT)/asan/native/libferrohsm-tls.so  ## the library with ASan and UBSan, see README.md
+asan: $(OUT)/asan/libferrohsm-pkcs11.so $(OUT)/asan/softhsm2/libsofthsm2.so $(OUT)/asan/softhsm2/softhsm2-util $(OUT)/asan/native/libferrohsm-tls.so  ## the library with ASan and UBSan, see README.md
 tsan: $(OUT)/tsan/libferrohsm-pkcs11.so $(OUT)/tsan/native/libferrohsm-tls.so  ## the library with TSan, for programs that are served by a daemon: a JVM is no sight for it
 fuzz: $(patsubst %,$(OUT)/clang/fuzz_%,$(FUZZ_TARGETS)) $(patsubst %,$(OUT)/clang32/fuzz_%,$(FUZZ_TARGETS_32))  ## the fuzzers, with clang's libFuzzer: see scripts/fuzz.sh
 test: test-release test-asan test-32  ## the tests, plain and with ASan and UBSan

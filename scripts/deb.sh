@@ -52,7 +52,7 @@ finish() {
     if [ -d "$package/etc" ]; then
         (cd "$package" && find etc -type f | sort | sed 's|^|/|') >"$package/DEBIAN/conffiles"
     fi
-    find "$package" -type f \( -name '*.so' -o -path '*/bin/*' -o -name ferrohsm-client-check -o -name ferrohsm-private-daemon -o -name jspawnhelper -o -name jexec \) \
+    find "$package" -type f \( -name '*.so' -o -path '*/bin/*' -o -name ferrohsm-client-check -o -name ferrohsm-private-daemon -o -name softhsm2-util -o -name jspawnhelper -o -name jexec \) \
         ! -name 'libamazon*' ! -name libsqlitejdbc.so -exec sh -c 'strip --strip-unneeded "$1" 2>/dev/null || true' - {} \;
     find "$package" -name '*.so' -exec chmod a-x {} +
     (cd "$package" && find . -type f ! -path './DEBIAN/*' -printf '%P\n' | LC_ALL=C sort | xargs -d '\n' md5sum) \
@@ -105,4 +105,23 @@ finish ferrohsm "libferrohsm-pkcs11 (= $version), adduser" "software HSM: comman
 FerroHSM keeps keys in tokens, where programs can use them but not read them. Programs use them through PKCS#11 or Java; policies say which
 operations need the approval of several people, and every use is in a log that anyone can verify. This package has the command
 ferrohsm, the daemon, the HTTP service and the documentation.
+END
+
+# It removes SoftHSM2, so it lies apart from the packages that people install with *.deb.
+folder=$folder/optional
+rm -rf "$folder"
+mkdir "$folder"
+dropin=$work/ferrohsm-softhsm2
+for link in usr/bin/softhsm2-util usr/lib/softhsm/libsofthsm2.so "usr/lib/$triplet/softhsm/libsofthsm2.so"; do
+    mkdir -p "$dropin/${link%/*}"
+    ln -sr "$dropin/usr/lib/ferrohsm/lib/softhsm2/${link##*/}" "$dropin/$link"
+done
+install -D -m 644 deploy/debian/softhsm2.conf "$dropin/usr/share/softhsm/softhsm2.conf"
+mkdir -p "$dropin/usr/share/p11-kit/modules"
+echo "module: /usr/lib/$triplet/softhsm/libsofthsm2.so" >"$dropin/usr/share/p11-kit/modules/softhsm2.module"
+replaced='softhsm2, libsofthsm2, softhsm2-common, softhsm'
+finish ferrohsm-softhsm2 "ferrohsm (= $version), libssl3, libc6 (>= 2.34), adduser" "software HSM: drop-in for SoftHSM2" \
+    "Provides: $(echo "$replaced" | sed 's/,/ (= 2.6.1),/g') (= 2.6.1)" "Conflicts: $replaced" "Replaces: $replaced" <<END
+Puts FerroHSM's softhsm2-util and libsofthsm2.so at SoftHSM2's paths, so that test suites run on FerroHSM unchanged. Its tokens are for
+tests: they protect no key from its PIN. It neither shows nor changes the tokens that SoftHSM2 has made.
 END

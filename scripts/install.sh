@@ -52,6 +52,7 @@ Installed:
   $prefix/bin/ferrohsm                   the command
   $prefix/lib/libferrohsm-pkcs11.so      the PKCS#11 library
   $prefix/lib/ferrohsm/lib/java          the jars for Java programs
+$([ ! -d "$target/lib/softhsm2" ] || echo "  $prefix/lib/ferrohsm/lib/softhsm2      the drop-in for SoftHSM2")
 Next: $prefix/bin/ferrohsm doctor
 END
 else

@@ -38,7 +38,7 @@ done
 give libferrohsm-pkcs11 "$tree/lib/java/ferrohsm-pkcs11-bridge.jar"
 give libferrohsm-client "$tree/lib/libferrohsm-pkcs11.so" "$tree/lib/native/ferrohsm-client-check"
 give libferrohsm-tls "$tree/lib/native/libferrohsm-tls.*"
-[ ! -d "$all/$tree/lib/softhsm2" ] || give ferrohsm "$tree/lib/softhsm2"
+[ ! -d "$all/$tree/lib/softhsm2" ] || give ferrohsm-softhsm2 "$tree/lib/softhsm2"
 give libferrohsm-java "$tree/lib"
 find "$all" -type d -empty -delete
 [ ! -e "$all" ] || { echo "split.sh has no package for $(find "$all" ! -type d)" >&2; exit 1; }

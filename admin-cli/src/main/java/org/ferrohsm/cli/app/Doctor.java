@@ -14,6 +14,7 @@ import org.ferrohsm.cli.command.TokenOption;
 import org.ferrohsm.cli.command.Verb;
 import org.ferrohsm.cli.doctor.AuditFindings;
 import org.ferrohsm.cli.doctor.Contents;
+import org.ferrohsm.cli.doctor.DropInFindings;
 import org.ferrohsm.cli.doctor.Finding;
 import org.ferrohsm.cli.doctor.Installation;
 import org.ferrohsm.cli.doctor.NodeFindings;
@@ -97,6 +98,7 @@ public final class Doctor extends Verb {
         StoreFiles files = new StoreFiles(config);
         Optional<Hsm> daemon = invocation.daemon();
         findings.add(files.configuration());
+        findings.addAll(DropInFindings.of(config.values(), invocation.surroundings()));
         findings.addAll(Finding.of(Invocation.ineffectiveSettings(config.values(), daemon)));
         if (daemon.isEmpty()) {
             findings.addAll(files.findings());

@@ -1,10 +1,9 @@
 // SPDX-FileCopyrightText: The FerroHSM authors
 // SPDX-License-Identifier: Apache-2.0
-/* The functions in which the drop-in differs from the library: SoftHSM2's names, its slot ids, and the settings for its slots. */
+/* The drop-in's functions for slots: SoftHSM2's names, its slot ids, and the settings for its slots. */
 #include <stdio.h>
 #include <string.h>
 
-#include "debug.h"
 #include "dropin.h"
 #include "plain.h"
 #include "process.h"
@@ -120,13 +119,13 @@ CK_RV C_InitToken(CK_SLOT_ID slotID, CK_UTF8CHAR_PTR pPin, CK_ULONG ulPinLen, CK
     return rv;
 }
 
+/* SoftHSM2 has no events. */
 CK_RV C_WaitForSlotEvent(CK_FLAGS flags, CK_SLOT_ID_PTR pSlot, CK_VOID_PTR pReserved)
 {
-    CK_RV rv = plain_WaitForSlotEvent(flags, pSlot, pReserved);
-    if (rv == CKR_OK) {
-        *pSlot = slot_ids_id(*pSlot);
+    if (!process_is_initialised()) {
+        return plain_WaitForSlotEvent(flags, pSlot, pReserved);
     }
-    return rv;
+    return (flags & CKF_DONT_BLOCK) != 0 ? CKR_NO_EVENT : CKR_FUNCTION_NOT_SUPPORTED;
 }
 
 CK_RV C_OpenSession(CK_SLOT_ID slotID, CK_FLAGS flags, CK_VOID_PTR pApplication, CK_NOTIFY Notify, CK_SESSION_HANDLE_PTR phSession)
@@ -150,52 +149,4 @@ CK_RV C_GetSessionInfo(CK_SESSION_HANDLE hSession, CK_SESSION_INFO_PTR pInfo)
         pInfo->slotID = slot_ids_id(pInfo->slotID);
     }
     return rv;
-}
-
-static bool is_disabled(const CK_MECHANISM *mechanism)
-{
-    if (mechanism == NULL || !process_is_initialised() || softhsm2_config_allows(dropin_config(), mechanism->mechanism)) {
-        return false;
-    }
-    debug("CKR_MECHANISM_INVALID: slots.mechanisms in softhsm2.conf disables the mechanism 0x%lx", mechanism->mechanism);
-    return true;
-}
-
-CK_RV C_EncryptInit(CK_SESSION_HANDLE hSession, CK_MECHANISM_PTR pMechanism, CK_OBJECT_HANDLE hKey)
-{
-    return is_disabled(pMechanism) ? CKR_MECHANISM_INVALID : plain_EncryptInit(hSession, pMechanism, hKey);
-}
-
-CK_RV C_DecryptInit(CK_SESSION_HANDLE hSession, CK_MECHANISM_PTR pMechanism, CK_OBJECT_HANDLE hKey)
-{
-    return is_disabled(pMechanism) ? CKR_MECHANISM_INVALID : plain_DecryptInit(hSession, pMechanism, hKey);
-}
-
-CK_RV C_SignInit(CK_SESSION_HANDLE hSession, CK_MECHANISM_PTR pMechanism, CK_OBJECT_HANDLE hKey)
-{
-    return is_disabled(pMechanism) ? CKR_MECHANISM_INVALID : plain_SignInit(hSession, pMechanism, hKey);
-}
-
-CK_RV C_VerifyInit(CK_SESSION_HANDLE hSession, CK_MECHANISM_PTR pMechanism, CK_OBJECT_HANDLE hKey)
-{
-    return is_disabled(pMechanism) ? CKR_MECHANISM_INVALID : plain_VerifyInit(hSession, pMechanism, hKey);
-}
-
-CK_RV C_WrapKey(CK_SESSION_HANDLE hSession, CK_MECHANISM_PTR pMechanism, CK_OBJECT_HANDLE hWrappingKey, CK_OBJECT_HANDLE hKey,
-    CK_BYTE_PTR pWrappedKey, CK_ULONG_PTR pulWrappedKeyLen)
-{
-    return is_disabled(pMechanism) ? CKR_MECHANISM_INVALID : plain_WrapKey(hSession, pMechanism, hWrappingKey, hKey, pWrappedKey, pulWrappedKeyLen);
-}
-
-CK_RV C_UnwrapKey(CK_SESSION_HANDLE hSession, CK_MECHANISM_PTR pMechanism, CK_OBJECT_HANDLE hUnwrappingKey, CK_BYTE_PTR pWrappedKey,
-    CK_ULONG ulWrappedKeyLen, CK_ATTRIBUTE_PTR pTemplate, CK_ULONG ulAttributeCount, CK_OBJECT_HANDLE_PTR phKey)
-{
-    return is_disabled(pMechanism) ? CKR_MECHANISM_INVALID
-        : plain_UnwrapKey(hSession, pMechanism, hUnwrappingKey, pWrappedKey, ulWrappedKeyLen, pTemplate, ulAttributeCount, phKey);
-}
-
-CK_RV C_DeriveKey(CK_SESSION_HANDLE hSession, CK_MECHANISM_PTR pMechanism, CK_OBJECT_HANDLE hBaseKey, CK_ATTRIBUTE_PTR pTemplate,
-    CK_ULONG ulAttributeCount, CK_OBJECT_HANDLE_PTR phKey)
-{
-    return is_disabled(pMechanism) ? CKR_MECHANISM_INVALID : plain_DeriveKey(hSession, pMechanism, hBaseKey, pTemplate, ulAttributeCount, phKey);
 }

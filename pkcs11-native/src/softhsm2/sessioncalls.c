@@ -1,0 +1,191 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+/* The drop-in's functions for sessions: slots.mechanisms, and the calls in which SoftHSM2 departs from the specification. */
+#include <string.h>
+
+#include "debug.h"
+#include "dropin.h"
+#include "plain.h"
+#include "process.h"
+
+#define MOST_ATTRIBUTES 64
+
+/* A template in which only the last attribute of each type is left. */
+struct template {
+    CK_ATTRIBUTE *attributes;
+    CK_ULONG count;
+    CK_ATTRIBUTE room[MOST_ATTRIBUTES];
+};
+
+/* SoftHSM2 refuses longer templates, so those stay as they are. */
+static void keep_last(struct template *template, CK_ATTRIBUTE *given, CK_ULONG count)
+{
+    bool stays = given == NULL || count > MOST_ATTRIBUTES;
+    template->attributes = stays ? given : template->room;
+    template->count = stays ? count : 0;
+    for (CK_ULONG i = 0; !stays && i < count; i++) {
+        CK_ULONG at = 0;
+        while (at < template->count && template->room[at].type != given[i].type) {
+            at++;
+        }
+        template->room[at] = given[i];
+        template->count += at == template->count;
+    }
+}
+
+/* A refusal of the drop-in's own, which leaves a running operation alone. */
+static CK_RV refuse(CK_RV rv)
+{
+    return process_is_initialised() ? rv : CKR_CRYPTOKI_NOT_INITIALIZED;
+}
+
+static CK_RV check(const CK_MECHANISM *mechanism)
+{
+    if (mechanism == NULL) {
+        return refuse(CKR_ARGUMENTS_BAD);
+    }
+    if (!softhsm2_config_allows(dropin_config(), mechanism->mechanism)) {
+        debug("CKR_MECHANISM_INVALID: slots.mechanisms in softhsm2.conf disables the mechanism 0x%lx", mechanism->mechanism);
+        return refuse(CKR_MECHANISM_INVALID);
+    }
+    return CKR_OK;
+}
+
+/* For SoftHSM2, EdDSA with empty parameters is plain EdDSA. For the specification, it is Ed25519ctx. */
+static bool is_plain_eddsa(const CK_MECHANISM *mechanism)
+{
+    CK_EDDSA_PARAMS parameters;
+    if (mechanism->mechanism != CKM_EDDSA || mechanism->pParameter == NULL || mechanism->ulParameterLen != sizeof parameters) {
+        return false;
+    }
+    memcpy(&parameters, mechanism->pParameter, sizeof parameters);
+    return !parameters.phFlag && parameters.ulContextDataLen == 0;
+}
+
+static CK_RV begin(CK_C_SignInit init, CK_SESSION_HANDLE session, CK_MECHANISM_PTR mechanism, CK_OBJECT_HANDLE key)
+{
+    CK_MECHANISM eddsa = {CKM_EDDSA, NULL, 0};
+    CK_RV rv = check(mechanism);
+    return rv == CKR_OK ? init(session, is_plain_eddsa(mechanism) ? &eddsa : mechanism, key) : rv;
+}
+
+CK_RV C_EncryptInit(CK_SESSION_HANDLE hSession, CK_MECHANISM_PTR pMechanism, CK_OBJECT_HANDLE hKey)
+{
+    return begin(plain_EncryptInit, hSession, pMechanism, hKey);
+}
+
+CK_RV C_DecryptInit(CK_SESSION_HANDLE hSession, CK_MECHANISM_PTR pMechanism, CK_OBJECT_HANDLE hKey)
+{
+    return begin(plain_DecryptInit, hSession, pMechanism, hKey);
+}
+
+CK_RV C_SignInit(CK_SESSION_HANDLE hSession, CK_MECHANISM_PTR pMechanism, CK_OBJECT_HANDLE hKey)
+{
+    return begin(plain_SignInit, hSession, pMechanism, hKey);
+}
+
+CK_RV C_VerifyInit(CK_SESSION_HANDLE hSession, CK_MECHANISM_PTR pMechanism, CK_OBJECT_HANDLE hKey)
+{
+    return begin(plain_VerifyInit, hSession, pMechanism, hKey);
+}
+
+CK_RV C_DigestInit(CK_SESSION_HANDLE hSession, CK_MECHANISM_PTR pMechanism)
+{
+    return pMechanism == NULL ? refuse(CKR_ARGUMENTS_BAD) : plain_DigestInit(hSession, pMechanism);
+}
+
+CK_RV C_Digest(CK_SESSION_HANDLE hSession, CK_BYTE_PTR pData, CK_ULONG ulDataLen, CK_BYTE_PTR pDigest, CK_ULONG_PTR pulDigestLen)
+{
+    return (pData == NULL && ulDataLen > 0) || pulDigestLen == NULL ? refuse(CKR_ARGUMENTS_BAD)
+        : plain_Digest(hSession, pData, ulDataLen, pDigest, pulDigestLen);
+}
+
+CK_RV C_DigestUpdate(CK_SESSION_HANDLE hSession, CK_BYTE_PTR pPart, CK_ULONG ulPartLen)
+{
+    return pPart == NULL && ulPartLen > 0 ? refuse(CKR_ARGUMENTS_BAD) : plain_DigestUpdate(hSession, pPart, ulPartLen);
+}
+
+CK_RV C_DigestFinal(CK_SESSION_HANDLE hSession, CK_BYTE_PTR pDigest, CK_ULONG_PTR pulDigestLen)
+{
+    return pulDigestLen == NULL ? refuse(CKR_ARGUMENTS_BAD) : plain_DigestFinal(hSession, pDigest, pulDigestLen);
+}
+
+CK_RV C_Logout(CK_SESSION_HANDLE hSession)
+{
+    CK_RV rv = plain_Logout(hSession);
+    return rv == CKR_USER_NOT_LOGGED_IN ? CKR_OK : rv;
+}
+
+CK_RV C_GetObjectSize(CK_SESSION_HANDLE hSession, CK_OBJECT_HANDLE hObject, CK_ULONG_PTR pulSize)
+{
+    CK_RV rv = plain_GetObjectSize(hSession, hObject, pulSize);
+    if (rv == CKR_OK) {
+        *pulSize = CK_UNAVAILABLE_INFORMATION;
+    }
+    return rv;
+}
+
+CK_RV C_CreateObject(CK_SESSION_HANDLE hSession, CK_ATTRIBUTE_PTR pTemplate, CK_ULONG ulCount, CK_OBJECT_HANDLE_PTR phObject)
+{
+    struct template template;
+    keep_last(&template, pTemplate, ulCount);
+    return plain_CreateObject(hSession, template.attributes, template.count, phObject);
+}
+
+CK_RV C_CopyObject(CK_SESSION_HANDLE hSession, CK_OBJECT_HANDLE hObject, CK_ATTRIBUTE_PTR pTemplate, CK_ULONG ulCount,
+    CK_OBJECT_HANDLE_PTR phNewObject)
+{
+    struct template template;
+    keep_last(&template, pTemplate, ulCount);
+    return plain_CopyObject(hSession, hObject, template.attributes, template.count, phNewObject);
+}
+
+CK_RV C_SetAttributeValue(CK_SESSION_HANDLE hSession, CK_OBJECT_HANDLE hObject, CK_ATTRIBUTE_PTR pTemplate, CK_ULONG ulCount)
+{
+    struct template template;
+    keep_last(&template, pTemplate, ulCount);
+    return plain_SetAttributeValue(hSession, hObject, template.attributes, template.count);
+}
+
+CK_RV C_GenerateKey(CK_SESSION_HANDLE hSession, CK_MECHANISM_PTR pMechanism, CK_ATTRIBUTE_PTR pTemplate, CK_ULONG ulCount,
+    CK_OBJECT_HANDLE_PTR phKey)
+{
+    struct template template;
+    keep_last(&template, pTemplate, ulCount);
+    return plain_GenerateKey(hSession, pMechanism, template.attributes, template.count, phKey);
+}
+
+CK_RV C_GenerateKeyPair(CK_SESSION_HANDLE hSession, CK_MECHANISM_PTR pMechanism, CK_ATTRIBUTE_PTR pPublicKeyTemplate,
+    CK_ULONG ulPublicKeyAttributeCount, CK_ATTRIBUTE_PTR pPrivateKeyTemplate, CK_ULONG ulPrivateKeyAttributeCount,
+    CK_OBJECT_HANDLE_PTR phPublicKey, CK_OBJECT_HANDLE_PTR phPrivateKey)
+{
+    struct template public, private;
+    keep_last(&public, pPublicKeyTemplate, ulPublicKeyAttributeCount);
+    keep_last(&private, pPrivateKeyTemplate, ulPrivateKeyAttributeCount);
+    return plain_GenerateKeyPair(hSession, pMechanism, public.attributes, public.count, private.attributes, private.count, phPublicKey, phPrivateKey);
+}
+
+CK_RV C_WrapKey(CK_SESSION_HANDLE hSession, CK_MECHANISM_PTR pMechanism, CK_OBJECT_HANDLE hWrappingKey, CK_OBJECT_HANDLE hKey,
+    CK_BYTE_PTR pWrappedKey, CK_ULONG_PTR pulWrappedKeyLen)
+{
+    CK_RV rv = check(pMechanism);
+    return rv == CKR_OK ? plain_WrapKey(hSession, pMechanism, hWrappingKey, hKey, pWrappedKey, pulWrappedKeyLen) : rv;
+}
+
+CK_RV C_UnwrapKey(CK_SESSION_HANDLE hSession, CK_MECHANISM_PTR pMechanism, CK_OBJECT_HANDLE hUnwrappingKey, CK_BYTE_PTR pWrappedKey,
+    CK_ULONG ulWrappedKeyLen, CK_ATTRIBUTE_PTR pTemplate, CK_ULONG ulAttributeCount, CK_OBJECT_HANDLE_PTR phKey)
+{
+    struct template template;
+    CK_RV rv = check(pMechanism);
+    keep_last(&template, pTemplate, ulAttributeCount);
+    return rv == CKR_OK ? plain_UnwrapKey(hSession, pMechanism, hUnwrappingKey, pWrappedKey, ulWrappedKeyLen, template.attributes, template.count, phKey) : rv;
+}
+
+CK_RV C_DeriveKey(CK_SESSION_HANDLE hSession, CK_MECHANISM_PTR pMechanism, CK_OBJECT_HANDLE hBaseKey, CK_ATTRIBUTE_PTR pTemplate,
+    CK_ULONG ulAttributeCount, CK_OBJECT_HANDLE_PTR phKey)
+{
+    struct template template;
+    CK_RV rv = check(pMechanism);
+    keep_last(&template, pTemplate, ulAttributeCount);
+    return rv == CKR_OK ? plain_DeriveKey(hSession, pMechanism, hBaseKey, template.attributes, template.count, phKey) : rv;
+}
