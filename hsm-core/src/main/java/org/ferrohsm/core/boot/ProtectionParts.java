@@ -26,8 +26,8 @@ import org.jspecify.annotations.Nullable;
 
 /** What the verdict on protected keys learns from an open store, its configuration and the process that serves it. */
 final class ProtectionParts implements Protection.Sources {
-    /** What {@code ferrohsm serve} calls itself. */
-    private static final String SERVICE = "serve";
+    /** What a daemon calls {@code ferrohsm serve}. */
+    private static final String SERVICE = "pkcs11 serve";
 
     private final String account = Machine.account();
     private final HsmRuntime runtime;

@@ -24,7 +24,8 @@ public enum Condition {
             "The log was compared with such an anchor in the last 3 days.",
             "Run `ferrohsm audit anchor`, and repair what it reports."),
     VERIFICATION_KEY(
-            "The log's verification key is not in `audit.key.folder`.", "Give it to the auditor, and delete it here."),
+            "The log's verification key has been removed from `audit.key.folder`.",
+            "Give it to the auditor, and delete it here."),
     FIRST_POLICY(
             "Officers cannot give a token its first policy.",
             "Set `daemon.officers.first-policy = false`, and restart the daemon."),
@@ -48,7 +49,9 @@ public enum Condition {
             "Each quorum for the key and for the administration has at least two people, also in an emergency.",
             "Raise the `count`, or remove `break-glass`."),
     SPARE_APPROVER("Each of those groups is larger than its quorum.", "Add a person to the group."),
-    SECOND_SO("Two security officers have a PIN.", "Add one with `ferrohsm user add NAME --so`."),
+    SECOND_SO(
+            "Two security officers have a PIN.",
+            "A second person runs `ferrohsm user request --so`, and the SO `ferrohsm user add --so --request`."),
     SHARED_PIN(
             "No approver can ask under the shared user PIN, and then vote on that request.",
             "List who may ask in the rule's `accounts`, or record the account of each approver."),
@@ -100,7 +103,7 @@ public enum Condition {
 
     /** Its gap without any name. */
     Gap inGeneral() {
-        return new Gap(toString(), "it is not true that " + clause(statement), clause(remedy));
+        return new Gap(toString(), "this condition fails: " + clause(statement), clause(remedy));
     }
 
     private static String clause(String sentence) {

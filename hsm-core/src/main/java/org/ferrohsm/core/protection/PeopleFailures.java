@@ -35,9 +35,10 @@ final class PeopleFailures {
     List<Failure> ofToken() {
         List<Failure> failures = new ArrayList<>(spare(active.policy().administration()));
         if (token.pins().stream().filter(holder -> holder.role() == Role.SO).count() < 2) {
-            failures.add(Condition.SECOND_SO.fails(
-                    "there is only one SO PIN, and without it nobody can propose a change",
-                    "add a second SO with `ferrohsm user add NAME --so`"));
+            failures.add(
+                    Condition.SECOND_SO.fails(
+                            "there is only one SO PIN, and without it nobody can propose a change",
+                            "add a second SO with `ferrohsm user request NAME --so`, and then `ferrohsm user add NAME --so --request FILE`"));
         }
         // Under version 1, the policy's own failures say this of everybody.
         if (active.policy().administersEverything()) {

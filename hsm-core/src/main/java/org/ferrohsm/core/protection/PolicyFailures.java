@@ -3,7 +3,6 @@
 package org.ferrohsm.core.protection;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.List;
@@ -82,10 +81,23 @@ public final class PolicyFailures {
                     "under version 1 of the policy, the approval of one format of signature can yield another",
                     Failure.UPGRADE));
         }
-        Arrays.stream(GovernedOperation.values())
-                .filter(act -> act.isOptionalAdministration() && act != GovernedOperation.BACKUP)
-                .filter(act -> !policy.administered().contains(act))
-                .forEach(act -> failures.add(unadministered(policy, act)));
+        List<GovernedOperation> others = new ArrayList<>();
+        for (GovernedOperation act : GovernedOperation.values()) {
+            if (!act.isOptionalAdministration()
+                    || act == GovernedOperation.BACKUP
+                    || policy.administered().contains(act)) {
+                continue;
+            }
+            if (policy.administersEverything() || WITHOUT_QUORUM.containsKey(act)) {
+                failures.add(unadministered(policy, act));
+            } else {
+                others.add(act);
+            }
+        }
+        if (!others.isEmpty()) {
+            failures.add(Condition.ADMINISTRATION.fails(
+                    "under version 1 of the policy, " + Failure.quoted(others) + " need no approval", Failure.UPGRADE));
+        }
         failures.addAll(quorum("the administration", policy.administration()));
         return failures;
     }

@@ -25,6 +25,7 @@ import java.util.zip.ZipFile;
 import org.ferrohsm.cli.output.ExitCode;
 import org.ferrohsm.client.Cryptoki;
 import org.ferrohsm.client.Session;
+import org.ferrohsm.client.daemon.DaemonCryptoki;
 import org.ferrohsm.core.admin.ProtectionOperations.Report;
 import org.ferrohsm.core.attribute.Template;
 import org.ferrohsm.core.boot.TestTokens;
@@ -35,6 +36,7 @@ import org.ferrohsm.core.protection.Condition;
 import org.ferrohsm.crypto.object.PolicyTags;
 import org.ferrohsm.interop.walk.Answer;
 import org.ferrohsm.interop.walk.Node;
+import org.ferrohsm.platform.Accounts;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -94,11 +96,7 @@ class ProtectionTest {
                         () -> server.restart("4243, 4244", "root", "= 4244", "= 4242"),
                         "the store belongs to the account that calls it",
                         server::restart);
-            case SERVICE_ACCOUNT ->
-                new Case(
-                        () -> server.node.runtime().newApplication("serve", ReleaseServer.DAEMON, ""),
-                        "the HTTP service runs as the daemon's user",
-                        server::restart);
+            case SERVICE_ACCOUNT -> new Case(this::connectAsService, "the HTTP service runs as", server::restart);
             case PRIVATE_FILES -> new Case(() -> sealMode("rw-r-----"), "chmod", () -> sealMode("rw-------"));
             case ANCHOR ->
                 new Case(() -> server.restart("server:log", "../server.git"), "audit.anchors", server::restart);
@@ -277,6 +275,17 @@ class ProtectionTest {
             update.executeUpdate("INSERT INTO entry SELECT * FROM intact.entry WHERE name = 'governance/policy'");
         }
         server.restart();
+    }
+
+    /** The connection ends with the daemon. */
+    private void connectAsService() {
+        if (!Accounts.isRoot()) {
+            server.node.pretendAccount(Accounts.current());
+        }
+        new DaemonCryptoki(List.of(server.node.socket()), "serve", "")
+                .administration()
+                .service()
+                .checkReady();
     }
 
     private void sealMode(String mode) throws IOException {
