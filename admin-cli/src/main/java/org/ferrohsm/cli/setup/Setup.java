@@ -174,6 +174,7 @@ public final class Setup extends Verb {
                         .argument(folder.resolve(Documents.APPLY))
                         .option("--wait") + ".");
         plan.ci().ifPresent(job -> steps.addAll(job.advice(folder)));
+        steps.add("Then let everybody who logs in get a PIN of their own, with `ferrohsm user request NAME`.");
         steps.add("For OpenPGP signatures, create the second key's certificate: `ferrohsm key export "
                 + Documents.OPENPGP_KEY + " --format openpgp --user-id TEXT --out release.asc --wait`.");
         return steps;
