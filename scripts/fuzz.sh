@@ -49,6 +49,7 @@ approval   hsm-core/src/test/fuzz/approval       org.ferrohsm.core.governance.ap
 apply      hsm-core/src/test/fuzz/apply          org.ferrohsm.core.apply.ApplyFuzzTest
 change     hsm-core/src/test/fuzz/change         org.ferrohsm.core.governance.change.ChangeFuzzTest
 openpgp    hsm-core/src/test/fuzz/openpgp        org.ferrohsm.core.openpgp.OpenPgpFuzzTest
+unsigned   hsm-core/src/test/fuzz/unsigned       org.ferrohsm.core.governance.content.UnsignedX509FuzzTest
 jwt        hsm-core/src/test/fuzz/jwt            org.ferrohsm.core.issuer.JwtFuzzTest
 cosigner   hsm-core/src/test/fuzz/cosigner       org.ferrohsm.core.threshold.CosignerFuzzTest
 kmip       rest-sidecar/src/test/fuzz/kmip       org.ferrohsm.rest.kmip.KmipFuzzTest

@@ -23,7 +23,7 @@ import org.ferrohsm.crypto.engine.Engines;
 import org.ferrohsm.crypto.mechanism.Hash;
 
 /**
- * Whether a file is what a request is about (docs/spec/approval.md). For a signature, that must be one of the whole file, and of nothing
+ * Whether a file is what a request is about (docs/spec/signed-files.md). For a signature, that must be one of the whole file, and of nothing
  * else. The pages have the same in {@code match.js}.
  *
  * @param form in which way it is, in words; empty if it is not

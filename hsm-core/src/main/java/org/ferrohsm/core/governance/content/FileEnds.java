@@ -14,7 +14,7 @@ import org.ferrohsm.core.ck.Ckm;
 
 /**
  * The first and the last bytes of a file. They tell whether its signature would be one of something else too
- * (docs/spec/approval.md). The pages have the same in {@code meaning.js}.
+ * (docs/spec/signed-files.md). The pages have the same in {@code meaning.js}.
  */
 public final class FileEnds extends OutputStream {
     private static final int START = 1 << 16;
