@@ -137,3 +137,18 @@ bool softhsm2_config_allows(const struct softhsm2_config *config, CK_MECHANISM_T
     }
     return listed == config->lists_allowed;
 }
+
+size_t softhsm2_config_select(const struct softhsm2_config *config, CK_MECHANISM_TYPE *mechanisms, size_t count)
+{
+    size_t selected = 0;
+    for (size_t round = 0; round < (config->lists_allowed ? config->mechanism_count : 1); round++) {
+        for (size_t i = selected; i < count; i++) {
+            CK_MECHANISM_TYPE type = mechanisms[i];
+            if (config->lists_allowed ? type == config->mechanisms[round] : softhsm2_config_allows(config, type)) {
+                mechanisms[i] = mechanisms[selected];
+                mechanisms[selected++] = type;
+            }
+        }
+    }
+    return selected;
+}

@@ -26,6 +26,7 @@ CK_RV plain_SetAttributeValue(CK_SESSION_HANDLE session, CK_OBJECT_HANDLE object
 CK_RV plain_DigestInit(CK_SESSION_HANDLE session, CK_MECHANISM_PTR mechanism);
 CK_RV plain_Digest(CK_SESSION_HANDLE session, CK_BYTE_PTR data, CK_ULONG length, CK_BYTE_PTR digest, CK_ULONG_PTR digest_length);
 CK_RV plain_DigestUpdate(CK_SESSION_HANDLE session, CK_BYTE_PTR part, CK_ULONG length);
+CK_RV plain_DigestKey(CK_SESSION_HANDLE session, CK_OBJECT_HANDLE key);
 CK_RV plain_DigestFinal(CK_SESSION_HANDLE session, CK_BYTE_PTR digest, CK_ULONG_PTR length);
 CK_RV plain_GenerateKey(CK_SESSION_HANDLE session, CK_MECHANISM_PTR mechanism, CK_ATTRIBUTE_PTR attributes, CK_ULONG count, CK_OBJECT_HANDLE_PTR key);
 CK_RV plain_GenerateKeyPair(CK_SESSION_HANDLE session, CK_MECHANISM_PTR mechanism, CK_ATTRIBUTE_PTR public_attributes, CK_ULONG public_count,

@@ -105,6 +105,11 @@ CK_RV C_DigestUpdate(CK_SESSION_HANDLE hSession, CK_BYTE_PTR pPart, CK_ULONG ulP
     return pPart == NULL && ulPartLen > 0 ? refuse(CKR_ARGUMENTS_BAD) : plain_DigestUpdate(hSession, pPart, ulPartLen);
 }
 
+CK_RV C_DigestKey(CK_SESSION_HANDLE hSession, CK_OBJECT_HANDLE hKey)
+{
+    return hKey == CK_INVALID_HANDLE ? refuse(CKR_KEY_HANDLE_INVALID) : plain_DigestKey(hSession, hKey);
+}
+
 CK_RV C_DigestFinal(CK_SESSION_HANDLE hSession, CK_BYTE_PTR pDigest, CK_ULONG_PTR pulDigestLen)
 {
     return pulDigestLen == NULL ? refuse(CKR_ARGUMENTS_BAD) : plain_DigestFinal(hSession, pDigest, pulDigestLen);

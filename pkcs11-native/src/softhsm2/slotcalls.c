@@ -85,14 +85,10 @@ CK_RV C_GetMechanismList(CK_SLOT_ID slotID, CK_MECHANISM_TYPE_PTR pMechanismList
         return plain_GetMechanismList(slotID, pMechanismList, pulCount);
     }
     CK_ULONG count;
-    CK_ULONG allowed = 0;
     CK_MECHANISM_TYPE *all = calloc(MOST_MECHANISMS, sizeof *all);
     CK_RV rv = all == NULL ? CKR_HOST_MEMORY : all_mechanisms(slotID, all, &count);
     if (rv == CKR_OK) {
-        for (CK_ULONG i = 0; i < count; i++) {
-            all[allowed] = all[i];
-            allowed += softhsm2_config_allows(dropin_config(), all[i]);
-        }
+        CK_ULONG allowed = softhsm2_config_select(dropin_config(), all, count);
         if (pMechanismList != NULL && *pulCount < allowed) {
             rv = CKR_BUFFER_TOO_SMALL;
         } else if (pMechanismList != NULL) {
