@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import org.ferrohsm.core.seal.RootKey;
 import org.ferrohsm.core.seal.RootLabel;
 import org.ferrohsm.crypto.primitive.Binding;
@@ -38,7 +39,13 @@ public final class ObjectListing {
     /** With more objects that have a value, going through all is cheaper than checking these again for each page. */
     private static final int MOST_BY_COLUMN = 10_000;
 
+    private record Known(byte[] state, byte[] digest) {}
+
     private final HashTree tree = HashTree.remembering(ENTRY + "/");
+
+    /** Each signature asks for its key's version, which should cost no query while the objects stay the same. */
+    private final Map<UUID, Known> known = new ConcurrentHashMap<>();
+
     private final RootKey root;
     private final StateRoot stateRoot;
 
@@ -49,7 +56,17 @@ public final class ObjectListing {
 
     /** An object of the token in the state with this root, empty if it has none with that id. */
     public Optional<ListedObject> get(StoreReader tx, UUID token, byte[] state, UUID id) {
-        return items(tx, token, digest(tx, token, state)).object(id);
+        Known last = known.get(token);
+        if (last == null || !Arrays.equals(last.state, state)) {
+            last = new Known(state, digest(tx, token, state));
+            known.put(token, last);
+        }
+        try {
+            return items(tx, token, last.digest).object(id);
+        } catch (HashTree.Broken e) {
+            known.remove(token);
+            throw e;
+        }
     }
 
     /** As {@link StoreReader#findObjects}, with positions of its own. Empty if the store hides or adds a row. */
