@@ -29,7 +29,8 @@ class ApplyModulesTest extends ApplyFixture {
         Files.write(folder.resolve("it.wasm"), no);
         setUp();
         assertTrue(exits(8, SIGN).err().contains("not today"));
-        assertEquals("Nothing to change in the token acme.\n", exits(0, APPLY).out());
+        assertEquals(
+                "Nothing to change in the token acme.", exits(0, APPLY).out().split("\n", 2)[0]);
 
         Files.write(folder.resolve("it.wasm"), yes);
         assertTrue(exits(2, APPLY).err().contains("it.wasm is not a module of this policy"));

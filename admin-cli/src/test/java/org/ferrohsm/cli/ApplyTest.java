@@ -60,7 +60,8 @@ class ApplyTest extends ApplyFixture {
 
         List<String> before = changes();
         String credential = Files.readString(clients().resolve("ci.jwt"));
-        assertEquals("Nothing to change in the token acme.\n", exits(0, APPLY).out());
+        assertEquals(
+                "Nothing to change in the token acme.", exits(0, APPLY).out().split("\n", 2)[0]);
         assertEquals(before, changes());
         assertEquals(credential, Files.readString(clients().resolve("ci.jwt")));
         exits(0, "audit verify");
@@ -349,7 +350,9 @@ class ApplyTest extends ApplyFixture {
         Operator.Outcome approved = waiting.apply(this::approve);
         assertEquals(0, approved.code(), approved.err());
 
-        assertTrue(approved.out().endsWith("Applied the change to the token acme.\n"), approved.out());
+        assertTrue(
+                approved.out().contains("Applied the change to the token acme.\nrelease: NOT protected\n"),
+                approved.out());
         edit("ferrohsm.json", "[\"shop\"]", "[\"shop\", \"blog\"]");
         assertEquals(8, waiting.apply(() -> BOB.votes(operator, Verdict.DENY)).code());
     }
