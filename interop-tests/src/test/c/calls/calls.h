@@ -17,6 +17,7 @@ typedef struct {
 } Bytes;
 
 extern CK_FUNCTION_LIST_3_2 *p11;
+extern CK_SLOT_ID slot;
 extern CK_SESSION_HANDLE session;
 extern CK_BYTE output[OUTPUT_BYTES];
 
@@ -39,6 +40,8 @@ void single(char **words, size_t count);
 void update(char **words, size_t count);
 void final(char **words, size_t count);
 void cancel(char **words, size_t count);
+void query(char **words, size_t count);
+void null_data(char **words, size_t count);
 
 /* objects.c */
 void create(char **words, size_t count);
@@ -53,5 +56,12 @@ void generate(char **words, size_t count);
 void generate_pair(char **words, size_t count);
 void encapsulate(char **words, size_t count);
 void decapsulate(char **words, size_t count);
+void find(char **words, size_t count);
+void size(char **words, size_t count);
+
+/* token.c */
+void login(char **words, size_t count);
+void logout(char **words, size_t count);
+void mechanisms(char **words, size_t count);
 
 #endif

@@ -23,6 +23,7 @@ typedef struct {
 } Command;
 
 CK_FUNCTION_LIST_3_2 *p11;
+CK_SLOT_ID slot;
 CK_SESSION_HANDLE session;
 CK_BYTE output[OUTPUT_BYTES];
 
@@ -30,7 +31,8 @@ static const Command commands[] = {{"init", init}, {"single", single}, {"update"
     {"cancel", cancel}, {"create", create}, {"destroy", destroy},
     {"copy", copy}, {"change", change}, {"read", read_attribute}, {"wrap", wrap},
     {"unwrap", unwrap}, {"derive", derive}, {"generate", generate}, {"generate-pair", generate_pair},
-    {"encapsulate", encapsulate}, {"decapsulate", decapsulate}};
+    {"encapsulate", encapsulate}, {"decapsulate", decapsulate}, {"find", find}, {"size", size}, {"query", query},
+    {"null-data", null_data}, {"login", login}, {"logout", logout}, {"mechanisms", mechanisms}};
 
 static void run(char *line)
 {
@@ -53,22 +55,37 @@ static void run(char *line)
     end_line();
 }
 
+/* The newest interface. SoftHSM2 has only the functions of 2.40, with which every later list begins. */
+static CK_FUNCTION_LIST_3_2 *functions(void *library)
+{
+    void *address = dlsym(library, "C_GetInterface");
+    if (address != NULL) {
+        CK_C_GetInterface get;
+        CK_INTERFACE *newest;
+        memcpy(&get, &address, sizeof get);
+        return get(NULL, NULL, &newest, 0) == CKR_OK ? newest->pFunctionList : NULL;
+    }
+    CK_C_GetFunctionList get;
+    CK_FUNCTION_LIST *list;
+    address = dlsym(library, "C_GetFunctionList");
+    memcpy(&get, &address, sizeof get);
+    return get(&list) == CKR_OK ? (void *) list : NULL;
+}
+
 int main(int argc, char **argv)
 {
     void *library = argc == 2 ? dlopen(argv[1], RTLD_NOW | RTLD_LOCAL) : NULL;
     if (library == NULL) {
         return 2;
     }
-    CK_C_GetInterface get;
-    CK_INTERFACE *newest;
-    void *address = dlsym(library, "C_GetInterface");
-    memcpy(&get, &address, sizeof get);
-    if (get(NULL, NULL, &newest, 0) != CKR_OK) {
+    CK_ULONG slots = MOST_WORDS;
+    CK_SLOT_ID all[MOST_WORDS];
+    p11 = functions(library);
+    if (p11 == NULL || p11->C_Initialize(NULL) != CKR_OK || p11->C_GetSlotList(CK_TRUE, all, &slots) != CKR_OK) {
         return 2;
     }
-    p11 = newest->pFunctionList;
-    if (p11->C_Initialize(NULL) != CKR_OK
-        || p11->C_OpenSession(0, CKF_SERIAL_SESSION | CKF_RW_SESSION, NULL, NULL, &session) != CKR_OK
+    slot = all[0];
+    if (p11->C_OpenSession(slot, CKF_SERIAL_SESSION | CKF_RW_SESSION, NULL, NULL, &session) != CKR_OK
         || p11->C_Login(session, CKU_USER, (CK_UTF8CHAR *) "user-1234", 9) != CKR_OK) {
         return 2;
     }

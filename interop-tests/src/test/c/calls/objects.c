@@ -121,3 +121,25 @@ void decapsulate(char **words, size_t count)
         session, &how, number(words[2]), template(words + 4, count - 4), count - 4, data.data, data.length, &made);
     answer_handles(rv, made, CK_INVALID_HANDLE);
 }
+
+/* find ATTRIBUTE...: how many objects match */
+void find(char **words, size_t count)
+{
+    CK_OBJECT_HANDLE handles[256];
+    CK_ULONG found = 0;
+    CK_RV rv = p11->C_FindObjectsInit(session, template(words, count), count);
+    if (rv == CKR_OK) {
+        rv = p11->C_FindObjects(session, handles, sizeof handles / sizeof handles[0], &found);
+        p11->C_FindObjectsFinal(session);
+    }
+    printf("0x%lx %lu\n", rv, found);
+}
+
+/* size OBJECT: whether the token tells it */
+void size(char **words, size_t count)
+{
+    (void) count;
+    CK_ULONG told = 0;
+    CK_RV rv = p11->C_GetObjectSize(session, number(words[0]), &told);
+    printf("0x%lx %s\n", rv, told == CK_UNAVAILABLE_INFORMATION ? "unavailable" : "known");
+}

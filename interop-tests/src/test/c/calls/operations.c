@@ -95,3 +95,20 @@ void cancel(char **words, size_t count)
     answer(p11->C_SessionCancel(session,
         CKF_ENCRYPT | CKF_DECRYPT | CKF_DIGEST | CKF_SIGN | CKF_VERIFY | CKF_SIGN_RECOVER | CKF_VERIFY_RECOVER));
 }
+
+/* query OPERATION xDATA: asks only for the length of the output */
+void query(char **words, size_t count)
+{
+    (void) count;
+    Bytes data = bytes(words[1] + 1);
+    CK_ULONG length = 0;
+    answer(operation(words[0])->single(session, data.data, data.length, NULL, &length));
+}
+
+/* null-data OPERATION: a single-part call with a length, but NULL for the data */
+void null_data(char **words, size_t count)
+{
+    (void) count;
+    CK_ULONG length = sizeof output;
+    answer(operation(words[0])->single(session, NULL, 1, output, &length));
+}

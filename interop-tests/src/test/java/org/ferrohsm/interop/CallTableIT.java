@@ -48,7 +48,12 @@ class CallTableIT {
 
     @Test
     void the_differences_from_softhsm_are_the_documented_ones() throws IOException {
-        String whole = DifferencesDocument.render(TableRow.parse(TableRow.run(SoftHsm.withToken(folder))));
+        Path dropIn = new Home(folder).product().library().resolveSibling("softhsm2");
+        CallComparison comparison = CallComparison.of(
+                SoftHsm.withToken(folder.resolve("theirs")),
+                SoftHsm.withToken(folder.resolve("ours"), dropIn.resolve("libsofthsm2.so"), dropIn.resolve("softhsm2-util").toString()));
+        assertEquals("", String.join("\n", comparison.surprises()));
+        String whole = DifferencesDocument.render(TableRow.parse(TableRow.run(SoftHsm.withToken(folder.resolve("table")))), comparison);
         if (Boolean.getBoolean("differences.write")) {
             Files.writeString(DOCUMENT, whole, StandardCharsets.UTF_8);
         }

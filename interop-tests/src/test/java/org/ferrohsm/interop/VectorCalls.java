@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.interop;
 
+import org.ferrohsm.core.ck.Ckm;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -127,6 +128,10 @@ final class VectorCalls {
                 }
             }
             case "generate" -> {
+                if (Ckm.name(Long.decode(mechanism)).endsWith("_PARAMETER_GEN")) {
+                    keys(f, "generate", List.of(mechanism, parameter), f.attributes());
+                    return;
+                }
                 List<String> template = secret(-1, f.attributes());
                 String value = value(keys(f, "generate", List.of(mechanism, parameter), template)
                         .get(0));

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.cli.command;
 
+import org.ferrohsm.cli.pki.NamedCurve;
 import java.math.BigInteger;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
@@ -59,6 +60,7 @@ public record StoredKey(long handle, Template attributes) {
         Cka.CKA_ENCAPSULATE,
         Cka.CKA_PARAMETER_SET,
         Cka.CKA_MODULUS,
+        Cka.CKA_PRIME,
         Cka.CKA_EC_PARAMS,
         Cka.CKA_VALUE_LEN,
         Cka.CKA_PUBLIC_KEY_INFO,
@@ -174,12 +176,10 @@ public record StoredKey(long handle, Template attributes) {
             return "rsa:" + bits(value(Cka.CKA_MODULUS));
         }
         if (type == Ckk.CKK_EC) {
-            return known().filter(kind -> kind != KeyType.SECP256K1)
-                    .map(KeyType::toString)
-                    .orElse("ec");
+            return curve().filter(name -> name.startsWith("ec:P-")).orElse("ec");
         }
         if (type == Ckk.CKK_EC_EDWARDS) {
-            return KeyType.ED25519.toString();
+            return curve().orElse(Ckk.name(type));
         }
         if (type == Ckk.CKK_AES || type == Ckk.CKK_GENERIC_SECRET) {
             return (type == Ckk.CKK_AES ? "aes:" : "hmac:") + number(Cka.CKA_VALUE_LEN) * Byte.SIZE;
@@ -187,9 +187,26 @@ public record StoredKey(long handle, Template attributes) {
         return Ckk.name(type);
     }
 
-    /** The name that `key generate` takes, where {@link #type()} is another. */
+    /** The name with the curve, parameter set or size, where {@link #type()} lacks it. `key generate` takes it, if it makes such keys. */
     private Optional<String> variant() {
-        return known().map(KeyType::toString).filter(name -> !type().startsWith(name));
+        return known().map(KeyType::toString).or(this::curve).or(this::sized).filter(name -> !type().startsWith(name));
+    }
+
+    private Optional<String> curve() {
+        return known().map(KeyType::toString)
+                .or(() -> value(Cka.CKA_EC_PARAMS).flatMap(given -> NamedCurve.of(given.asBytes())).map(NamedCurve::name));
+    }
+
+    private Optional<String> sized() {
+        String family = Ckk.name(keyType()).replace("CKK_", "").toLowerCase(Locale.ROOT).replace('_', '-');
+        long set = number(Cka.CKA_PARAMETER_SET);
+        if (keyType() == Ckk.CKK_SLH_DSA && set >= 1 && set <= 12) {
+            // CKP_SLH_DSA_* count through the hash first, then small and fast, then the strength.
+            long index = set - 1;
+            return Optional.of(family + (index % 2 == 0 ? ":sha2-" : ":shake-") + (128 + 64 * (index / 4)) + (index % 4 < 2 ? "s" : "f"));
+        }
+        long bits = bits(value(Cka.CKA_PRIME));
+        return bits == 0 ? Optional.empty() : Optional.of(family + ":" + bits);
     }
 
     public Optional<KeyType> known() {

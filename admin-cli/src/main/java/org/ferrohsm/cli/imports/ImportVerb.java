@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.cli.imports;
 
+import org.ferrohsm.core.profile.Profile;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -90,10 +91,6 @@ abstract class ImportVerb extends Verb {
 
     final ExitCode copy(Hsm hsm, List<SourceObject> source, Destination destination) {
         List<ObjectImport> objects = tryOut(source, destination);
-        boolean mayBeWeak = objects.stream().filter(ObjectImport::isRefused).count()
-                > source.stream()
-                        .filter(object -> object.result() == Result.REFUSED)
-                        .count();
         Optional<NamedImports> named = destination.existing.map(
                 target -> new NamedImports(hsm.admin().named(), target, objects, keepsLabels()));
         List<ObjectImport> plain = objects.stream()
@@ -112,7 +109,7 @@ abstract class ImportVerb extends Verb {
                 .anyMatch(object -> !new Restrictions(object.tried()).tags().isEmpty())) {
             destination.existing.ifPresent(target -> UnknownNames.checkTags(invocation, hsm, target));
         }
-        return report(objects, blocked, mayBeWeak, noteLimits(objects, destination));
+        return report(objects, blocked, destination);
     }
 
     /** Returns how many keys can do less than their attributes allow. */
@@ -151,6 +148,18 @@ abstract class ImportVerb extends Verb {
         }
     }
 
+    /** Tries the refused objects in a compat token, so that it is advised only if it takes some. */
+    private static String compatAdvice(List<ObjectImport> objects, Destination destination) {
+        String compat = Profile.COMPAT.toString();
+        if (destination.profile.equals(compat)) {
+            return "";
+        }
+        try (TrialToken trial = new TrialToken(destination.label, compat)) {
+            long taken = objects.stream().filter(object -> object.wouldFit(trial)).count();
+            return taken == 0 ? "" : " A token with the profile compat would take " + taken + " of them.";
+        }
+    }
+
     private void store(List<ObjectImport> objects, KeyOperations keys, Session target) {
         try (ProgressBar bar = new ProgressBar(invocation, "objects")) {
             for (int from = 0; from < objects.size(); from += KeyOperations.MAX_IMPORTED) {
@@ -161,7 +170,8 @@ abstract class ImportVerb extends Verb {
         }
     }
 
-    private ExitCode report(List<ObjectImport> objects, boolean blocked, boolean mayBeWeak, int limited) {
+    private ExitCode report(List<ObjectImport> objects, boolean blocked, Destination destination) {
+        int limited = noteLimits(objects, destination);
         invocation
                 .output()
                 .table(
@@ -178,7 +188,7 @@ abstract class ImportVerb extends Verb {
         }
         if (blocked) {
             invocation.remark("Nothing was imported. Add --partial to leave the refused objects behind."
-                    + (mayBeWeak ? " Weak keys need a token with the profile compat." : ""));
+                    + compatAdvice(objects, destination));
         } else if (dryRun) {
             invocation.remark("This was a dry run: nothing was imported.");
         } else if (refused) {

@@ -24,12 +24,14 @@ final class ObjectImport {
     static final List<String> COLUMNS = List.of("class", "label", "id", "result", "note");
 
     private final Map<String, Object> names = new LinkedHashMap<>();
+    private final SourceObject source;
     private SourceObject object;
     private Template tried = Template.EMPTY;
     private boolean changed;
 
     /** Tries the object out. */
     ObjectImport(SourceObject source, TrialToken trial) {
+        this.source = source;
         object = source;
         names.put("file", source.origin());
         try {
@@ -69,6 +71,11 @@ final class ObjectImport {
         if (exit == ExitCode.DAMAGED || exit == ExitCode.STORE_FULL) {
             throw e.fault().because(e.getMessage() + ". Then repeat the import: it adds only what is missing", e);
         }
+    }
+
+    /** Whether the token that it was tried in has refused it, and this other one takes it. */
+    boolean wouldFit(TrialToken other) {
+        return isRefused() && tried.size() == 0 && new ObjectImport(source, other).isReady();
     }
 
     /** For C_CreateObject. */

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.cli.key;
 
+import org.ferrohsm.core.admin.KeyType;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -219,6 +220,19 @@ public final class KeyImport extends Verb {
                 .toList();
     }
 
+    /** Said before the advice to delete the file: a use cannot be added later, and the key cannot be exported. */
+    private static String uses(StoredKey key) {
+        List<String> has = key.usage();
+        List<String> lacks = KeyType.ofFamily(key.keyType()).uses().stream()
+                .map(KeyUsage::toString)
+                .filter(use -> !has.contains(use))
+                .toList();
+        return "It can " + (has.isEmpty() ? "do nothing" : String.join(" and ", has)) + "."
+                + (lacks.isEmpty()
+                        ? ""
+                        : " It cannot " + String.join(" or ", lacks) + ": if it must, destroy it and import it again with --usage.");
+    }
+
     private void report(Outcome outcome, Session session, Token token, List<String> copies, List<String> rest) {
         Plan done = outcome.plan();
         StoredKey key = StoredKey.read(session, outcome.version().orElseThrow().handle());
@@ -236,6 +250,7 @@ public final class KeyImport extends Verb {
             lines.add(KeyChanges.done(done));
         }
         lines.addAll(copies);
+        lines.add(uses(key));
         lines.add(
                 rest.isEmpty()
                         ? "The file still contains the key: delete it and all its copies unless something else needs them."

@@ -60,6 +60,9 @@ public final class KeyList extends Verb {
             List<Map<String, Object>> rows =
                     found.stream().map(StoredKey::fields).toList();
             List<String> columns = new ArrayList<>(List.of("class", "type", "label", "id", "usage", "state"));
+            if (rows.stream().anyMatch(row -> row.containsKey("variant"))) {
+                columns.add(columns.indexOf("type") + 1, "variant");
+            }
             if (rows.stream().anyMatch(row -> row.containsKey("heldFor"))) {
                 columns.addAll(List.of("heldFor", "lastFetch", "fetchedWith"));
             }

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.cli.pki;
 
+import java.io.UncheckedIOException;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
@@ -15,8 +16,10 @@ import org.ferrohsm.core.ck.Ckk;
 
 /** An elliptic curve, and its strength in bits. */
 public record NamedCurve(String name, int strength) {
-    /** By object identifier (RFC 8410), and by the names that PKCS#11 also allows. */
+    /** By object identifier (RFC 8410 and its forerunners), and by the names that PKCS#11 also allows. */
     private static final Map<String, NamedCurve> OF_RFC_7748 = Map.of(
+            "1.3.6.1.4.1.3029.1.5.1", new NamedCurve("x25519", 128),
+            "1.3.6.1.4.1.11591.15.1", new NamedCurve("ed25519", 128),
             "1.3.101.110", new NamedCurve("x25519", 128),
             "curve25519", new NamedCurve("x25519", 128),
             "1.3.101.111", new NamedCurve("x448", 224),
@@ -34,15 +37,29 @@ public record NamedCurve(String name, int strength) {
         } catch (IOException e) {
             return Optional.empty();
         }
-        if (!(value instanceof ASN1ObjectIdentifier id)) {
-            return Optional.ofNullable(value instanceof ASN1String name ? OF_RFC_7748.get(name.getString()) : null);
+        if (value instanceof ASN1String text) {
+            String name = text.getString();
+            return Optional.ofNullable(OF_RFC_7748.get(name))
+                    .or(() -> Optional.ofNullable(ECNamedCurveTable.getOID(name)).flatMap(NamedCurve::of));
         }
+        return value instanceof ASN1ObjectIdentifier id ? of(id) : Optional.empty();
+    }
+
+    private static Optional<NamedCurve> of(ASN1ObjectIdentifier id) {
         X9ECParameters curve = ECNamedCurveTable.getByOID(id);
         if (curve == null) {
             return Optional.ofNullable(OF_RFC_7748.get(id.getId()));
         }
-        KeyType type = KeyType.of(Ckk.CKK_EC, parameters, 0);
+        KeyType type = KeyType.of(Ckk.CKK_EC, encoded(id), 0);
         String name = type == KeyType.OTHER ? "ec:" + ECNamedCurveTable.getName(id) : type.toString();
         return Optional.of(new NamedCurve(name, curve.getN().bitLength() / 2));
+    }
+
+    private static byte[] encoded(ASN1ObjectIdentifier id) {
+        try {
+            return id.getEncoded();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 }

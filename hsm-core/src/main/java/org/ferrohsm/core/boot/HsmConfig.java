@@ -226,6 +226,10 @@ public final class HsmConfig {
         return choice.isEmpty() ? GcmIv.UNKNOWN : GcmIv.valueOf(choice.toUpperCase(Locale.ROOT));
     }
 
+    public boolean hasSoftHsmDefaults() {
+        return values.choice(ConfigKey.COMPAT_DEFAULTS).equals("softhsm2");
+    }
+
     /** How long a private daemon remembers a right PIN. */
     public Duration pinRemembering() {
         return Duration.ofSeconds(values.number(ConfigKey.PIN_REMEMBER));

@@ -79,7 +79,8 @@ public final class Successors {
                 .filter(type -> {
                     Mechanism mechanism = mechanisms.require(type);
                     return mechanism.keyType() == key.keyType()
-                            && (mechanism.keyMaker() != null || mechanism.keyPairMaker() != null);
+                            && !mechanism.makesParameters()
+ && (mechanism.keyMaker() != null || mechanism.keyPairMaker() != null);
                 })
                 .findFirst()
                 .orElseThrow(() -> Fault.MECHANISM_INVALID.because(

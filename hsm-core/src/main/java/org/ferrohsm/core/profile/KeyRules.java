@@ -21,17 +21,13 @@ final class KeyRules {
     private static final Set<Long> MOVING =
             Set.of(Cka.CKA_ENCRYPT, Cka.CKA_DECRYPT, Cka.CKA_WRAP, Cka.CKA_UNWRAP, Cka.CKA_DERIVE);
 
-    /** The types of keys that are as strong as their modulus is long, with their names. */
-    static final Map<Long, String> MODULAR =
-            Map.of(Ckk.CKK_RSA, "RSA", Ckk.CKK_DSA, "DSA", Ckk.CKK_DH, "DH", Ckk.CKK_X9_42_DH, "DH");
-
     private KeyRules() {}
 
     static void made(ProfileRules rules, Origin origin, long generatedBy, AttributeSet key) {
         if (!key.contains(Cka.CKA_KEY_TYPE)) {
             return;
         }
-        size(rules, key);
+        KeyStrength.require(rules, origin, key);
         // What is not sensitive, or made of a password, is known anyway, and wraps nothing that is not.
         boolean secret = key.number(Cka.CKA_CLASS, -1) == Cko.CKO_SECRET_KEY
                 && key.flag(Cka.CKA_SENSITIVE)
@@ -56,25 +52,6 @@ final class KeyRules {
         }
         if (rules.has(Rule.UNWRAPPED_DOES_NOT_WRAP) && key.flag(Cka.CKA_WRAP)) {
             throw inconsistent("an unwrapped key cannot wrap other keys: leave out CKA_WRAP");
-        }
-    }
-
-    /** A generated key has its size in CKA_MODULUS_BITS, one that is brought in has its modulus. */
-    static void size(ProfileRules rules, AttributeSet key) {
-        long type = key.number(Cka.CKA_KEY_TYPE, -1);
-        if (!rules.has(Rule.LONG_RSA_KEYS)
-                || !MODULAR.containsKey(type)
-                || key.number(Cka.CKA_CLASS, -1) == Cko.CKO_DOMAIN_PARAMETERS) {
-            return;
-        }
-        byte[] modulus = key.bytes(type == Ckk.CKK_RSA ? Cka.CKA_MODULUS : Cka.CKA_PRIME);
-        long bits = modulus.length == 0
-                ? key.number(Cka.CKA_MODULUS_BITS, Strength.RSA_LEAST)
-                : new BigInteger(1, modulus).bitLength();
-        if (bits < Strength.RSA_LEAST) {
-            throw Fault.KEY_SIZE_RANGE.because("the token's security profile requires " + MODULAR.get(type)
-                    + " keys of at least " + Strength.RSA_LEAST + " bits, not " + bits
-                    + ": use a longer key, or a token with the profile compat");
         }
     }
 

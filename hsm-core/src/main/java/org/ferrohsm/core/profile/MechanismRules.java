@@ -21,7 +21,9 @@ final class MechanismRules {
             throw outsideModule(mechanism.name());
         }
         if (!serves(rules, mechanism)) {
-            throw Fault.MECHANISM_INVALID.because("the token's security profile does not allow " + mechanism.name());
+            throw Fault.MECHANISM_INVALID.because("the token's security profile does not allow " + mechanism.name()
+                    + ": use another mechanism"
+                    + (mechanism.legacy() ? ProfileRules.OR_COMPAT : ", or a token with the profile default"));
         }
     }
 

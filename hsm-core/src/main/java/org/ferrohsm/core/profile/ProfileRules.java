@@ -24,18 +24,23 @@ import org.jspecify.annotations.Nullable;
  * with the code that docs/reference/profiles.md gives.
  */
 public final class ProfileRules {
+    /** Ends the advice of a refusal that the profile compat would not make. */
+    static final String OR_COMPAT = ", or a token with the profile compat";
+
     private final Profile profile;
     private final Set<Rule> rules;
     private final FirstUses firstUses;
     private final GcmIv gcmIv;
     private final boolean module;
+    private final boolean softHsmDefaults;
 
-    private ProfileRules(Profile profile, Set<Rule> rules, FirstUses firstUses, GcmIv gcmIv, boolean module) {
+    private ProfileRules(Profile profile, Set<Rule> rules, FirstUses firstUses, GcmIv gcmIv, boolean module, boolean softHsmDefaults) {
         this.profile = profile;
         this.rules = rules;
         this.firstUses = firstUses;
         this.gcmIv = gcmIv;
         this.module = module;
+ this.softHsmDefaults = softHsmDefaults;
     }
 
     public Profile profile() {
@@ -48,22 +53,27 @@ public final class ProfileRules {
         Arrays.stream(Rule.values())
                 .filter(rule -> rule.profiles().contains(profile))
                 .forEach(rules::add);
-        return new ProfileRules(profile, rules, FirstUses.NONE, GcmIv.UNKNOWN, false);
+        return new ProfileRules(profile, rules, FirstUses.NONE, GcmIv.UNKNOWN, false, false);
     }
 
     /** The same rules, with what remembers the first uses of keys; without it each use is the first. */
     public ProfileRules remembering(FirstUses uses) {
-        return new ProfileRules(profile, rules, uses, gcmIv, module);
+        return new ProfileRules(profile, rules, uses, gcmIv, module, softHsmDefaults);
     }
 
     /** The same rules, with what becomes of IVs that programs leave to the token. */
     public ProfileRules with(GcmIv iv) {
-        return new ProfileRules(profile, rules, firstUses, iv, module);
+        return new ProfileRules(profile, rules, firstUses, iv, module, softHsmDefaults);
     }
 
     /** The same rules, for a process that has the FIPS module as its engine or does not. */
     public ProfileRules withModule(boolean present) {
-        return new ProfileRules(profile, rules, firstUses, gcmIv, present);
+        return new ProfileRules(profile, rules, firstUses, gcmIv, present, softHsmDefaults);
+    }
+
+    /** The same rules, with SoftHSM2's defaults for new keys if the profile is compat. The others would refuse such keys. */
+    public ProfileRules withSoftHsmDefaults(boolean wanted) {
+        return new ProfileRules(profile, rules, firstUses, gcmIv, module, wanted && profile == Profile.COMPAT);
     }
 
     /** Whether the token does nothing outside the FIPS module. */
@@ -75,7 +85,7 @@ public final class ProfileRules {
     ProfileRules without(Rule rule) {
         Set<Rule> fewer = EnumSet.copyOf(rules);
         fewer.remove(rule);
-        return new ProfileRules(profile, fewer, firstUses, gcmIv, module);
+        return new ProfileRules(profile, fewer, firstUses, gcmIv, module, softHsmDefaults);
     }
 
     /** Whether a rule holds. */
@@ -94,7 +104,7 @@ public final class ProfileRules {
     /** What new keys are whose template is silent. */
     public Defaults defaults() {
         return new Defaults(
-                has(Rule.ONE_ROLE), has(Rule.ONE_PURPOSE), has(Rule.WRAPPING_KEY_UNKNOWN), has(Rule.STAYS_SENSITIVE));
+                has(Rule.ONE_ROLE), has(Rule.ONE_PURPOSE), has(Rule.WRAPPING_KEY_UNKNOWN), has(Rule.STAYS_SENSITIVE), softHsmDefaults);
     }
 
     /** Whether this token serves a mechanism at all: MECHANISM_INVALID. */
@@ -134,15 +144,18 @@ public final class ProfileRules {
         MechanismRules.generate(this, mechanism, template);
     }
 
-    /** The size of a new key, as far as its attributes tell: KEY_SIZE_RANGE. */
-    public void size(AttributeSet attributes) {
-        KeyRules.size(this, attributes);
+    /** A key that has been unwrapped, whose size and curve its template did not tell: KEY_SIZE_RANGE, WRAPPED_KEY_INVALID. */
+    public void strongEnough(AttributeSet unwrapped) {
+        KeyStrength.require(this, Origin.UNWRAP, unwrapped);
     }
 
     /** The smallest key of a mechanism that this token takes, in the mechanism's unit. */
     public long minKeySize(Mechanism mechanism) {
-        boolean modular = has(Rule.LONG_RSA_KEYS) && KeyRules.MODULAR.containsKey(mechanism.keyType());
-        return modular ? Math.max(Strength.RSA_LEAST, mechanism.minKeySize()) : mechanism.minKeySize();
+        return KeyStrength.minKeySize(this, mechanism);
+    }
+
+    public long maxKeySize(Mechanism mechanism) {
+        return KeyStrength.maxKeySize(this, mechanism);
     }
 
     /** A change, or a copy's differences: ATTRIBUTE_READ_ONLY, TEMPLATE_INCONSISTENT. */

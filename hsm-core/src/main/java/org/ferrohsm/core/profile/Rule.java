@@ -38,8 +38,8 @@ public enum Rule {
     LONG_MACS("T17", DEFAULT, STRICT),
     /** T18: no key is made of so little of another that it can be guessed. */
     NO_TRUNCATION("T18", DEFAULT, STRICT),
-    /** T19: an RSA, DSA or DH key has 2048 bits at least. */
-    LONG_RSA_KEYS("T19", DEFAULT, STRICT),
+    /** T19: an RSA, DSA or DH key has 2048 bits at least, an RSA exponent is 65537 at least, and a curve is not weak. */
+    STRONG_KEYS("T19", DEFAULT, STRICT),
     /** Mechanisms that are kept for old programs alone. */
     NO_LEGACY("T11", DEFAULT, STRICT),
     /** A key protects nothing before its CKA_START_DATE or after its CKA_END_DATE, and opens nothing before the first. */

@@ -64,7 +64,7 @@ public final class KeyService {
         this.wrapping = new KeyWrapping(mechanisms, gate, nonces);
     }
 
-    /** Generates a secret key. */
+    /** Generates a secret key or domain parameters. */
     public long generate(Session session, MechanismCall call, Template template) {
         return generateAll(session, call, template).returned();
     }
@@ -86,7 +86,8 @@ public final class KeyService {
         long keyType = mechanism.keyType() == Mechanism.ANY_KEY_TYPE
                 ? number(template, Cka.CKA_KEY_TYPE, Ckk.CKK_GENERIC_SECRET)
                 : mechanism.keyType();
-        ObjectDraft draft = draft(session, Cko.CKO_SECRET_KEY, keyType, Origin.GENERATE, call.type(), template);
+        long objectClass = mechanism.makesParameters() ? Cko.CKO_DOMAIN_PARAMETERS : Cko.CKO_SECRET_KEY;
+        ObjectDraft draft = draft(session, objectClass, keyType, Origin.GENERATE, call.type(), template);
         requireWritable(session, draft);
         session.access().rules().generate(mechanism, template);
         outputs.accept(maker.outputs(call.parameters()));
@@ -341,7 +342,7 @@ public final class KeyService {
             }
         });
         HsmObject key = keeper.key(draft, parts, -1, false, false);
-        session.access().rules().size(key.attributes());
+        session.access().rules().strongEnough(key.attributes());
         return new Unwrapped(key, call.type(), lease, gate.indicator().counts(call, unwrappingKey, Cka.CKA_UNWRAP));
     }
 

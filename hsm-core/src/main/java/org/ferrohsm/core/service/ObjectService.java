@@ -319,7 +319,7 @@ public final class ObjectService {
     public void findInit(Session session, Template template) {
         synchronized (session) {
             session.refuseSecondFind();
-            session.beginFind(session.access().find(template));
+            session.beginFind(SoftHsmSearch.find(session.access(), template));
         }
     }
 

@@ -244,7 +244,7 @@ public final class SlotService {
         Mechanism mechanism = mechanisms.require(type);
         ProfileRules rules = rules(slot);
         rules.mechanism(mechanism);
-        return new MechanismInfo(rules.minKeySize(mechanism), mechanism.maxKeySize(), mechanism.flags());
+        return new MechanismInfo(rules.minKeySize(mechanism), rules.maxKeySize(mechanism), mechanism.flags());
     }
 
     /** {@link #initToken(Application, long, SecretBytes, String, Profile)} with the profile that is configured. */

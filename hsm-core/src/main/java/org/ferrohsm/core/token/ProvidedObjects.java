@@ -35,13 +35,18 @@ final class ProvidedObjects {
     }
 
     Stream<HsmObject> matching(Template template, Supplier<ProfileRules> rules) {
-        return Stream.concat(builtIns.objects().stream(), ofClass(template, rules))
-                .filter(object -> Matching.matches(object, template));
+        return ofClass(template, rules).filter(object -> Matching.matches(object, template));
     }
 
-    /** The objects of the mechanisms or of the validation, where the template asks for their class (PKCS#11 3.2 section 4.12). */
+    /**
+     * Only a search for their class sees them (PKCS#11 3.2 section 4.12). Tools list what any other search finds as unknown objects,
+     * whose URL is that of the whole token.
+     */
     private Stream<HsmObject> ofClass(Template template, Supplier<ProfileRules> rules) {
         AttributeValue objectClass = template.get(Cka.CKA_CLASS);
+        if (objectClass == null ? template.contains(Cka.CKA_PROFILE_ID) : objectClass.asLong() == Cko.CKO_PROFILE) {
+            return builtIns.profiles().stream();
+        }
         if (objectClass != null && objectClass.asLong() == Cko.CKO_VALIDATION) {
             return validation.stream();
         }

@@ -61,12 +61,11 @@ class BuiltInObjectsTest {
     }
 
     @Test
-    void only_a_search_for_their_class_finds_the_objects_of_mechanisms() {
+    void only_a_search_for_their_class_finds_the_objects_of_profiles_and_mechanisms() {
         Session session = token(Profile.DEFAULT);
-        for (long object : fixture.hsm.objects().search(session, Template.EMPTY)) {
-            assertEquals(
-                    Cko.CKO_PROFILE, reading(session, object, Cka.CKA_CLASS).asLong());
-        }
+        assertEquals(0, fixture.hsm.objects().search(session, Template.EMPTY).length);
+        Template profiles = Template.builder().put(Cka.CKA_CLASS, Cko.CKO_PROFILE).build();
+        assertEquals(5, fixture.hsm.objects().search(session, profiles).length);
         Template type =
                 Template.builder().put(Cka.CKA_MECHANISM_TYPE, Ckm.CKM_AES_GCM).build();
         assertEquals(0, fixture.hsm.objects().search(session, type).length);

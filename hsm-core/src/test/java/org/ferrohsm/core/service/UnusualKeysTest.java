@@ -2,6 +2,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.service;
 
+import java.util.HexFormat;
+import java.util.Optional;
+import java.util.function.Function;
+import org.junit.jupiter.params.provider.CsvSource;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -72,6 +76,62 @@ class UnusualKeysTest {
         runtime.close();
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        // A curve, or the bits and the exponent of an RSA key | how default refuses it | whether compat takes it
+        "06092b2403030208010108, , true", // brainpoolP256t1
+        "06052b81040020, , true", // secp224k1, whose order is longer than its field
+        "06092b2403030208010101, CURVE_NOT_SUPPORTED, true", // brainpoolP160r1
+        "06052b81040010, CURVE_NOT_SUPPORTED, true", // sect283k1
+        "0605672b010407, CURVE_NOT_SUPPORTED, false",
+        "512 010001, KEY_SIZE_RANGE, true",
+        "384 010001, KEY_SIZE_RANGE, false",
+        "1025 010001, KEY_SIZE_RANGE, false",
+        "2048 03, ATTRIBUTE_VALUE_INVALID, true",
+        "2048 04, ATTRIBUTE_VALUE_INVALID, false"
+    })
+    void a_refusal_advises_compat_exactly_if_compat_takes_the_key(String key, Fault refusal, boolean compatTakes) {
+        String[] parts = key.split(" ", -1);
+        MechanismCall call = MechanismCall.of(parts.length == 1 ? Ckm.CKM_EC_KEY_PAIR_GEN : Ckm.CKM_RSA_PKCS_KEY_PAIR_GEN);
+        Template template = (parts.length == 1
+                        ? Template.builder().put(Cka.CKA_EC_PARAMS, HexFormat.of().parseHex(key))
+                        : Template.builder()
+                                .put(Cka.CKA_MODULUS_BITS, Long.parseLong(parts[0]))
+                                .put(Cka.CKA_PUBLIC_EXPONENT, HexFormat.of().parseHex(parts[1])))
+                .build();
+        Function<Session, Optional<HsmException>> generating = session -> {
+            try {
+                runtime.keys().generatePair(session, call, template, Template.EMPTY);
+                return Optional.empty();
+            } catch (HsmException e) {
+                return Optional.of(e);
+            }
+        };
+
+        assertEquals(compatTakes, generating.apply(compat).isEmpty());
+        Optional<HsmException> refused = generating.apply(usual);
+        assertEquals(Optional.ofNullable(refusal), refused.map(HsmException::fault));
+        refused.ifPresent(e -> assertEquals(compatTakes, String.valueOf(e.getMessage()).contains("compat"), e.getMessage()));
+    }
+
+    @Test
+    void a_search_for_edwards_keys_finds_an_x25519_key_only_by_its_name() {
+        Template named = Template.builder().put(Cka.CKA_LABEL, "agreeing").build();
+        Template curve = Template.builder().put(Cka.CKA_EC_PARAMS, HexFormat.of().parseHex("06032b656e")).build();
+        long key = runtime.keys().generatePair(usual, MechanismCall.of(Ckm.CKM_EC_MONTGOMERY_KEY_PAIR_GEN), curve, named).privateKey();
+        Template edwards = Template.builder().put(Cka.CKA_KEY_TYPE, Ckk.CKK_EC_EDWARDS).build();
+
+        assertArrayEquals(new long[] {key}, found(edwards.toBuilder().put(Cka.CKA_LABEL, "agreeing").build()));
+        assertArrayEquals(new long[0], found(edwards));
+    }
+
+    private long[] found(Template template) {
+        runtime.objects().findInit(usual, template);
+        long[] handles = runtime.objects().find(usual, 10);
+        runtime.objects().findFinal(usual);
+        return handles;
+    }
+
     @Test
     void only_compat_verifies_with_a_dsa_key_of_1024_bits() throws GeneralSecurityException {
         KeyPairGenerator generator = KeyPairGenerator.getInstance("DSA");
@@ -130,8 +190,7 @@ class UnusualKeysTest {
                                 () -> runtime.keys()
                                         .generatePair(usual, MechanismCall.of(mechanism), group, Template.EMPTY))
                         .fault());
-        assertEquals(
-                1024, runtime.slots().mechanismInfo(compat.slot(), mechanism).minKeySize());
+        assertEquals(512, runtime.slots().mechanismInfo(compat.slot(), mechanism).minKeySize());
         assertEquals(
                 2048, runtime.slots().mechanismInfo(usual.slot(), mechanism).minKeySize());
     }

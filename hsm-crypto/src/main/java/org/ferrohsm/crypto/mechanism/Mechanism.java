@@ -152,6 +152,11 @@ public final class Mechanism {
         return row.keyMaker;
     }
 
+    /** Whether its {@link #keyMaker} makes domain parameters, and no secret key. */
+    public boolean makesParameters() {
+        return row.makesParameters;
+    }
+
     public @Nullable KeyPairMaker keyPairMaker() {
         return row.keyPairMaker;
     }
@@ -236,6 +241,7 @@ public final class Mechanism {
         private @Nullable KeyPairMaker keyPairMaker;
         private @Nullable KeyDeriver deriver;
         private boolean derivesData;
+        private boolean makesParameters;
         private Flow.@Nullable OfCall flow;
         private @Nullable Gives gives;
         private @Nullable KeySetDeriver setDeriver;
@@ -318,6 +324,11 @@ public final class Mechanism {
         public Builder makesKeys(KeyMaker maker) {
             keyMaker = maker;
             return this;
+        }
+
+        public Builder makesParameters(KeyMaker maker) {
+            makesParameters = true;
+            return makesKeys(maker);
         }
 
         public Builder makesKeyPairs(KeyPairMaker maker) {

@@ -36,12 +36,12 @@ public final class BuiltIns {
     private final List<HsmObject> objects =
             PROFILES.stream().map(BuiltIns::profile).toList();
 
-    /** Those that every search sees: the profiles. */
-    public List<HsmObject> objects() {
+    /** The objects of the profiles. */
+    public List<HsmObject> profiles() {
         return objects;
     }
 
-    /** The object of a mechanism, which only a search for its class sees. */
+    /** The object of a mechanism. */
     public static HsmObject mechanism(long type) {
         return object(new UUID(MECHANISMS, type), Cko.CKO_MECHANISM, Cka.CKA_MECHANISM_TYPE, type);
     }

@@ -90,7 +90,7 @@ public enum KeyRole {
     static Set<KeyRole> byDefault(ObjectSchema schema, Origin origin, Template template, Defaults defaults) {
         Set<KeyRole> asked = asked(template);
         boolean secret = schema.objectClass() == Cko.CKO_SECRET_KEY;
-        if (secret && asked.contains(TRANSPORT)) {
+        if (secret && asked.contains(TRANSPORT) && !defaults.softHsm()) {
             return EnumSet.of(TRANSPORT);
         }
         if (secret && defaults.onePurpose() && origin == Origin.UNWRAP && asked.contains(DERIVATION)) {

@@ -88,12 +88,12 @@ final class KeylessSchemas {
             PUBLIC_BY_DEFAULT,
             row(Cka.CKA_KEY_TYPE, ULONG, null, CREATE_NEEDS),
             flag(Cka.CKA_LOCAL, false, TOKEN_SETS),
-            row(Cka.CKA_PRIME, BIG_INTEGER, null, CREATE_NEEDS),
-            row(Cka.CKA_BASE, BIG_INTEGER, null, CREATE_NEEDS),
+            row(Cka.CKA_PRIME, BIG_INTEGER, null, CREATE_NEEDS, Note.GENERATE_FORBIDS),
+            row(Cka.CKA_BASE, BIG_INTEGER, null, CREATE_NEEDS, Note.GENERATE_FORBIDS),
             row(Cka.CKA_PRIME_BITS, ULONG, null, CREATE_FORBIDS));
 
     private static final List<AttributeRule> SUBPRIME = List.of(
-            row(Cka.CKA_SUBPRIME, BIG_INTEGER, null, CREATE_NEEDS),
+            row(Cka.CKA_SUBPRIME, BIG_INTEGER, null, CREATE_NEEDS, Note.GENERATE_FORBIDS),
             row(Cka.CKA_SUBPRIME_BITS, ULONG, null, CREATE_FORBIDS));
 
     /** Section 4.15. */

@@ -137,8 +137,7 @@ public final class ObjectResolver {
             if (needed(rule, origin)) {
                 missing.add(Cka.name(rule.type()));
             }
-            AttributeValue byDefault =
-                    rule.type() == Cka.CKA_SENSITIVE ? defaults.sensitive(schema, origin, template) : rule.byDefault();
+            AttributeValue byDefault = defaults.of(rule, schema, origin, template);
             if (byDefault != null) {
                 KeyRole role = rule.kind() == ValueKind.BOOL ? KeyRole.of(rule.type()) : null;
                 plain.put(rule.type(), role == null || roles.contains(role) ? byDefault : AttributeValue.of(false));

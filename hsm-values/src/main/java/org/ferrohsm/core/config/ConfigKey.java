@@ -58,6 +58,11 @@ public enum ConfigKey {
             "token.profile",
             choice("default", List.of("default", "strict", "compat")),
             "The security profile of tokens made by C_InitToken, or without --profile."),
+    COMPAT_DEFAULTS(
+            "compat.defaults",
+            choice("ferrohsm", List.of("ferrohsm", "softhsm2")),
+            "The attributes of a new key in a compat token, where its template is silent. softhsm2: it also wraps and"
+                    + " unwraps, and a private key is not sensitive."),
     GCM_IV(
             "gcm.iv",
             choice("", List.of("written", "appended", "given")),

@@ -49,6 +49,7 @@ public record DropInStore(Path tokenFolder) {
                 ConfigKey.STORE, "sqlite:" + folder().resolve("store.db"),
                 ConfigKey.MODE, "embedded",
                 ConfigKey.TOKEN_PROFILE, "compat",
+                ConfigKey.COMPAT_DEFAULTS, "softhsm2",
                 ConfigKey.PIN_REMEMBER, "0",
                 ConfigKey.DAEMON_LINGER, LINGER_SECONDS);
     }

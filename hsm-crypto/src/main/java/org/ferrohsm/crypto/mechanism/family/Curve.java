@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.crypto.mechanism.family;
 
+import org.jspecify.annotations.Nullable;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
@@ -15,7 +16,7 @@ import org.bouncycastle.crypto.params.ECDomainParameters;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.secret.SecretBytes;
 
-/** A curve over a prime field whose keys are CKK_EC, and the forms of its points and keys (SEC 1, RFC 5480). */
+/** A curve whose keys are CKK_EC, and the forms of its points and keys (SEC 1, RFC 5480). */
 final class Curve {
     /** Bits beyond the order's that make the bias of a reduced random number too small to matter. */
     private static final int EXTRA_BITS = 64;
@@ -26,10 +27,20 @@ final class Curve {
     private final int bits;
     private final byte[] oid;
     private final List<String> names;
-    private final BigInteger prime;
-    private final BigInteger a;
-    private final BigInteger b;
     private final BigInteger order;
+    private final boolean primeOrder;
+    /** Null for a curve from Bouncy Castle's tables, whose points it checks. */
+    private final @Nullable Equation equation;
+
+    /** y^2 = x^3 + ax + b modulo a prime. The usual curves have it here, so that no process loads those tables for them. */
+    private record Equation(BigInteger prime, BigInteger a, BigInteger b) {
+        boolean holds(BigInteger x, BigInteger y) {
+            BigInteger right = x.multiply(x).add(a).multiply(x).add(b);
+            return x.compareTo(prime) < 0
+                    && y.compareTo(prime) < 0
+                    && y.multiply(y).subtract(right).mod(prime).signum() == 0;
+        }
+    }
 
     /** The first of {@code names} is the JCA's; numbers are hexadecimal, {@code oid} is the whole DER element. */
     Curve(int bits, String oid, List<String> names, String prime, String a, String b, String order) {
@@ -37,10 +48,30 @@ final class Curve {
         this.bits = bits;
         this.oid = HexFormat.of().parseHex(oid);
         this.names = names;
-        this.prime = new BigInteger(prime, 16);
-        this.a = new BigInteger(a, 16);
-        this.b = new BigInteger(b, 16);
         this.order = new BigInteger(order, 16);
+        this.primeOrder = true;
+        this.equation = new Equation(new BigInteger(prime, 16), new BigInteger(a, 16), new BigInteger(b, 16));
+    }
+
+    /** A curve from Bouncy Castle's tables. */
+    Curve(String name, byte[] oid, X9ECParameters parameters) {
+        this.jcaName = name;
+        this.bits = parameters.getCurve().getFieldSize();
+        this.oid = oid;
+        this.names = List.of(name);
+        this.order = parameters.getN();
+        this.primeOrder = parameters.getH().equals(BigInteger.ONE);
+        this.equation = null;
+    }
+
+    /** Whether a faster engine than Bouncy Castle may have it. */
+    boolean isUsual() {
+        return equation != null;
+    }
+
+    /** Whether its cofactor is one. That of every binary curve is larger. */
+    boolean hasPrimeOrder() {
+        return primeOrder;
     }
 
     /** Whether CKA_EC_PARAMS is its object identifier or one of its names. */
@@ -65,9 +96,14 @@ final class Curve {
         return bits;
     }
 
-    /** Bytes of a coordinate, of a private scalar and of half a signature. */
+    /** Bytes of a coordinate. */
     int width() {
         return (bits + 7) / 8;
+    }
+
+    /** Bytes of a private scalar and of half a signature. On some curves the order is longer or shorter than a coordinate. */
+    int scalarWidth() {
+        return (order.bitLength() + 7) / 8;
     }
 
     BigInteger order() {
@@ -113,9 +149,7 @@ final class Curve {
         if (raw.length != 1 + 2 * width || raw[0] != 4) {
             throw malformed.because("invalid point encoding for " + jcaName);
         }
-        BigInteger x = new BigInteger(1, Arrays.copyOfRange(raw, 1, 1 + width));
-        BigInteger y = new BigInteger(1, Arrays.copyOfRange(raw, 1 + width, 1 + 2 * width));
-        if (x.compareTo(prime) >= 0 || y.compareTo(prime) >= 0 || !isOnCurve(x, y)) {
+        if (!contains(raw)) {
             throw Fault.PUBLIC_KEY_INVALID.because("the point is not on " + jcaName);
         }
         return raw;
@@ -126,9 +160,17 @@ final class Curve {
         return point.length == 1 || point.length == 1 + width() || point.length == 1 + 2 * width();
     }
 
-    private boolean isOnCurve(BigInteger x, BigInteger y) {
-        BigInteger right = x.multiply(x).add(a).multiply(x).add(b);
-        return y.multiply(y).subtract(right).mod(prime).signum() == 0;
+    /** Bouncy Castle also checks that the point is in the base point's subgroup. */
+    private boolean contains(byte[] uncompressed) {
+        if (equation == null) {
+            try {
+                return domain().getCurve().decodePoint(uncompressed).isValid();
+            } catch (IllegalArgumentException beside) {
+                return false;
+            }
+        }
+        int width = width();
+        return equation.holds(new BigInteger(1, uncompressed, 1, width), new BigInteger(1, uncompressed, 1 + width, width));
     }
 
     /** The AlgorithmIdentifier of keys on this curve (RFC 5480). */

@@ -2,18 +2,25 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.crypto.mechanism.family;
 
+import java.util.Optional;
 import java.util.Arrays;
 import java.util.List;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 
-/** The curves of CKK_EC: those of SP 800-186 section 3.2.1 and SEC 2 over prime fields, and of RFC 5639. */
-final class Curves {
+/** The curves of CKK_EC: the usual ones of SP 800-186 and RFC 5639, and {@link OtherCurves}. */
+public final class Curves {
     /** Size of the smallest field in bits. */
-    static final int MIN_BITS = 224;
+    static final int MIN_BITS = 112;
+
+    /** Size of the smallest field that gives 112 bits of strength. */
+    public static final int STRONG_BITS = 224;
+
+    /** Size of the largest field of a strong curve. */
+    public static final int MAX_STRONG_BITS = 521;
 
     /** Size of the largest field in bits. */
-    static final int MAX_BITS = 521;
+    static final int MAX_BITS = 571;
 
     private static final List<Curve> ALL = List.of(
             new Curve(
@@ -127,16 +134,31 @@ final class Curves {
                 return curve;
             }
         }
-        throw unknown(ecParams);
+        return OtherCurves.named(ecParams).orElseThrow(() -> unknown(ecParams));
+    }
+
+    /**
+     * The name of the curve, if it is too small or has a cofactor. Bouncy Castle's arithmetic for those takes a time that depends
+     * on the key.
+     */
+    public static Optional<String> weak(byte[] ecParams) {
+        for (Curve curve : ALL) {
+            if (curve.isNamedBy(ecParams)) {
+                return Optional.empty();
+            }
+        }
+        return OtherCurves.named(ecParams)
+                .filter(curve -> curve.bits() < STRONG_BITS || !curve.hasPrimeOrder())
+                .map(Curve::jcaName);
     }
 
     /** What is wrong with CKA_EC_PARAMS that name no curve of their key type. */
     static HsmException unknown(byte[] ecParams) {
-        boolean named = ecParams.length > 2
-                && (ecParams[0] == Der.OBJECT_IDENTIFIER || ecParams[0] == Der.PRINTABLE_STRING)
-                && ecParams[1] == ecParams.length - 2;
-        return (named ? Fault.CURVE_NOT_SUPPORTED : Fault.DOMAIN_PARAMS_INVALID)
-                .because("CKA_EC_PARAMS does not name a supported curve for this key type");
+        return OtherCurves.nameIn(ecParams)
+                .map(name -> Fault.CURVE_NOT_SUPPORTED.because(
+                        "the curve " + name + " is not supported for this key type: docs/reference/mechanisms.md lists the curves"))
+                .orElseGet(() -> Fault.DOMAIN_PARAMS_INVALID.because(
+                        "CKA_EC_PARAMS must name a curve, by its object identifier or its name"));
     }
 
     /** The curve of keys with this AlgorithmIdentifier, or WRAPPED_KEY_INVALID. */
@@ -146,6 +168,12 @@ final class Curves {
                 return curve;
             }
         }
-        throw Fault.WRAPPED_KEY_INVALID.because("the key is not on a supported curve");
+        Der.Reader fields = new Der.Reader(Der.content(Der.SEQUENCE, algorithm, Fault.WRAPPED_KEY_INVALID), Fault.WRAPPED_KEY_INVALID);
+        fields.next(Der.OBJECT_IDENTIFIER);
+        byte[] ecParams = fields.rest();
+        return OtherCurves.named(ecParams)
+                .filter(curve -> Arrays.equals(curve.algorithm(), algorithm))
+                .orElseThrow(() -> Fault.WRAPPED_KEY_INVALID.because("the key is not on a supported curve"
+                        + OtherCurves.nameIn(ecParams).map(name -> ", but on " + name).orElse("")));
     }
 }

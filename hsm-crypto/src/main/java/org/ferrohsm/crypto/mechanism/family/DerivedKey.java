@@ -38,6 +38,18 @@ final class DerivedKey {
         return (int) length;
     }
 
+    /**
+     * The length of a key from a secret that has been agreed on a curve. As in SoftHSM2, a CKA_VALUE_LEN of zero is none, and an
+     * AES key without one is the longest that the secret fills.
+     */
+    static int agreedLength(Template template, long keyType, int secret) {
+        AttributeValue given = template.get(Cka.CKA_VALUE_LEN);
+        if (given != null && given.asLong() != 0) {
+            return length(template, keyType, secret);
+        }
+        return keyType == Ckk.CKK_AES ? Math.max(16, Math.min(32, secret / 8 * 8)) : length(Template.EMPTY, keyType, secret);
+    }
+
     /** A key of these bytes, which it takes over. */
     static NewKey of(long keyType, SecretBytes value) {
         SecretKeyType type = SecretKeyType.of(keyType);

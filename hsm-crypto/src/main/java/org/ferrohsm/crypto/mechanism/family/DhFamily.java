@@ -54,6 +54,9 @@ final class DhFamily implements MechanismFamily {
                 row(Ckm.CKM_DH_PKCS_KEY_PAIR_GEN, Ckk.CKK_DH)
                         .makesKeyPairs(this::generate)
                         .build(),
+                row(Ckm.CKM_DH_PKCS_PARAMETER_GEN, Ckk.CKK_DH)
+                        .makesParameters((template, parameters) -> DomainParameters.dh(template, engines.random()))
+                        .build(),
                 row(Ckm.CKM_DH_PKCS_DERIVE, Ckk.CKK_DH)
                         .parameters(RawParameters.class)
                         .derives((base, template, keyType, parameters) -> derive(

@@ -9,7 +9,7 @@ import org.ferrohsm.core.secret.SecretBytes;
 
 /** A group for Diffie-Hellman modulo a safe prime (PKCS #3, RFC 3526, RFC 7919). */
 record DhGroup(BigInteger prime, BigInteger base) implements FiniteFieldGroup {
-    static final int MIN_BITS = 1024;
+    static final int MIN_BITS = 512;
     static final int MAX_BITS = 8192;
 
     private static final BigInteger TWO = BigInteger.TWO;

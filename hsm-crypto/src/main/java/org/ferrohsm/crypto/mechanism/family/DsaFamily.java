@@ -76,6 +76,10 @@ final class DsaFamily implements MechanismFamily {
     public List<Mechanism> mechanisms() {
         List<Mechanism> rows = new ArrayList<>();
         rows.add(row(Ckm.CKM_DSA_KEY_PAIR_GEN).makesKeyPairs(this::generate).build());
+        rows.add(row(Ckm.CKM_DSA_PARAMETER_GEN)
+                .keySizes(1024, DsaGroup.MAX_BITS)
+                .makesParameters((template, parameters) -> DomainParameters.dsa(template, engines.random()))
+                .build());
         rows.add(row(Ckm.CKM_DSA).signs(this::signer).verifies(this::verifier).build());
         for (Row hashed : ROWS) {
             rows.add(row(hashed.type)

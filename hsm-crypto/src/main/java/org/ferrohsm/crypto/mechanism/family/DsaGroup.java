@@ -10,7 +10,7 @@ import org.ferrohsm.core.secret.SecretBytes;
 
 /** DSA's domain parameters: a base of order {@code subprime} modulo {@code prime} (FIPS 186-4 section 4.1). */
 record DsaGroup(BigInteger prime, BigInteger subprime, BigInteger base) implements FiniteFieldGroup {
-    static final int MIN_BITS = 1024;
+    static final int MIN_BITS = 512;
     static final int MAX_BITS = 3072;
 
     @Override
@@ -18,21 +18,25 @@ record DsaGroup(BigInteger prime, BigInteger subprime, BigInteger base) implemen
         return List.of(prime, subprime, base);
     }
 
-    /** Two primes of 1024 and 160, 2048 and 224, 2048 and 256 or 3072 and 256 bits, and a base of the smaller one's order. */
+    /** Two primes whose sizes {@link #fit}, and a base of the smaller one's order. */
     @Override
     public void check() {
         int bits = prime.bitLength();
         int subBits = subprime.bitLength();
-        boolean known = switch (bits) {
-            case MIN_BITS -> subBits == 160;
-            case 2048 -> subBits == 224 || subBits == 256;
-            default -> bits == MAX_BITS && subBits == 256;
-        };
-        if (!known) {
+        if (!fit(bits, subBits)) {
             throw Fault.KEY_SIZE_RANGE.because(
                     "unsupported prime and subprime sizes: " + bits + " and " + subBits + " bits");
         }
         checkOrder(prime, subprime, base);
+    }
+
+    /** Sizes of FIPS 186-4 section 4.2. Below 2048 bits, OpenSSL also pairs other primes with any of its subprimes. */
+    static boolean fit(int bits, int subBits) {
+        return switch (bits) {
+            case 2048 -> subBits == 224 || subBits == 256;
+            case MAX_BITS -> subBits == 256;
+            default -> bits >= MIN_BITS && bits < 2048 && (subBits == 160 || subBits == 224 || subBits == 256);
+        };
     }
 
     /** DOMAIN_PARAMS_INVALID unless both are primes and the base has the order {@code subprime} modulo {@code prime}. */

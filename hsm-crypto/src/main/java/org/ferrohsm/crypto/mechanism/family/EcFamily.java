@@ -33,7 +33,7 @@ import org.ferrohsm.crypto.mechanism.WholeSigner;
 import org.ferrohsm.crypto.mechanism.WholeVerifier;
 import org.ferrohsm.crypto.object.HsmObject;
 
-/** Keys on curves over prime fields, and ECDSA with them (PKCS#11 3.2 section 6.3). */
+/** Keys of CKK_EC, and ECDSA with them (PKCS#11 3.2 section 6.3). */
 final class EcFamily implements MechanismFamily {
     /** The digest that is signed has at most 1024 bits (section 6.3.13, "ECDSA without hashing"). */
     private static final int MAX_DIGEST = 128;
@@ -127,14 +127,14 @@ final class EcFamily implements MechanismFamily {
     private Signer signer(HsmObject key, MechanismParameters parameters) {
         Checks.noParameters(parameters);
         EcKeys.Private prepared = EcKeys.privateKey(key, engines);
-        int width = prepared.curve().width();
+        int width = prepared.curve().scalarWidth();
         return new WholeSigner(MAX_DIGEST, 2 * width, digest -> prepared.sign(leftmost(digest, width)));
     }
 
     private Verifier verifier(HsmObject key, MechanismParameters parameters) {
         Checks.noParameters(parameters);
         EcKeys.Public prepared = EcKeys.publicKey(key, engines);
-        int width = prepared.curve().width();
+        int width = prepared.curve().scalarWidth();
         return new WholeVerifier(MAX_DIGEST, (digest, signature) -> {
             if (signature.length == 0 || signature.length % 2 != 0 || signature.length > 2 * width) {
                 throw Fault.SIGNATURE_LEN_RANGE.because(

@@ -127,7 +127,7 @@ final class EcKeyCodec implements KeyCodec {
     static NewKey privateKey(Curve curve, byte[] ecParams, byte[] point, BigInteger scalar) {
         return new NewKey(
                 privateParts(curve, ecParams, point),
-                SecretAttributes.of(Cka.CKA_VALUE, SecretBytes.adopt(BigIntegers.bytes(scalar, curve.width()))));
+                SecretAttributes.of(Cka.CKA_VALUE, SecretBytes.adopt(BigIntegers.bytes(scalar, curve.scalarWidth()))));
     }
 
     /** The public point of a scalar. */

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.crypto.mechanism.family;
 
+import java.util.Optional;
 import java.math.BigInteger;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Ckk;
@@ -22,13 +23,21 @@ final class Ecdh {
      *     what is no point at all
      */
     static SecretBytes agree(HsmObject key, byte[] theirPoint, Fault malformed, Engines engines) {
-        if (key.keyType() == Ckk.CKK_EC_MONTGOMERY) {
-            Checks.key(key, Cko.CKO_PRIVATE_KEY, Ckk.CKK_EC_MONTGOMERY);
-            MontgomeryCurve curve = MontgomeryCurve.of(key.attributes().bytes(Cka.CKA_EC_PARAMS));
+        Optional<MontgomeryCurve> montgomery = MontgomeryCurve.of(key);
+        if (montgomery.isPresent()) {
+            Checks.key(key, Cko.CKO_PRIVATE_KEY, key.keyType());
+            MontgomeryCurve curve = montgomery.get();
             return curve.agree(key.secret(Cka.CKA_VALUE), curve.point(theirPoint, malformed));
         }
         EcKeys.Private mine = EcKeys.privateKey(key, engines);
         return mine.agree(mine.curve().point(theirPoint, malformed));
+    }
+
+    /** KEY_TYPE_INCONSISTENT unless the key's curve has the cofactor one, with which the cofactor primitive is the plain one. */
+    static void requirePrimeOrder(HsmObject key) {
+        if (key.keyType() == Ckk.CKK_EC && !Curves.of(key.attributes().bytes(Cka.CKA_EC_PARAMS)).hasPrimeOrder()) {
+            throw Fault.KEY_TYPE_INCONSISTENT.because("on a curve with a cofactor, only plain ECDH is supported");
+        }
     }
 
     /**
@@ -53,7 +62,7 @@ final class Ecdh {
         Checks.key(key, Cko.CKO_PUBLIC_KEY, Ckk.CKK_EC);
         Curve curve = Curves.of(ecParams);
         BigInteger scalar = curve.randomScalar(engines.random());
-        try (SecretBytes mine = SecretBytes.adopt(BigIntegers.bytes(scalar, curve.width()))) {
+        try (SecretBytes mine = SecretBytes.adopt(BigIntegers.bytes(scalar, curve.scalarWidth()))) {
             byte[] theirs = curve.point(ecPoint, Fault.PUBLIC_KEY_INVALID);
             return new Temporary(
                     EcKeyCodec.pointOf(curve, scalar),

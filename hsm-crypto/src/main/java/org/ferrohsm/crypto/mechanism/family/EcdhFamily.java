@@ -27,12 +27,16 @@ final class EcdhFamily implements MechanismFamily {
         this.engines = engines;
     }
 
-    /** The cofactor of these curves is one, so that both primitives are the same. */
     @Override
     public List<Mechanism> mechanisms() {
         return List.of(
-                row(Ckm.CKM_ECDH1_DERIVE).alsoTakes(Ckk.CKK_EC_MONTGOMERY).build(),
-                row(Ckm.CKM_ECDH1_COFACTOR_DERIVE).build());
+                row(Ckm.CKM_ECDH1_DERIVE).alsoTakes(Ckk.CKK_EC_MONTGOMERY, Ckk.CKK_EC_EDWARDS).derives(this::derive).build(),
+                row(Ckm.CKM_ECDH1_COFACTOR_DERIVE)
+                        .derives((base, template, keyType, given) -> {
+                            Ecdh.requirePrimeOrder(base);
+                            return derive(base, template, keyType, given);
+                        })
+                        .build());
     }
 
     @Override
@@ -45,7 +49,6 @@ final class EcdhFamily implements MechanismFamily {
                 .keySizes(Curves.MIN_BITS, Curves.MAX_BITS)
                 .flags(EcFamily.FLAGS)
                 .parameters(EcdhParameters.class)
-                .derives(this::derive)
                 .flow(Flow.ONE_WAY)
                 .gives(Gives.AGREEMENT);
     }
@@ -54,8 +57,8 @@ final class EcdhFamily implements MechanismFamily {
         EcdhParameters parameters = Checks.parameters(EcdhParameters.class, given);
         KeyDerivation derivation = KeyDerivation.of(parameters.kdf(), parameters.sharedData(), engines);
         try (SecretBytes shared = Ecdh.agree(base, parameters.publicData(), Fault.MECHANISM_PARAM_INVALID, engines)) {
-            return SecretKeyCodec.newKey(
-                    derivation.derive(shared, DerivedKey.length(template, keyType, shared.length())));
+            int length = DerivedKey.agreedLength(template, keyType, shared.length());
+            return DerivedKey.of(keyType, derivation.derive(shared, length));
         }
     }
 }

@@ -66,11 +66,19 @@ final class EcdhWrapFamily implements MechanismFamily {
             this.pointInOctetString = pointInOctetString;
         }
 
+        /** The mechanism with the OCTET STRING is the one for the cofactor primitive. */
+        private void requireCurve(HsmObject key) {
+            if (pointInOctetString) {
+                Ecdh.requirePrimeOrder(key);
+            }
+        }
+
         @Override
         public byte[] wrap(HsmObject wrappingKey, SecretBytes serialised, MechanismParameters given) {
             EcdhAesWrapParameters parameters = Checks.parameters(EcdhAesWrapParameters.class, given);
             int length = AesKwp.keyLength(parameters.aesKeyBits());
             KeyDerivation derivation = KeyDerivation.of(parameters.kdf(), parameters.sharedData(), engines);
+            requireCurve(wrappingKey);
             Ecdh.Temporary agreed = Ecdh.agreeOnce(wrappingKey, engines);
             byte[] point = pointInOctetString ? Der.element(Der.OCTET_STRING, agreed.point()) : agreed.point();
             try (SecretBytes secret = agreed.secret();
@@ -84,6 +92,7 @@ final class EcdhWrapFamily implements MechanismFamily {
             EcdhAesWrapParameters parameters = Checks.parameters(EcdhAesWrapParameters.class, given);
             int length = AesKwp.keyLength(parameters.aesKeyBits());
             KeyDerivation derivation = KeyDerivation.of(parameters.kdf(), parameters.sharedData(), engines);
+            requireCurve(unwrappingKey);
             byte[] point;
             byte[] rest;
             if (pointInOctetString) {

@@ -67,7 +67,12 @@ final class EdwardsFamily implements MechanismFamily {
     private NewKeyPair generate(Template publicTemplate, Template privateTemplate, MechanismParameters parameters) {
         Checks.noParameters(parameters);
         byte[] ecParams = Checks.bytes(publicTemplate, Cka.CKA_EC_PARAMS);
-        EdwardsCurve curve = EdwardsCurve.of(ecParams);
+        return MontgomeryCurve.of(Ckk.CKK_EC_EDWARDS, ecParams)
+                .map(curve -> curve.generate(ecParams, engines.random()))
+                .orElseGet(() -> generate(EdwardsCurve.of(ecParams), ecParams));
+    }
+
+    private NewKeyPair generate(EdwardsCurve curve, byte[] ecParams) {
         KeyPair pair = EngineCall.orFault(
                 Fault.FUNCTION_FAILED,
                 "key pair generation failed",

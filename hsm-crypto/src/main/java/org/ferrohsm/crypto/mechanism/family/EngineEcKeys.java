@@ -33,6 +33,9 @@ final class EngineEcKeys {
 
     /** What makes keys on the curve, or null if the engine does not know it. */
     static @Nullable KeyPairGenerator generator(Curve curve, Engines engines) {
+        if (!curve.isUsual()) {
+            return null;
+        }
         KeyPairGenerator generator = engines.keyPairGenerator("EC");
         try {
             generator.initialize(new ECGenParameterSpec(curve.jcaName()), engines.random());

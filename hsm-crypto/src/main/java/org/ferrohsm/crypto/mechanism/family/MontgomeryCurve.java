@@ -2,6 +2,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.crypto.mechanism.family;
 
+import java.util.Optional;
+import java.security.SecureRandom;
+import org.ferrohsm.core.ck.Ckk;
+import org.ferrohsm.core.ck.Cka;
+import org.ferrohsm.crypto.object.HsmObject;
+import org.ferrohsm.crypto.mechanism.NewKeyPair;
 import java.util.List;
 import org.bouncycastle.math.ec.rfc7748.X25519;
 import org.bouncycastle.math.ec.rfc7748.X448;
@@ -10,12 +16,12 @@ import org.ferrohsm.core.secret.SecretBytes;
 
 /** The curves of CKK_EC_MONTGOMERY, their arithmetic and names (RFC 7748). */
 final class MontgomeryCurve extends OctetCurve {
-    static final MontgomeryCurve X25519_CURVE =
-            new MontgomeryCurve("curve25519", "06032b656e", 255, 32, 9, X25519::calculateAgreement);
-    static final MontgomeryCurve X448_CURVE =
-            new MontgomeryCurve("curve448", "06032b656f", 448, 56, 5, X448::calculateAgreement);
-
+    static final MontgomeryCurve X25519_CURVE = x25519(false);
+    static final MontgomeryCurve X448_CURVE = x448(false);
     static final List<MontgomeryCurve> ALL = List.of(X25519_CURVE, X448_CURVE);
+
+    /** The same curves for keys of CKK_EC_EDWARDS. SoftHSM2 has no other type for them, and puts their points in an OCTET STRING. */
+    static final List<MontgomeryCurve> AS_EDWARDS = List.of(x25519(true), x448(true));
 
     /** X25519 or X448; false if the result is zero. */
     private interface Function {
@@ -24,11 +30,40 @@ final class MontgomeryCurve extends OctetCurve {
 
     private final int base;
     private final Function function;
+    private final boolean asEdwards;
 
-    private MontgomeryCurve(String curveName, String oid, int bits, int width, int base, Function function) {
+    private MontgomeryCurve(String curveName, String oid, int bits, int width, int base, Function function, boolean asEdwards) {
         super(curveName, oid, bits, width);
         this.base = base;
         this.function = function;
+        this.asEdwards = asEdwards;
+    }
+
+    private static MontgomeryCurve x25519(boolean asEdwards) {
+        return new MontgomeryCurve("curve25519", "06032b656e", 255, 32, 9, X25519::calculateAgreement, asEdwards);
+    }
+
+    private static MontgomeryCurve x448(boolean asEdwards) {
+        return new MontgomeryCurve("curve448", "06032b656f", 448, 56, 5, X448::calculateAgreement, asEdwards);
+    }
+
+    /** The curve of a key of this CKK_*, if it is X25519 or X448. */
+    static Optional<MontgomeryCurve> of(long keyType, byte[] ecParams) {
+        if (keyType == Ckk.CKK_EC_MONTGOMERY) {
+            return Optional.of(of(ecParams));
+        }
+        return keyType == Ckk.CKK_EC_EDWARDS ? find(AS_EDWARDS, ecParams) : Optional.empty();
+    }
+
+    static Optional<MontgomeryCurve> of(HsmObject key) {
+        return of(key.keyType(), key.attributes().bytes(Cka.CKA_EC_PARAMS));
+    }
+
+    NewKeyPair generate(byte[] ecParams, SecureRandom random) {
+        SecretBytes scalar = SecretBytes.random(width(), random);
+        byte[] point = publicKey(scalar);
+        return new NewKeyPair(
+                OctetKeyCodec.publicKey(this, ecParams, point), OctetKeyCodec.privateKey(this, ecParams, point, scalar));
     }
 
     /** CURVE_NOT_SUPPORTED or DOMAIN_PARAMS_INVALID unless CKA_EC_PARAMS names one of them. */
@@ -65,6 +100,6 @@ final class MontgomeryCurve extends OctetCurve {
 
     @Override
     byte[] ecPoint(byte[] point) {
-        return point;
+        return asEdwards ? Der.element(Der.OCTET_STRING, point) : point;
     }
 }

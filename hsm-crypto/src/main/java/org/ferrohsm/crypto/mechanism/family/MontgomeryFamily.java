@@ -41,11 +41,6 @@ final class MontgomeryFamily implements MechanismFamily {
     private NewKeyPair generate(Template publicTemplate, Template privateTemplate, MechanismParameters parameters) {
         Checks.noParameters(parameters);
         byte[] ecParams = Checks.bytes(publicTemplate, Cka.CKA_EC_PARAMS);
-        MontgomeryCurve curve = MontgomeryCurve.of(ecParams);
-        SecretBytes scalar = SecretBytes.random(curve.width(), engines.random());
-        byte[] point = curve.publicKey(scalar);
-        return new NewKeyPair(
-                OctetKeyCodec.publicKey(curve, ecParams, point),
-                OctetKeyCodec.privateKey(curve, ecParams, point, scalar));
+        return MontgomeryCurve.of(ecParams).generate(ecParams, engines.random());
     }
 }

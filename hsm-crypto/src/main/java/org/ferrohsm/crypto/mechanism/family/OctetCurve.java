@@ -34,15 +34,19 @@ abstract class OctetCurve {
 
     /** CURVE_NOT_SUPPORTED or DOMAIN_PARAMS_INVALID unless CKA_EC_PARAMS names one of {@code curves}. */
     static <C extends OctetCurve> C named(List<C> curves, byte[] ecParams) {
+        return find(curves, ecParams).orElseThrow(() -> Curves.unknown(ecParams));
+    }
+
+    static <C extends OctetCurve> Optional<C> find(List<C> curves, byte[] ecParams) {
         for (C curve : curves) {
             OctetCurve names = curve;
             if (Arrays.equals(ecParams, names.oid)
                     || Arrays.equals(ecParams, names.formerOid)
                     || Arrays.equals(ecParams, names.curveName)) {
-                return curve;
+                return Optional.of(curve);
             }
         }
-        throw Curves.unknown(ecParams);
+        return Optional.empty();
     }
 
     /** The one of {@code curves} whose keys have this AlgorithmIdentifier. */

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.crypto.mechanism.family;
 
+import java.util.Optional;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Map;
@@ -35,7 +36,7 @@ final class Pairwise {
         try (HsmObject publicKey = copy(Cko.CKO_PUBLIC_KEY, keyType, pair.publicKey());
                 HsmObject privateKey = copy(Cko.CKO_PRIVATE_KEY, keyType, pair.privateKey())) {
             Long type = MECHANISMS.get(keyType);
-            if (type == null) {
+            if (type == null || MontgomeryCurve.of(publicKey).isPresent()) {
                 return followsFrom(publicKey, privateKey);
             }
             Trial trial = new Trial(table.require(type), NoParameters.INSTANCE);
@@ -55,8 +56,9 @@ final class Pairwise {
     private static boolean followsFrom(HsmObject publicKey, HsmObject privateKey) {
         AttributeSet open = publicKey.attributes();
         SecretBytes secret = privateKey.secret(Cka.CKA_VALUE);
-        if (publicKey.keyType() == Ckk.CKK_EC_MONTGOMERY) {
-            MontgomeryCurve curve = MontgomeryCurve.of(open.bytes(Cka.CKA_EC_PARAMS));
+        Optional<MontgomeryCurve> montgomery = MontgomeryCurve.of(publicKey);
+        if (montgomery.isPresent()) {
+            MontgomeryCurve curve = montgomery.get();
             return Arrays.equals(curve.ecPoint(curve.publicKey(secret)), open.bytes(Cka.CKA_EC_POINT));
         }
         byte[] value = open.bytes(Cka.CKA_VALUE);

@@ -37,7 +37,7 @@ final class PlainEcKeys {
                 ECDSASigner signer = new ECDSASigner();
                 signer.init(true, new ParametersWithRandom(key, engines.random()));
                 BigInteger[] halves = signer.generateSignature(digest);
-                int width = curve.width();
+                int width = curve.scalarWidth();
                 byte[] signature = Arrays.copyOf(BigIntegers.bytes(halves[0], width), 2 * width);
                 System.arraycopy(BigIntegers.bytes(halves[1], width), 0, signature, width, width);
                 return signature;

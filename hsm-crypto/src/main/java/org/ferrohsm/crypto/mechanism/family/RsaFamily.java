@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.crypto.mechanism.family;
 
+import java.util.HexFormat;
 import java.math.BigInteger;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
@@ -46,7 +47,13 @@ final class RsaFamily implements MechanismFamily {
     /** AWS-LC rounds other sizes, so the engines that know RSA by its number as well make those. */
     private static final int SIZE_STEP = 128;
 
+    /** Below this, the primes have no room for the auxiliary primes, and the search would never end. */
+    private static final int STRONG_PRIMES_BITS = 1024;
+
     private static final String ANY_SIZE = "1.2.840.113549.1.1.1";
+
+    /** RFC 8017 section 9.2, note 1. MD5 is no {@link Hash}, so that no parameter can name it. */
+    private static final byte[] MD5_PREFIX = HexFormat.of().parseHex("3020300c06082a864886f70d020505000410");
 
     private static final List<Row> ROWS = List.of(
             new Row(Ckm.CKM_SHA1_RSA_PKCS, Hash.SHA1),
@@ -73,6 +80,7 @@ final class RsaFamily implements MechanismFamily {
         rows.add(
                 row(Ckm.CKM_RSA_PKCS_KEY_PAIR_GEN).makesKeyPairs(this::generate).build());
         rows.add(row(Ckm.CKM_RSA_X9_31_KEY_PAIR_GEN)
+.keySizes(STRONG_PRIMES_BITS, RsaKeyCodec.MAX_BITS)
                 .makesKeyPairs(this::generateOfStrongPrimes)
                 .build());
         rows.add(row(Ckm.CKM_RSA_PKCS)
@@ -92,7 +100,16 @@ final class RsaFamily implements MechanismFamily {
                             new EngineDigester(engines, hashed.hash), verifier(key, parameters, prefix)))
                     .build());
         }
+        rows.add(row(Ckm.CKM_MD5_RSA_PKCS)
+                .legacy()
+                .signs((key, parameters) -> new HashedSigner(md5(), signer(key, parameters, MD5_PREFIX)))
+                .verifies((key, parameters) -> new HashedVerifier(md5(), verifier(key, parameters, MD5_PREFIX)))
+                .build());
         return rows;
+    }
+
+    private EngineDigester md5() {
+        return new EngineDigester(engines, DigestAlgorithm.MD5.digestName(), DigestAlgorithm.MD5.length());
     }
 
     @Override
@@ -138,8 +155,15 @@ final class RsaFamily implements MechanismFamily {
     private NewKeyPair generateOfStrongPrimes(
             Template publicTemplate, Template privateTemplate, MechanismParameters parameters) {
         Checks.noParameters(parameters);
-        RsaNumbers key =
-                new StrongPrimes(engines.random()).key(modulusBits(publicTemplate), publicExponent(publicTemplate));
+        int bits = modulusBits(publicTemplate);
+        BigInteger exponent = publicExponent(publicTemplate);
+        if (bits < STRONG_PRIMES_BITS) {
+            throw Fault.KEY_SIZE_RANGE.because("a key of ANSI X9.31 has at least " + STRONG_PRIMES_BITS + " bits");
+        }
+        if (exponent.compareTo(RsaKeyCodec.F4) < 0) {
+            throw Fault.ATTRIBUTE_VALUE_INVALID.because("a key of ANSI X9.31 has a public exponent of at least 65537");
+        }
+        RsaNumbers key = new StrongPrimes(engines.random()).key(bits, exponent);
         return new NewKeyPair(RsaKeyCodec.publicKey(key.modulus(), key.publicExponent()), RsaKeyCodec.privateKey(key));
     }
 

@@ -25,7 +25,7 @@ import org.ferrohsm.crypto.object.HsmObject;
 /** Keys of CKK_RSA (PKCS#11 3.2 section 6.1, RFC 8017 appendix A.1). */
 final class RsaKeyCodec implements KeyCodec {
     /** For old programs; a token that asks for more says so by its policy. */
-    static final int MIN_BITS = 1024;
+    static final int MIN_BITS = 512;
 
     static final int MAX_BITS = 8192;
 
@@ -51,10 +51,10 @@ final class RsaKeyCodec implements KeyCodec {
         return Set.of(Ckk.CKK_RSA);
     }
 
-    /** {@code otherwise} unless odd, at least 65537 (T19), and no longer than every engine takes. */
+    /** {@code otherwise} unless odd, above 1, and no longer than every engine takes. */
     static BigInteger checkExponent(BigInteger exponent, Fault otherwise) {
-        if (exponent.compareTo(F4) < 0 || !exponent.testBit(0) || exponent.bitLength() > MAX_EXPONENT_BITS) {
-            throw otherwise.because("the public exponent is even, below 65537 or longer than 256 bits: use 65537");
+        if (exponent.bitLength() < 2 || !exponent.testBit(0) || exponent.bitLength() > MAX_EXPONENT_BITS) {
+            throw otherwise.because("the public exponent is even, 1 or longer than 256 bits: use 65537");
         }
         return exponent;
     }

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.crypto.mechanism.family;
 
+import java.util.Optional;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -99,16 +100,18 @@ enum TestedAlgorithm {
     /** What computes on the key's curve, if the mechanism's own test does not reach that code. */
     static @Nullable TestedAlgorithm ofCurve(HsmObject key) {
         byte[] curve = key.attributes().bytes(Cka.CKA_EC_PARAMS);
+        Optional<MontgomeryCurve> montgomery = MontgomeryCurve.of(key);
+        if (montgomery.isPresent()) {
+            return montgomery.get().width() == MontgomeryCurve.X448_CURVE.width() ? X448 : X25519;
+        }
         if (key.keyType() == Ckk.CKK_EC_EDWARDS) {
             return EdwardsCurve.of(curve).equals(EdwardsCurve.ED448) ? ED448 : null;
         }
-        if (key.keyType() == Ckk.CKK_EC_MONTGOMERY) {
-            return MontgomeryCurve.of(curve).equals(MontgomeryCurve.X448_CURVE) ? X448 : X25519;
-        }
-        String name = Curves.of(curve).jcaName();
+        Curve named = Curves.of(curve);
+        String name = named.jcaName();
         if (name.equals("secp256k1")) {
             return SECP256K1;
         }
-        return name.startsWith("brainpool") ? BRAINPOOL : null;
+        return name.startsWith("brainpool") || !named.isUsual() ? BRAINPOOL : null;
     }
 }

@@ -35,18 +35,17 @@ record LeftOut(List<String> mechanisms, String reason) {
                     List.of("CKM_KIP_*", "CKM_CMS_SIG", "CKM_KEY_WRAP_LYNKS", "CKM_KEY_WRAP_SET_OAEP"),
                     "protocols that programs no longer leave to a token"),
             new LeftOut(
-                    List.of("CKM_MD5_RSA_PKCS", "CKM_RIPEMD160_RSA_PKCS"),
-                    "nobody signs with these digests any more; CKM_RSA_PKCS can verify old signatures"),
+                    List.of("CKM_RIPEMD160_RSA_PKCS"),
+                    "nobody signs with this digest any more; CKM_RSA_PKCS can verify old signatures"),
             new LeftOut(
                     List.of(
-                            "CKM_DSA_PARAMETER_GEN",
                             "CKM_DSA_PROBABILISTIC_PARAMETER_GEN",
                             "CKM_DSA_SHAWE_TAYLOR_PARAMETER_GEN",
                             "CKM_DSA_FIPS_G_GEN"),
-                    "FIPS 186-5 withdrew DSA; new domain parameters come from OpenSSL"),
+                    "FIPS 186-5 withdrew DSA; CKM_DSA_PARAMETER_GEN makes domain parameters"),
             new LeftOut(
-                    List.of("CKM_DH_PKCS_PARAMETER_GEN", "CKM_X9_42_DH_PARAMETER_GEN"),
-                    "use the groups of RFC 3526, RFC 7919 and RFC 5114; nobody trusts a group they do not know"),
+                    List.of("CKM_X9_42_DH_PARAMETER_GEN"),
+                    "use the groups of RFC 5114; nobody trusts a group they do not know"),
             new LeftOut(
                     List.of("CKM_AES_CFB1", "CKM_SALSA20_POLY1305"),
                     "no engine supports one-bit feedback, or Salsa20 with Poly1305"),

@@ -281,6 +281,13 @@ final class VectorRunner {
     private void generate(VectorFields fields) {
         Template template = fields.template();
         NewKey one = has(mechanism.keyMaker()).make(template, fields.parameters());
+        if (mechanism.makesParameters()) {
+            FiniteFieldKeyCodec<?> codec = (FiniteFieldKeyCodec<?>) table.codec(mechanism.keyType());
+            FiniteFieldGroup group = codec.group(one.attributes());
+            group.check();
+            assertEquals(fields.number("CKA_PRIME_BITS"), group.prime().bitLength());
+            return;
+        }
         NewKey two = has(mechanism.keyMaker()).make(template, fields.parameters());
         assertBack(fields, has(mechanism.keyMaker()).outputs(fields.parameters()));
         SecretBytes value = Objects.requireNonNull(one.secrets().get(Cka.CKA_VALUE));

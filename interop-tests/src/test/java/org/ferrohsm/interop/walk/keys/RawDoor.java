@@ -97,10 +97,8 @@ final class RawDoor implements Door, AutoCloseable {
             Template.Builder wanted = Template.builder().put(Cka.CKA_TOKEN, true);
             for (long handle : session.search((place.isEmpty() ? wanted : wanted.put(HIDDEN, place)).build())) {
                 Item item = item(session.read(handle, READ), place);
-                if (item.objectClass() != Cko.CKO_PROFILE) {
-                    handles.put(item.uid(), handle);
-                    items.add(item);
-                }
+                handles.put(item.uid(), handle);
+                items.add(item);
             }
         }
         List<String> oldestFirst = List.copyOf(handles.keySet());
