@@ -36,7 +36,8 @@ class ImportedTypesTest extends CliTest {
     void a_key_is_named_by_its_curve(String name, String type, String variant) {
         operator.hasToken("work");
 
-        JsonNode key = operator.succeeds("key", "import", file(name), "--pin", "env:PIN", "--json").json();
+        JsonNode key = operator.succeeds("key", "import", file(name), "--pin", "env:PIN", "--json")
+                .json();
 
         assertEquals(type, key.path("type").asText());
         assertEquals(variant, key.path("variant").asText());
@@ -46,17 +47,21 @@ class ImportedTypesTest extends CliTest {
     void an_import_says_what_the_key_cannot_do_before_it_advises_deleting_the_file() {
         operator.hasToken("work");
 
-        String said = operator.succeeds("key", "import", file("rsa"), "--pin", "env:PIN").out();
+        String said = operator.succeeds("key", "import", file("rsa"), "--pin", "env:PIN")
+                .out();
 
         int uses = said.indexOf("It can sign. It cannot decrypt or unwrap");
-        assertTrue(uses >= 0 && uses < said.indexOf("--usage") && said.indexOf("--usage") < said.indexOf("delete it"), said);
+        assertTrue(
+                uses >= 0 && uses < said.indexOf("--usage") && said.indexOf("--usage") < said.indexOf("delete it"),
+                said);
     }
 
     @Test
     void an_import_advises_compat_only_for_what_compat_takes() {
         operator.hasToken("work");
 
-        String weak = operator.runs("import", "pem", file("secp192k1"), "--pin", "env:PIN").err();
+        String weak = operator.runs("import", "pem", file("secp192k1"), "--pin", "env:PIN")
+                .err();
         Operator.Outcome unknown = operator.runs("import", "pem", file("wtls"), "--pin", "env:PIN");
 
         assertTrue(weak.contains("the profile compat would take"), weak);

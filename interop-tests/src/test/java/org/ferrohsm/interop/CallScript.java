@@ -1,3 +1,5 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.interop;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -9,8 +11,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.regex.MatchResult;
 import java.util.Objects;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.ferrohsm.interop.fixture.Calls;
@@ -29,7 +31,9 @@ record CallScript(String name, String why, List<String> lines) {
     static List<CallScript> all() throws IOException {
         String text;
         try (InputStream file = Objects.requireNonNull(CallScript.class.getResourceAsStream("/softhsm-calls.txt"))) {
-            text = new String(file.readAllBytes(), UTF_8).replaceAll("(?m)^#.*\n", "").replaceAll("\n +", " ");
+            text = new String(file.readAllBytes(), UTF_8)
+                    .replaceAll("(?m)^#.*\n", "")
+                    .replaceAll("\n +", " ");
         }
         Map<String, String> shared = new HashMap<>();
         List<CallScript> scripts = new ArrayList<>();
@@ -95,7 +99,8 @@ record CallScript(String name, String why, List<String> lines) {
     private static String number(MatchResult constant) {
         String holder = "org.ferrohsm.core.ck.Ck" + constant.group(1).toLowerCase(Locale.ROOT);
         try {
-            return String.valueOf(Class.forName(holder).getField(constant.group()).getLong(null));
+            return String.valueOf(
+                    Class.forName(holder).getField(constant.group()).getLong(null));
         } catch (ReflectiveOperationException e) {
             throw new IllegalArgumentException("there is no constant " + constant.group(), e);
         }

@@ -51,9 +51,13 @@ class CallTableIT {
         Path dropIn = new Home(folder).product().library().resolveSibling("softhsm2");
         CallComparison comparison = CallComparison.of(
                 SoftHsm.withToken(folder.resolve("theirs")),
-                SoftHsm.withToken(folder.resolve("ours"), dropIn.resolve("libsofthsm2.so"), dropIn.resolve("softhsm2-util").toString()));
+                SoftHsm.withToken(
+                        folder.resolve("ours"),
+                        dropIn.resolve("libsofthsm2.so"),
+                        dropIn.resolve("softhsm2-util").toString()));
         assertEquals("", String.join("\n", comparison.surprises()));
-        String whole = DifferencesDocument.render(TableRow.parse(TableRow.run(SoftHsm.withToken(folder.resolve("table")))), comparison);
+        String whole = DifferencesDocument.render(
+                TableRow.parse(TableRow.run(SoftHsm.withToken(folder.resolve("table")))), comparison);
         if (Boolean.getBoolean("differences.write")) {
             Files.writeString(DOCUMENT, whole, StandardCharsets.UTF_8);
         }

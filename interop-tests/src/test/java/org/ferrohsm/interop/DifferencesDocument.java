@@ -23,7 +23,8 @@ final class DifferencesDocument {
         List<String> lines = new ArrayList<>();
         lines.add("# Where FerroHSM and SoftHSM2 differ");
         lines.add("");
-        lines.add("A test gives SoftHSM2 (2.6.1, Debian 12) and FerroHSM the same calls, and writes this page from their answers.");
+        lines.add(
+                "A test gives SoftHSM2 (2.6.1, Debian 12) and FerroHSM the same calls, and writes this page from their answers.");
         lines.add("");
         lines.add("## Keys and mechanisms");
         lines.add("");
@@ -34,16 +35,18 @@ final class DifferencesDocument {
         lines.add("|---|---|---|---|");
         comparison.explained().forEach(difference -> lines.add(line(difference)));
         lines.add("");
-        lines.add("Under its own name, the library has [other defaults](configuration.md) (`compat.defaults`) and refuses a"
-                + " template that gives an attribute two values. Its [profiles](profiles.md#refused-calls) `default` and `strict` also refuse weak"
-                + " keys, and calls that could reveal a key.");
+        lines.add(
+                "Under its own name, the library has [other defaults](configuration.md) (`compat.defaults`) and refuses a"
+                        + " template that gives an attribute two values. Its [profiles](profiles.md#refused-calls) `default` and `strict` also refuse weak"
+                        + " keys, and calls that could reveal a key.");
         lines.add("");
         lines.add("## Wrong calls");
         lines.add("");
         lines.add("Both libraries get every function of PKCS#11 3.2 before `C_Initialize`, with bad handles, with NULL"
                 + " arguments, out of order, with no buffer or one that is too short,");
-        lines.add("and in sessions that do not allow the call: " + softHsm.size()
-                + " calls in all. FerroHSM returns what the specification requires each time. These sections list where SoftHSM2 does not.");
+        lines.add(
+                "and in sessions that do not allow the call: " + softHsm.size()
+                        + " calls in all. FerroHSM returns what the specification requires each time. These sections list where SoftHSM2 does not.");
         lines.add("");
         lines.add("### Functions that SoftHSM2 lacks");
         lines.add("");
@@ -80,7 +83,8 @@ final class DifferencesDocument {
 
     private static String line(CallComparison.Difference difference) {
         return "| " + difference.script().name() + " | " + answer(difference.softHsm(), "a value") + " | "
-                + answer(difference.ours(), "another value") + " | " + difference.script().why() + " |";
+                + answer(difference.ours(), "another value") + " | "
+                + difference.script().why() + " |";
     }
 
     private static String answer(String answer, String forValue) {

@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.cli.command;
 
-import org.ferrohsm.cli.pki.NamedCurve;
 import java.math.BigInteger;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
@@ -12,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import org.ferrohsm.cli.output.PlainText;
+import org.ferrohsm.cli.pki.NamedCurve;
 import org.ferrohsm.cli.pki.PemText;
 import org.ferrohsm.client.Session;
 import org.ferrohsm.core.admin.Derivation;
@@ -194,16 +194,22 @@ public record StoredKey(long handle, Template attributes) {
 
     private Optional<String> curve() {
         return known().map(KeyType::toString)
-                .or(() -> value(Cka.CKA_EC_PARAMS).flatMap(given -> NamedCurve.of(given.asBytes())).map(NamedCurve::name));
+                .or(() -> value(Cka.CKA_EC_PARAMS)
+                        .flatMap(given -> NamedCurve.of(given.asBytes()))
+                        .map(NamedCurve::name));
     }
 
     private Optional<String> sized() {
-        String family = Ckk.name(keyType()).replace("CKK_", "").toLowerCase(Locale.ROOT).replace('_', '-');
+        String family =
+                Ckk.name(keyType()).replace("CKK_", "").toLowerCase(Locale.ROOT).replace('_', '-');
         long set = number(Cka.CKA_PARAMETER_SET);
         if (keyType() == Ckk.CKK_SLH_DSA && set >= 1 && set <= 12) {
             // CKP_SLH_DSA_* count through the hash first, then small and fast, then the strength.
             long index = set - 1;
-            return Optional.of(family + (index % 2 == 0 ? ":sha2-" : ":shake-") + (128 + 64 * (index / 4)) + (index % 4 < 2 ? "s" : "f"));
+            return Optional.of(family
+                    + (index % 2 == 0 ? ":sha2-" : ":shake-")
+                    + (128 + 64 * (index / 4))
+                    + (index % 4 < 2 ? "s" : "f"));
         }
         long bits = bits(value(Cka.CKA_PRIME));
         return bits == 0 ? Optional.empty() : Optional.of(family + ":" + bits);

@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.cli.imports;
 
-import org.ferrohsm.core.profile.Profile;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -20,7 +19,6 @@ import org.ferrohsm.cli.input.Token;
 import org.ferrohsm.cli.input.TokenChoice;
 import org.ferrohsm.cli.output.ExitCode;
 import org.ferrohsm.cli.source.SourceObject;
-import org.ferrohsm.cli.source.SourceObject.Result;
 import org.ferrohsm.client.Session;
 import org.ferrohsm.core.admin.KeyOperations;
 import org.ferrohsm.core.attribute.AttributeValue;
@@ -28,6 +26,7 @@ import org.ferrohsm.core.boot.Machine;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.ck.Cku;
+import org.ferrohsm.core.profile.Profile;
 import org.ferrohsm.core.secret.SecretBytes;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -155,7 +154,8 @@ abstract class ImportVerb extends Verb {
             return "";
         }
         try (TrialToken trial = new TrialToken(destination.label, compat)) {
-            long taken = objects.stream().filter(object -> object.wouldFit(trial)).count();
+            long taken =
+                    objects.stream().filter(object -> object.wouldFit(trial)).count();
             return taken == 0 ? "" : " A token with the profile compat would take " + taken + " of them.";
         }
     }

@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.cli.key;
 
-import org.ferrohsm.core.admin.KeyType;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -34,6 +33,7 @@ import org.ferrohsm.cli.output.PlainText;
 import org.ferrohsm.cli.pki.CertificateChains;
 import org.ferrohsm.cli.pki.KeyFile;
 import org.ferrohsm.client.Session;
+import org.ferrohsm.core.admin.KeyType;
 import org.ferrohsm.core.admin.KeyUsage;
 import org.ferrohsm.core.admin.NamedChange;
 import org.ferrohsm.core.admin.NamedKeyOperations;
@@ -230,7 +230,8 @@ public final class KeyImport extends Verb {
         return "It can " + (has.isEmpty() ? "do nothing" : String.join(" and ", has)) + "."
                 + (lacks.isEmpty()
                         ? ""
-                        : " It cannot " + String.join(" or ", lacks) + ": if it must, destroy it and import it again with --usage.");
+                        : " It cannot " + String.join(" or ", lacks)
+                                + ": if it must, destroy it and import it again with --usage.");
     }
 
     private void report(Outcome outcome, Session session, Token token, List<String> copies, List<String> rest) {

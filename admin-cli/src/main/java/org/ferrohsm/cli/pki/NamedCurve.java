@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.cli.pki;
 
-import java.io.UncheckedIOException;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.Map;
 import java.util.Optional;
 import org.bouncycastle.asn1.ASN1ObjectIdentifier;
@@ -40,7 +40,8 @@ public record NamedCurve(String name, int strength) {
         if (value instanceof ASN1String text) {
             String name = text.getString();
             return Optional.ofNullable(OF_RFC_7748.get(name))
-                    .or(() -> Optional.ofNullable(ECNamedCurveTable.getOID(name)).flatMap(NamedCurve::of));
+                    .or(() ->
+                            Optional.ofNullable(ECNamedCurveTable.getOID(name)).flatMap(NamedCurve::of));
         }
         return value instanceof ASN1ObjectIdentifier id ? of(id) : Optional.empty();
     }

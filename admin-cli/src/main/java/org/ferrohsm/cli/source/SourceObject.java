@@ -40,7 +40,8 @@ public record SourceObject(String origin, Template template, Result result, List
     private static final Set<String> MONTGOMERY =
             Set.of("130a63757276653235353139", "13086375727665343438", "06032b656e", "06032b656f");
 
-    private static final String RETYPED = "its type is now CKK_EC_MONTGOMERY: a search for CKK_EC_EDWARDS finds it only by its label, id or curve";
+    private static final String RETYPED =
+            "its type is now CKK_EC_MONTGOMERY: a search for CKK_EC_EDWARDS finds it only by its label, id or curve";
 
     private static final AttributeValue TRUE = AttributeValue.of(true);
 
@@ -60,13 +61,16 @@ public record SourceObject(String origin, Template template, Result result, List
         // Tokens store an empty value for everything that was never set.
         kept.values().removeIf(value -> value.isTemplate() ? value.asTemplate().size() == 0 : value.length() == 0);
         boolean retyped = AttributeValue.of(Ckk.CKK_EC_EDWARDS).equals(kept.get(Cka.CKA_KEY_TYPE))
-                && MONTGOMERY.contains(HexFormat.of().formatHex(kept.getOrDefault(Cka.CKA_EC_PARAMS, AttributeValue.empty()).asBytes()));
+                && MONTGOMERY.contains(HexFormat.of()
+                        .formatHex(kept.getOrDefault(Cka.CKA_EC_PARAMS, AttributeValue.empty())
+                                .asBytes()));
         if (retyped) {
             kept.put(Cka.CKA_KEY_TYPE, AttributeValue.of(Ckk.CKK_EC_MONTGOMERY));
         }
         Template.Builder template = Template.builder();
         kept.forEach(template::put);
-        SourceObject object = new SourceObject(origin, template.build(), Result.READY, retyped ? List.of(RETYPED) : List.of());
+        SourceObject object =
+                new SourceObject(origin, template.build(), Result.READY, retyped ? List.of(RETYPED) : List.of());
         return TRUE.equals(attributes.get(Cka.CKA_TRUSTED))
                 ? object.noting("it was trusted: the SO can trust it again with `ferrohsm key trust`")
                 : object;

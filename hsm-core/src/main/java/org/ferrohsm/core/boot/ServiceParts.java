@@ -174,7 +174,9 @@ final class ServiceParts {
                 (application, token) -> tokens.access(
                         application,
                         token,
-                        profile -> policies.apply(profile).with(config.gcmIv().forProgram(application.settings())).withSoftHsmDefaults(config.hasSoftHsmDefaults()),
+                        profile -> policies.apply(profile)
+                                .with(config.gcmIv().forProgram(application.settings()))
+                                .withSoftHsmDefaults(config.hasSoftHsmDefaults()),
                         mechanisms,
                         engines));
         governance = new GovernanceService(

@@ -80,7 +80,7 @@ public final class Successors {
                     Mechanism mechanism = mechanisms.require(type);
                     return mechanism.keyType() == key.keyType()
                             && !mechanism.makesParameters()
- && (mechanism.keyMaker() != null || mechanism.keyPairMaker() != null);
+                            && (mechanism.keyMaker() != null || mechanism.keyPairMaker() != null);
                 })
                 .findFirst()
                 .orElseThrow(() -> Fault.MECHANISM_INVALID.because(

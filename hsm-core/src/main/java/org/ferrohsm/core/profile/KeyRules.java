@@ -2,12 +2,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.profile;
 
-import java.math.BigInteger;
-import java.util.Map;
 import java.util.Set;
 import org.ferrohsm.core.attribute.AttributeSet;
 import org.ferrohsm.core.ck.Cka;
-import org.ferrohsm.core.ck.Ckk;
 import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;

@@ -53,7 +53,9 @@ final class KeyStrength {
     }
 
     static long maxKeySize(ProfileRules rules, Mechanism mechanism) {
-        return rules.has(Rule.STRONG_KEYS) && mechanism.keyType() == Ckk.CKK_EC ? Curves.MAX_STRONG_BITS : mechanism.maxKeySize();
+        return rules.has(Rule.STRONG_KEYS) && mechanism.keyType() == Ckk.CKK_EC
+                ? Curves.MAX_STRONG_BITS
+                : mechanism.maxKeySize();
     }
 
     /** A generated key has its size in CKA_MODULUS_BITS, one that is brought in has its modulus. */

@@ -34,13 +34,19 @@ public final class ProfileRules {
     private final boolean module;
     private final boolean softHsmDefaults;
 
-    private ProfileRules(Profile profile, Set<Rule> rules, FirstUses firstUses, GcmIv gcmIv, boolean module, boolean softHsmDefaults) {
+    private ProfileRules(
+            Profile profile,
+            Set<Rule> rules,
+            FirstUses firstUses,
+            GcmIv gcmIv,
+            boolean module,
+            boolean softHsmDefaults) {
         this.profile = profile;
         this.rules = rules;
         this.firstUses = firstUses;
         this.gcmIv = gcmIv;
         this.module = module;
- this.softHsmDefaults = softHsmDefaults;
+        this.softHsmDefaults = softHsmDefaults;
     }
 
     public Profile profile() {
@@ -104,7 +110,11 @@ public final class ProfileRules {
     /** What new keys are whose template is silent. */
     public Defaults defaults() {
         return new Defaults(
-                has(Rule.ONE_ROLE), has(Rule.ONE_PURPOSE), has(Rule.WRAPPING_KEY_UNKNOWN), has(Rule.STAYS_SENSITIVE), softHsmDefaults);
+                has(Rule.ONE_ROLE),
+                has(Rule.ONE_PURPOSE),
+                has(Rule.WRAPPING_KEY_UNKNOWN),
+                has(Rule.STAYS_SENSITIVE),
+                softHsmDefaults);
     }
 
     /** Whether this token serves a mechanism at all: MECHANISM_INVALID. */

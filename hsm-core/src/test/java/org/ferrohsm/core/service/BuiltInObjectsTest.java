@@ -64,7 +64,8 @@ class BuiltInObjectsTest {
     void only_a_search_for_their_class_finds_the_objects_of_profiles_and_mechanisms() {
         Session session = token(Profile.DEFAULT);
         assertEquals(0, fixture.hsm.objects().search(session, Template.EMPTY).length);
-        Template profiles = Template.builder().put(Cka.CKA_CLASS, Cko.CKO_PROFILE).build();
+        Template profiles =
+                Template.builder().put(Cka.CKA_CLASS, Cko.CKO_PROFILE).build();
         assertEquals(5, fixture.hsm.objects().search(session, profiles).length);
         Template type =
                 Template.builder().put(Cka.CKA_MECHANISM_TYPE, Ckm.CKM_AES_GCM).build();

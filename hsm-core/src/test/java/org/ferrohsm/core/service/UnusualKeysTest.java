@@ -2,10 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.service;
 
-import java.util.HexFormat;
-import java.util.Optional;
-import java.util.function.Function;
-import org.junit.jupiter.params.provider.CsvSource;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -19,8 +15,11 @@ import java.security.Signature;
 import java.security.interfaces.DSAParams;
 import java.security.interfaces.DSAPublicKey;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
 import org.bouncycastle.crypto.agreement.DHStandardGroups;
 import org.ferrohsm.core.attribute.Template;
 import org.ferrohsm.core.boot.HsmConfig;
@@ -43,6 +42,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Keys that old programs and other HSMs have. */
@@ -92,9 +92,11 @@ class UnusualKeysTest {
     })
     void a_refusal_advises_compat_exactly_if_compat_takes_the_key(String key, Fault refusal, boolean compatTakes) {
         String[] parts = key.split(" ", -1);
-        MechanismCall call = MechanismCall.of(parts.length == 1 ? Ckm.CKM_EC_KEY_PAIR_GEN : Ckm.CKM_RSA_PKCS_KEY_PAIR_GEN);
+        MechanismCall call =
+                MechanismCall.of(parts.length == 1 ? Ckm.CKM_EC_KEY_PAIR_GEN : Ckm.CKM_RSA_PKCS_KEY_PAIR_GEN);
         Template template = (parts.length == 1
-                        ? Template.builder().put(Cka.CKA_EC_PARAMS, HexFormat.of().parseHex(key))
+                        ? Template.builder()
+                                .put(Cka.CKA_EC_PARAMS, HexFormat.of().parseHex(key))
                         : Template.builder()
                                 .put(Cka.CKA_MODULUS_BITS, Long.parseLong(parts[0]))
                                 .put(Cka.CKA_PUBLIC_EXPONENT, HexFormat.of().parseHex(parts[1])))
@@ -111,17 +113,25 @@ class UnusualKeysTest {
         assertEquals(compatTakes, generating.apply(compat).isEmpty());
         Optional<HsmException> refused = generating.apply(usual);
         assertEquals(Optional.ofNullable(refusal), refused.map(HsmException::fault));
-        refused.ifPresent(e -> assertEquals(compatTakes, String.valueOf(e.getMessage()).contains("compat"), e.getMessage()));
+        refused.ifPresent(
+                e -> assertEquals(compatTakes, String.valueOf(e.getMessage()).contains("compat"), e.getMessage()));
     }
 
     @Test
     void a_search_for_edwards_keys_finds_an_x25519_key_only_by_its_name() {
         Template named = Template.builder().put(Cka.CKA_LABEL, "agreeing").build();
-        Template curve = Template.builder().put(Cka.CKA_EC_PARAMS, HexFormat.of().parseHex("06032b656e")).build();
-        long key = runtime.keys().generatePair(usual, MechanismCall.of(Ckm.CKM_EC_MONTGOMERY_KEY_PAIR_GEN), curve, named).privateKey();
-        Template edwards = Template.builder().put(Cka.CKA_KEY_TYPE, Ckk.CKK_EC_EDWARDS).build();
+        Template curve = Template.builder()
+                .put(Cka.CKA_EC_PARAMS, HexFormat.of().parseHex("06032b656e"))
+                .build();
+        long key = runtime.keys()
+                .generatePair(usual, MechanismCall.of(Ckm.CKM_EC_MONTGOMERY_KEY_PAIR_GEN), curve, named)
+                .privateKey();
+        Template edwards =
+                Template.builder().put(Cka.CKA_KEY_TYPE, Ckk.CKK_EC_EDWARDS).build();
 
-        assertArrayEquals(new long[] {key}, found(edwards.toBuilder().put(Cka.CKA_LABEL, "agreeing").build()));
+        assertArrayEquals(
+                new long[] {key},
+                found(edwards.toBuilder().put(Cka.CKA_LABEL, "agreeing").build()));
         assertArrayEquals(new long[0], found(edwards));
     }
 
@@ -190,7 +200,8 @@ class UnusualKeysTest {
                                 () -> runtime.keys()
                                         .generatePair(usual, MechanismCall.of(mechanism), group, Template.EMPTY))
                         .fault());
-        assertEquals(512, runtime.slots().mechanismInfo(compat.slot(), mechanism).minKeySize());
+        assertEquals(
+                512, runtime.slots().mechanismInfo(compat.slot(), mechanism).minKeySize());
         assertEquals(
                 2048, runtime.slots().mechanismInfo(usual.slot(), mechanism).minKeySize());
     }

@@ -2,12 +2,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.crypto.object;
 
-import org.ferrohsm.core.ck.Cka;
-import org.jspecify.annotations.Nullable;
 import java.util.Set;
 import org.ferrohsm.core.attribute.AttributeValue;
 import org.ferrohsm.core.attribute.Template;
+import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Cko;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What the rules of a token say of keys whose template is silent.
@@ -18,13 +18,20 @@ import org.ferrohsm.core.ck.Cko;
  * @param hiddenUnwrapped whether an unwrapped key is sensitive
  * @param softHsm whether keys get SoftHSM2's defaults: every use but deriving, and not sensitive
  */
-public record Defaults(boolean oneRole, boolean onePurpose, boolean hiddenWrap, boolean hiddenUnwrapped, boolean softHsm) {
+public record Defaults(
+        boolean oneRole, boolean onePurpose, boolean hiddenWrap, boolean hiddenUnwrapped, boolean softHsm) {
 
     private static final Set<Long> ON_IN_SOFTHSM = Set.of(
-            Cka.CKA_ENCRYPT, Cka.CKA_DECRYPT, Cka.CKA_WRAP, Cka.CKA_UNWRAP, Cka.CKA_SIGN_RECOVER, Cka.CKA_VERIFY_RECOVER);
+            Cka.CKA_ENCRYPT,
+            Cka.CKA_DECRYPT,
+            Cka.CKA_WRAP,
+            Cka.CKA_UNWRAP,
+            Cka.CKA_SIGN_RECOVER,
+            Cka.CKA_VERIFY_RECOVER);
 
     /** The value of an attribute about which the template is silent; null if the object then lacks it. */
-    @Nullable AttributeValue of(AttributeRule rule, ObjectSchema schema, Origin origin, Template template) {
+    @Nullable
+    AttributeValue of(AttributeRule rule, ObjectSchema schema, Origin origin, Template template) {
         if (rule.type() == Cka.CKA_SENSITIVE) {
             return sensitive(schema, origin, template);
         }

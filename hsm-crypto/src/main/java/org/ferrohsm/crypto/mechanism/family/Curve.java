@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.crypto.mechanism.family;
 
-import org.jspecify.annotations.Nullable;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
@@ -15,6 +14,7 @@ import org.bouncycastle.crypto.ec.CustomNamedCurves;
 import org.bouncycastle.crypto.params.ECDomainParameters;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.secret.SecretBytes;
+import org.jspecify.annotations.Nullable;
 
 /** A curve whose keys are CKK_EC, and the forms of its points and keys (SEC 1, RFC 5480). */
 final class Curve {
@@ -170,7 +170,8 @@ final class Curve {
             }
         }
         int width = width();
-        return equation.holds(new BigInteger(1, uncompressed, 1, width), new BigInteger(1, uncompressed, 1 + width, width));
+        return equation.holds(
+                new BigInteger(1, uncompressed, 1, width), new BigInteger(1, uncompressed, 1 + width, width));
     }
 
     /** The AlgorithmIdentifier of keys on this curve (RFC 5480). */

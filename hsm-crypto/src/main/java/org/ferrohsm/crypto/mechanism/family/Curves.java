@@ -2,9 +2,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.crypto.mechanism.family;
 
-import java.util.Optional;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 
@@ -155,8 +155,8 @@ public final class Curves {
     /** What is wrong with CKA_EC_PARAMS that name no curve of their key type. */
     static HsmException unknown(byte[] ecParams) {
         return OtherCurves.nameIn(ecParams)
-                .map(name -> Fault.CURVE_NOT_SUPPORTED.because(
-                        "the curve " + name + " is not supported for this key type: docs/reference/mechanisms.md lists the curves"))
+                .map(name -> Fault.CURVE_NOT_SUPPORTED.because("the curve " + name
+                        + " is not supported for this key type: docs/reference/mechanisms.md lists the curves"))
                 .orElseGet(() -> Fault.DOMAIN_PARAMS_INVALID.because(
                         "CKA_EC_PARAMS must name a curve, by its object identifier or its name"));
     }
@@ -168,12 +168,15 @@ public final class Curves {
                 return curve;
             }
         }
-        Der.Reader fields = new Der.Reader(Der.content(Der.SEQUENCE, algorithm, Fault.WRAPPED_KEY_INVALID), Fault.WRAPPED_KEY_INVALID);
+        Der.Reader fields = new Der.Reader(
+                Der.content(Der.SEQUENCE, algorithm, Fault.WRAPPED_KEY_INVALID), Fault.WRAPPED_KEY_INVALID);
         fields.next(Der.OBJECT_IDENTIFIER);
         byte[] ecParams = fields.rest();
         return OtherCurves.named(ecParams)
                 .filter(curve -> Arrays.equals(curve.algorithm(), algorithm))
                 .orElseThrow(() -> Fault.WRAPPED_KEY_INVALID.because("the key is not on a supported curve"
-                        + OtherCurves.nameIn(ecParams).map(name -> ", but on " + name).orElse("")));
+                        + OtherCurves.nameIn(ecParams)
+                                .map(name -> ", but on " + name)
+                                .orElse("")));
     }
 }

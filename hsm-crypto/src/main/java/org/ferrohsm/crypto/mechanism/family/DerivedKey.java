@@ -47,7 +47,9 @@ final class DerivedKey {
         if (given != null && given.asLong() != 0) {
             return length(template, keyType, secret);
         }
-        return keyType == Ckk.CKK_AES ? Math.max(16, Math.min(32, secret / 8 * 8)) : length(Template.EMPTY, keyType, secret);
+        return keyType == Ckk.CKK_AES
+                ? Math.max(16, Math.min(32, secret / 8 * 8))
+                : length(Template.EMPTY, keyType, secret);
     }
 
     /** A key of these bytes, which it takes over. */

@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.crypto.mechanism.family;
 
-import java.util.Optional;
 import java.math.BigInteger;
+import java.util.Optional;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Ckk;
 import org.ferrohsm.core.ck.Cko;
@@ -35,7 +35,8 @@ final class Ecdh {
 
     /** KEY_TYPE_INCONSISTENT unless the key's curve has the cofactor one, with which the cofactor primitive is the plain one. */
     static void requirePrimeOrder(HsmObject key) {
-        if (key.keyType() == Ckk.CKK_EC && !Curves.of(key.attributes().bytes(Cka.CKA_EC_PARAMS)).hasPrimeOrder()) {
+        if (key.keyType() == Ckk.CKK_EC
+                && !Curves.of(key.attributes().bytes(Cka.CKA_EC_PARAMS)).hasPrimeOrder()) {
             throw Fault.KEY_TYPE_INCONSISTENT.because("on a curve with a cofactor, only plain ECDH is supported");
         }
     }

@@ -30,7 +30,10 @@ final class EcdhFamily implements MechanismFamily {
     @Override
     public List<Mechanism> mechanisms() {
         return List.of(
-                row(Ckm.CKM_ECDH1_DERIVE).alsoTakes(Ckk.CKK_EC_MONTGOMERY, Ckk.CKK_EC_EDWARDS).derives(this::derive).build(),
+                row(Ckm.CKM_ECDH1_DERIVE)
+                        .alsoTakes(Ckk.CKK_EC_MONTGOMERY, Ckk.CKK_EC_EDWARDS)
+                        .derives(this::derive)
+                        .build(),
                 row(Ckm.CKM_ECDH1_COFACTOR_DERIVE)
                         .derives((base, template, keyType, given) -> {
                             Ecdh.requirePrimeOrder(base);

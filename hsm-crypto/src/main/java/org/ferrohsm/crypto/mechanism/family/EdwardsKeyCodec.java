@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.crypto.mechanism.family;
 
-import java.util.stream.Stream;
 import java.util.Arrays;
+import java.util.stream.Stream;
 import org.ferrohsm.core.ck.Ckk;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.secret.SecretBytes;
@@ -11,7 +11,10 @@ import org.ferrohsm.core.secret.SecretBytes;
 /** Keys of CKK_EC_EDWARDS, whose CKA_VALUE is the seed (RFC 8032), and those of {@link MontgomeryCurve#AS_EDWARDS}. */
 final class EdwardsKeyCodec extends OctetKeyCodec<OctetCurve> {
     EdwardsKeyCodec() {
-        super(Ckk.CKK_EC_EDWARDS, Stream.<OctetCurve>concat(EdwardsCurve.ALL.stream(), MontgomeryCurve.AS_EDWARDS.stream()).toList());
+        super(
+                Ckk.CKK_EC_EDWARDS,
+                Stream.<OctetCurve>concat(EdwardsCurve.ALL.stream(), MontgomeryCurve.AS_EDWARDS.stream())
+                        .toList());
     }
 
     /** Some callers give the seed with the public key behind it, as OpenSSH and NaCl keep it. */

@@ -2,17 +2,17 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.crypto.mechanism.family;
 
-import java.util.Optional;
 import java.security.SecureRandom;
-import org.ferrohsm.core.ck.Ckk;
-import org.ferrohsm.core.ck.Cka;
-import org.ferrohsm.crypto.object.HsmObject;
-import org.ferrohsm.crypto.mechanism.NewKeyPair;
 import java.util.List;
+import java.util.Optional;
 import org.bouncycastle.math.ec.rfc7748.X25519;
 import org.bouncycastle.math.ec.rfc7748.X448;
+import org.ferrohsm.core.ck.Cka;
+import org.ferrohsm.core.ck.Ckk;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.secret.SecretBytes;
+import org.ferrohsm.crypto.mechanism.NewKeyPair;
+import org.ferrohsm.crypto.object.HsmObject;
 
 /** The curves of CKK_EC_MONTGOMERY, their arithmetic and names (RFC 7748). */
 final class MontgomeryCurve extends OctetCurve {
@@ -32,7 +32,8 @@ final class MontgomeryCurve extends OctetCurve {
     private final Function function;
     private final boolean asEdwards;
 
-    private MontgomeryCurve(String curveName, String oid, int bits, int width, int base, Function function, boolean asEdwards) {
+    private MontgomeryCurve(
+            String curveName, String oid, int bits, int width, int base, Function function, boolean asEdwards) {
         super(curveName, oid, bits, width);
         this.base = base;
         this.function = function;
@@ -63,7 +64,8 @@ final class MontgomeryCurve extends OctetCurve {
         SecretBytes scalar = SecretBytes.random(width(), random);
         byte[] point = publicKey(scalar);
         return new NewKeyPair(
-                OctetKeyCodec.publicKey(this, ecParams, point), OctetKeyCodec.privateKey(this, ecParams, point, scalar));
+                OctetKeyCodec.publicKey(this, ecParams, point),
+                OctetKeyCodec.privateKey(this, ecParams, point, scalar));
     }
 
     /** CURVE_NOT_SUPPORTED or DOMAIN_PARAMS_INVALID unless CKA_EC_PARAMS names one of them. */

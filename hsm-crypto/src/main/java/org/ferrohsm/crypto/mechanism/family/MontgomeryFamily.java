@@ -9,7 +9,6 @@ import org.ferrohsm.core.ck.Ckf;
 import org.ferrohsm.core.ck.Ckk;
 import org.ferrohsm.core.ck.Ckm;
 import org.ferrohsm.core.mechanism.parameter.MechanismParameters;
-import org.ferrohsm.core.secret.SecretBytes;
 import org.ferrohsm.crypto.engine.Engines;
 import org.ferrohsm.crypto.mechanism.KeyCodec;
 import org.ferrohsm.crypto.mechanism.Mechanism;

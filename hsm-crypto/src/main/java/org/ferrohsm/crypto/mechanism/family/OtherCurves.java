@@ -24,8 +24,11 @@ final class OtherCurves {
 
     /** The curve that CKA_EC_PARAMS names by object identifier or by curveName. */
     static Optional<Curve> named(byte[] ecParams) {
-        Optional<ASN1ObjectIdentifier> identifier = identifier(ecParams).or(() -> text(ecParams).map(ECNamedCurveTable::getOID));
-        return identifier.filter(id -> ARCS.stream().anyMatch(id.getId()::startsWith)).flatMap(OtherCurves::curve);
+        Optional<ASN1ObjectIdentifier> identifier =
+                identifier(ecParams).or(() -> text(ecParams).map(ECNamedCurveTable::getOID));
+        return identifier
+                .filter(id -> ARCS.stream().anyMatch(id.getId()::startsWith))
+                .flatMap(OtherCurves::curve);
     }
 
     /** The name that CKA_EC_PARAMS has, for a message; empty if they are neither an identifier nor a name. */

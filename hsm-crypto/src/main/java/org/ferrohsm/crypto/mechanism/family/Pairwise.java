@@ -2,10 +2,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.crypto.mechanism.family;
 
-import java.util.Optional;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Map;
+import java.util.Optional;
 import org.ferrohsm.core.attribute.AttributeSet;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Ckk;

@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.crypto.mechanism.family;
 
-import java.util.HexFormat;
 import java.math.BigInteger;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
@@ -11,6 +10,7 @@ import java.security.interfaces.RSAPrivateCrtKey;
 import java.security.spec.RSAKeyGenParameterSpec;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import org.ferrohsm.core.attribute.AttributeValue;
@@ -80,7 +80,7 @@ final class RsaFamily implements MechanismFamily {
         rows.add(
                 row(Ckm.CKM_RSA_PKCS_KEY_PAIR_GEN).makesKeyPairs(this::generate).build());
         rows.add(row(Ckm.CKM_RSA_X9_31_KEY_PAIR_GEN)
-.keySizes(STRONG_PRIMES_BITS, RsaKeyCodec.MAX_BITS)
+                .keySizes(STRONG_PRIMES_BITS, RsaKeyCodec.MAX_BITS)
                 .makesKeyPairs(this::generateOfStrongPrimes)
                 .build());
         rows.add(row(Ckm.CKM_RSA_PKCS)

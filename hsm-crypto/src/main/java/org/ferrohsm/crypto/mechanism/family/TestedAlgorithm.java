@@ -2,10 +2,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.crypto.mechanism.family;
 
-import java.util.Optional;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Ckk;
 import org.ferrohsm.crypto.mechanism.Mechanism;

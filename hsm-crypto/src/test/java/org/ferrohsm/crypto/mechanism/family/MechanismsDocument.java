@@ -52,7 +52,8 @@ final class MechanismsDocument {
         lines.add("# Mechanisms");
         lines.add("");
         lines.add("Key sizes are in the unit of `C_GetMechanismInfo`: bits for RSA, elliptic curves and");
-        lines.add("`CKM_GENERIC_SECRET_KEY_GEN`, bytes for everything else. The smallest keys need the [profile](profiles.md) `compat`.");
+        lines.add(
+                "`CKM_GENERIC_SECRET_KEY_GEN`, bytes for everything else. The smallest keys need the [profile](profiles.md) `compat`.");
         lines.add("");
         lines.add("| mechanism | keys | sizes | can | parameters |");
         lines.add("|---|---|---|---|---|");
@@ -66,12 +67,14 @@ final class MechanismsDocument {
         lines.add("");
         lines.add("| keys | curves |");
         lines.add("|---|---|");
-        lines.add("| CKK_EC | P-224, P-256, P-384, P-521, secp224k1, secp256k1, prime239v1 to v3, SM2's curve, and the Brainpool curves from 224 bits, also the twisted ones |");
+        lines.add(
+                "| CKK_EC | P-224, P-256, P-384, P-521, secp224k1, secp256k1, prime239v1 to v3, SM2's curve, and the Brainpool curves from 224 bits, also the twisted ones |");
         lines.add("| CKK_EC, only in `compat` | the smaller and the binary curves of SEC 2, ANSI X9.62 and RFC 5639 |");
         lines.add("| CKK_EC_EDWARDS | Ed25519 and Ed448; also X25519 and X448, as SoftHSM2 spells them |");
         lines.add("| CKK_EC_MONTGOMERY | X25519 and X448 |");
         lines.add("");
-        lines.add("From 768 bits, `CKM_DH_PKCS_PARAMETER_GEN` returns the published group of that size (RFC 2409, 3526 or 7919).");
+        lines.add(
+                "From 768 bits, `CKM_DH_PKCS_PARAMETER_GEN` returns the published group of that size (RFC 2409, 3526 or 7919).");
         lines.add("");
         lines.add("## Mechanisms without a number of the specification");
         lines.add("");

@@ -38,7 +38,8 @@ class OpenSslTest {
                 "lattices came with 3.5: JdkLatticeTest compares ML-DSA and ML-KEM with the JDK; SLH-DSA has vectors"
                         + " alone",
                 Pattern.compile("CKM_(HASH_)?(ML_DSA|SLH_DSA|ML_KEM).*"));
-        lacking.put("new parameters are random: their vectors check the group", Pattern.compile("CKM_.*_PARAMETER_GEN"));
+        lacking.put(
+                "new parameters are random: their vectors check the group", Pattern.compile("CKM_.*_PARAMETER_GEN"));
         lacking.put("no X-Wing", Pattern.compile("CKM_FERROHSM_COMP_KEM.*"));
         lacking.put("signatures with a state came with 3.6", Pattern.compile("CKM_(HSS|XMSS|XMSSMT)"));
         lacking.put(
