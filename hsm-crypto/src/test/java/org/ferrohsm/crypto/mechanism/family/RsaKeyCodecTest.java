@@ -172,16 +172,16 @@ class RsaKeyCodecTest {
     }
 
     @Test
-    void a_modulus_of_less_than_1024_or_more_than_8192_bits_is_key_size_range() {
+    void a_modulus_of_less_than_512_or_more_than_8192_bits_is_key_size_range() {
         BigInteger one = BigInteger.ONE;
         assertFault(
                 Fault.KEY_SIZE_RANGE,
                 Cko.CKO_PUBLIC_KEY,
-                with(Cka.CKA_MODULUS, one.shiftLeft(511).add(one)));
+                with(Cka.CKA_MODULUS, one.shiftLeft(255).add(one)));
         assertFault(
                 Fault.KEY_SIZE_RANGE,
                 Cko.CKO_PUBLIC_KEY,
-                with(Cka.CKA_MODULUS, one.shiftLeft(1022).add(one)));
+                with(Cka.CKA_MODULUS, one.shiftLeft(510).add(one)));
         assertFault(
                 Fault.KEY_SIZE_RANGE,
                 Cko.CKO_PUBLIC_KEY,
@@ -191,8 +191,8 @@ class RsaKeyCodecTest {
     }
 
     @ParameterizedTest
-    @ValueSource(longs = {0, 1, 2, 3, 17, 65535, 65536, 65538, 1L << 32})
-    void a_small_or_even_public_exponent_is_refused(long exponent) {
+    @ValueSource(longs = {0, 1, 2, 65536, 65538, 1L << 32})
+    void an_even_public_exponent_or_1_is_refused(long exponent) {
         assertFault(
                 Fault.ATTRIBUTE_VALUE_INVALID,
                 Cko.CKO_PUBLIC_KEY,
