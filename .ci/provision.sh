@@ -4,7 +4,7 @@
 #
 # Installs what the build, the tests and the demo need and this machine lacks. Looks for commands and files first, so that
 # it costs nothing where all is there; runs apt-get only when something is missing and only when it may, and else names
-# the packages. With arguments, looks for those sets only: build demo test fuzz chroot engine image release large packages bench pages seals attested service monitoring cluster cosigners kmip network chart plot,
+# the packages. With arguments, looks for those sets only: build demo test fuzz chroot engine image release large packages bench pages softhsm2-suites seals attested service monitoring cluster cosigners kmip network chart plot,
 # lint, and lint-* for each linter. With dnf, pacman, apk or Homebrew it only names packages, from package-names.txt.
 set -u
 
@@ -128,6 +128,13 @@ openpgp gpg            gnupg
 openpgp git            git
 openpgp rpmsign        rpm
 openpgp apt-ftparchive apt-utils
+softhsm2-suites go     golang-go
+softhsm2-suites xz     xz-utils
+softhsm2-suites /bin/ip iproute2
+softhsm2-suites pgrep  procps
+softhsm2-suites p11tool gnutls-bin
+softhsm2-suites datefudge datefudge
+softhsm2-suites /usr/sbin/adduser adduser
 pages curl             curl
 pages jq               jq
 seals /usr/lib/postgresql/*/bin/initdb postgresql

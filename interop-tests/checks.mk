@@ -262,6 +262,11 @@ frameworks.about = restarts Spring Boot, Tomcat, Vert.x and WSS4J applications (
 frameworks.run = export JAVA_HOME="$(JDK)" LC_ALL=C.UTF-8 url="$(OWN_REPOSITORY)"; \
 	scripts/publish.sh "$$url" -Dmaven.javadoc.skip && interop-tests/frameworks/run.sh "$$url" $(APPLICATIONS)
 
+softhsm2-suites.about = as root: runs the SoftHSM2 tests of Fabric, smallstep, ocicrypt, Boulder and GnuTLS (or SUITES) on the drop-in's package
+softhsm2-suites.needs = deb
+softhsm2-suites.packages = softhsm2-suites
+softhsm2-suites.run = interop-tests/softhsm2/run.sh target/deb target/softhsm2-suites $(SUITES)
+
 certificates.about = has Go's crypto/x509 verify a certificate for each purpose
 certificates.needs = deps
 certificates.packages = lint-go
