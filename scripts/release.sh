@@ -17,7 +17,7 @@ trap 'rm -rf "$work"' EXIT
 
 rm -rf "$folder"
 mkdir -p "$folder"
-cp target/deb/*.deb target/cross/packages/* "$folder/"
+cp -r target/deb/*.deb target/deb/optional target/cross/packages/* "$folder/"
 JAVA_HOME=$(scripts/build-java.sh) mvn -q -B -ntp -Ppublish -pl admin-cli,rest-sidecar,pkcs11-bridge,pkcs11-helper,jca-provider -am cyclonedx:makeAggregateBom \
     -DprojectType=application -DoutputFormat=json -DoutputReactorProjects=false -Dcyclonedx.skipNotDeployed=false
 # The Debian packages have this machine's OpenSSL and Java.
@@ -28,7 +28,7 @@ ln -s "$(scripts/build-java.sh)" "$debian/runtime"
 for tree in "$debian" target/cross/trees/*; do
     scripts/sbom.py target/bom.json "$tree" >"$folder/${tree##*/}.cdx.json"
 done
-(cd "$folder" && sha256sum -- * >"$work/SHA256SUMS" && mv "$work/SHA256SUMS" .)
+(cd "$folder" && find . -type f -printf '%P\n' | sort | xargs -d '\n' sha256sum -- >"$work/SHA256SUMS" && mv "$work/SHA256SUMS" .)
 if [ -n "${SIGNING_KEY:-}" ]; then
     "$dist/bin/ferrohsm" key sign "$SIGNING_KEY" ${SIGNING_PIN:+--pin "$SIGNING_PIN"} \
         --in "$folder/SHA256SUMS" --out "$folder/SHA256SUMS.sig"
