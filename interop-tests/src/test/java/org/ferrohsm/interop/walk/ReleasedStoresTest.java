@@ -191,18 +191,41 @@ class ReleasedStoresTest {
     void hidden_versions_come_back_from_a_backup_with_the_old_approvers_key(String store) throws IOException {
         open(store, true);
         assertUnchanged();
-        ApproverKey ann = ApproverKey.open(
-                new Engines(),
-                Files.readString(STORES.resolve(store).resolve("ann.key")),
-                TestTokens.pin("correct horse battery staple"));
 
         List<String> changes = List.of("key recall ledger@1", "key restore ledger@2", "key recall web@1");
         changes.forEach(change -> assertEquals(17, node.asUser(change).code(), change));
-        node.approveAll(ann);
+        node.approveAll(ann(store));
         changes.forEach(change -> node.asUser(change).succeeded());
 
         assertDataOpens();
         node.run("cert export web@1").succeeded();
+    }
+
+    @ParameterizedTest
+    @FieldSource("GOVERNED")
+    void an_old_store_keeps_its_keys_and_clients_under_an_upgraded_policy(String store) throws IOException {
+        open(store, false);
+        Path policy = node.file("policy.json");
+        node.run("policy upgrade --out {}", policy).succeeded();
+        Answer asked = node.asOfficer("policy apply {}", policy);
+        assertEquals(17, asked.code(), asked.text());
+        node.approveAll(ann(store));
+        node.asOfficer("policy apply {}", policy).succeeded();
+
+        assertUnchanged();
+        assertEquals(401, new Web(service.url(), fact("revoked")).get("whoami").code());
+        web.post("issuers/login/tokens", "{}").succeeded();
+        assertEquals(
+                202,
+                web.post("keys/release/sign", "{'data': '" + MESSAGE + "'}").code());
+        node.run("backup create {}", node.file("backup")).succeeded();
+    }
+
+    private static ApproverKey ann(String store) throws IOException {
+        return ApproverKey.open(
+                new Engines(),
+                Files.readString(STORES.resolve(store).resolve("ann.key")),
+                TestTokens.pin("correct horse battery staple"));
     }
 
     private String fact(String name) {

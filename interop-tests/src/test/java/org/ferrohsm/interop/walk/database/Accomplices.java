@@ -18,6 +18,8 @@ import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Ckm;
 import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.ck.Cku;
+import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.interop.walk.Answer;
 import org.ferrohsm.interop.walk.Node;
 import org.ferrohsm.interop.walk.Web;
@@ -39,10 +41,20 @@ final class Accomplices implements AutoCloseable {
     Answer ordinaryWork() {
         return Answer.of(() -> {
             logIn(Node.PIN);
-            sessions.values().removeIf(session -> !session.isLoggedIn());
+            sessions.forEach((role, session) -> logInAgain(session, role));
             officer();
             return sign("free");
         });
+    }
+
+    private static void logInAgain(Session session, long role) {
+        try {
+            session.login(role, TestTokens.pin(role == Cku.CKU_SO ? Node.SO_PIN : Node.PIN));
+        } catch (HsmException e) {
+            if (e.fault() != Fault.USER_ALREADY_LOGGED_IN) {
+                throw e;
+            }
+        }
     }
 
     /** Tries all that the policy forbids, and names what has worked. */
