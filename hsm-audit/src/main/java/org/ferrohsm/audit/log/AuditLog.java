@@ -230,6 +230,10 @@ public final class AuditLog implements AutoCloseable {
         }
     }
 
+    void passedAt(long revision) {
+        guard.passedAt(revision);
+    }
+
     Clock clock() {
         return settings.clock();
     }

@@ -66,6 +66,11 @@ public final class AuditTail {
         }
     }
 
+    /** Says that one of these questions was answered from the committed store at this revision, which has checked the log's head. */
+    public void answeredAt(long revision) {
+        log.passedAt(revision);
+    }
+
     private Optional<LogSummary> unbroken(StoreReader tx) {
         return summary(tx, each -> !each.isBroken());
     }
@@ -96,7 +101,7 @@ public final class AuditTail {
 
     private static HsmException damaged(String what) {
         return Fault.DEVICE_ERROR.because("the audit log is damaged, so " + what
-                + " cannot be confirmed: `ferrohsm audit verify` names the record; put it back, or run"
-                + " `ferrohsm backup restore` into a new store");
+                + " cannot be confirmed: `ferrohsm audit verify` names the record; put it back, or keep all keys with"
+                + " `ferrohsm store salvage` (docs/runbooks/damaged-store.md)");
     }
 }

@@ -99,6 +99,11 @@ final class LogGuard {
         }
     }
 
+    /** Another reader has found the log in order at this revision, so {@link #ifChanged} need not read it again. */
+    void passedAt(long revision) {
+        confirmed = new Confirmed(revision, confirmed.size);
+    }
+
     private void report(String reason) {
         if (!reason.equals(reported.getAndSet(reason))) {
             listener.accept(reason);

@@ -139,7 +139,7 @@ final class LogSummary {
     /** Reads the remaining records; returns whether they end at {@code head}. */
     boolean advanceTo(StoreReader tx, AuditHead head) {
         while (next < head.count()) {
-            List<AuditRow> page = tx.audit(next, PAGE);
+            List<AuditRow> page = tx.audit(next, (int) Math.min(PAGE, head.count() - next));
             if (page.isEmpty()) {
                 return false;
             }

@@ -72,6 +72,7 @@ class CheckedReader implements StoreReader {
             known = coverage.ledger.confirm(unchecked, token);
             confirmed.put(token, known);
             store.remember(token, revision, known);
+            coverage.ledger.tail().answeredAt(revision);
         }
         return known;
     }

@@ -19,7 +19,7 @@ import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.TokenRow;
 
 /**
- * A transaction that reads the book, the state root and the head of the log only once. That saves queries, and what is used is then
+ * A transaction that reads the book, the state root and the end of the log only once. That saves queries, and what is used is then
  * what was checked.
  */
 final class RepeatedReads implements StoreReader {
@@ -27,6 +27,7 @@ final class RepeatedReads implements StoreReader {
 
     private final StoreReader raw;
     private final Map<String, Map<UUID, Optional<byte[]>>> values = new HashMap<>();
+    private List<AuditRow> lastPage = List.of();
 
     RepeatedReads(StoreReader raw) {
         this.raw = raw;
@@ -95,6 +96,9 @@ final class RepeatedReads implements StoreReader {
 
     @Override
     public List<AuditRow> audit(long fromSeq, int limit) {
-        return raw.audit(fromSeq, limit);
+        if (lastPage.size() != limit || lastPage.get(0).seq() != fromSeq) {
+            lastPage = raw.audit(fromSeq, limit);
+        }
+        return lastPage;
     }
 }
