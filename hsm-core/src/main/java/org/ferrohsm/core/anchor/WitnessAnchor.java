@@ -75,7 +75,8 @@ final class WitnessAnchor implements Anchor {
             }
             answer = add(statement, known);
         }
-        if (answer.status() == INCONSISTENT) {
+        // Earlier versions of the protocol answer another root of the same size with a conflict.
+        if (answer.status() == INCONSISTENT || answer.status() == CONFLICT) {
             comparePublished(statement);
         }
         if (answer.status() != 200) {
