@@ -16,6 +16,11 @@ import picocli.CommandLine.Command;
 public final class StoreCommand implements Noun {
     @Override
     public List<Callable<Integer>> verbs(Invocation run) {
-        return List.of(new StoreStatus(run), new StoreCopy(run), new StoreMigrate(run), new StoreFlush(run));
+        return List.of(
+                new StoreStatus(run),
+                new StoreCopy(run),
+                new StoreSalvage(run),
+                new StoreMigrate(run),
+                new StoreFlush(run));
     }
 }

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.UUID;
 import org.ferrohsm.audit.cbor.CborException;
 import org.ferrohsm.audit.log.AuditSource;
+import org.ferrohsm.audit.log.TokenSummary;
 import org.ferrohsm.audit.record.AuditEvent;
 import org.ferrohsm.audit.record.AuditRecord;
 import org.ferrohsm.audit.tlog.TreeHash;
@@ -18,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 final class LastStates implements AuditSource {
     private final AuditSource log;
     private final Map<UUID, byte[]> states = new HashMap<>();
+    private final Map<UUID, Long> changes = new HashMap<>();
     private byte[] last = new byte[TreeHash.LENGTH];
     private long count;
 
@@ -27,6 +29,11 @@ final class LastStates implements AuditSource {
 
     Optional<byte[]> of(UUID token) {
         return Optional.ofNullable(states.get(token));
+    }
+
+    /** The number of the last change to a token's governance that a readable record has; 0 if none has. */
+    long lastChange(UUID token) {
+        return changes.getOrDefault(token, 0L);
     }
 
     long count() {
@@ -58,6 +65,11 @@ final class LastStates implements AuditSource {
                 AuditEvent event = AuditRecord.parse(row.record()).event();
                 if (event.token() != null && event.stateRoot() != null) {
                     states.put(event.token(), event.stateRoot());
+                }
+                if (event.token() != null) {
+                    long change = event.number(TokenSummary.CHANGE)
+                            .orElse(event.number(TokenSummary.LAST_CHANGE).orElse(0));
+                    changes.merge(event.token(), change, Math::max);
                 }
             } catch (CborException e) {
                 // Kept as it is: whoever verifies the old log is told of it.

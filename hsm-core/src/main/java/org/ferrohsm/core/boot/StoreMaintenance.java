@@ -118,7 +118,7 @@ public final class StoreMaintenance {
         }
     }
 
-    private void requireExisting() {
+    void requireExisting() {
         if (config.storeFile().filter(Files::notExists).isPresent()) {
             throw Fault.ARGUMENTS_BAD.because("there is no store at " + config.store() + ": name one with --store");
         }

@@ -30,6 +30,11 @@ public record ListedObject(ObjectPosition place, byte[] digest, Map<IndexColumn,
         return Arrays.equals(encode(), of(place.position(), row).encode());
     }
 
+    /** Whether a row has this version but other contents, which nobody has ever written. */
+    public boolean isDamagedIn(ObjectRow row) {
+        return row.version() == place.version() && !Arrays.equals(digest, of(place.position(), row).digest);
+    }
+
     boolean has(Map<IndexColumn, byte[]> wanted) {
         return wanted.entrySet().stream().allMatch(each -> Arrays.equals(each.getValue(), columns.get(each.getKey())));
     }

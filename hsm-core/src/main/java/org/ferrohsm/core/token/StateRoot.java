@@ -117,6 +117,25 @@ public final class StateRoot implements TokenStates {
 
     /** The same, and shows each row to {@code visitor} before it is known to be right. */
     public long verify(StoreReader reader, UUID token, Consumer<ObjectRow> visitor) {
+        StateRow found = sum(reader, token, visitor);
+        if (!found.sameObjects(read(reader, token))) {
+            throw differs(token);
+        }
+        return found.objects();
+    }
+
+    /** Makes the state that of the rows as they are, and returns whether it was another. */
+    public boolean acceptRows(StoreWriter tx, UUID token) {
+        StateRow found = sum(tx, token, row -> {});
+        StateRow recorded = read(tx, token);
+        if (found.sameObjects(recorded)) {
+            return false;
+        }
+        new StateRow(recorded.changes() + 1, found.objects(), found.sum()).write(tx, token, key(), random);
+        return true;
+    }
+
+    private StateRow sum(StoreReader reader, UUID token, Consumer<ObjectRow> visitor) {
         AtomicReference<StateRow> sum = new AtomicReference<>(StateRow.EMPTY);
         try (HmacSha256 mac = HmacSha256.keyed(key())) {
             reader.forEachObject(token, row -> {
@@ -124,11 +143,7 @@ public final class StateRoot implements TokenStates {
                 visitor.accept(row);
             });
         }
-        StateRow found = Objects.requireNonNull(sum.get());
-        if (!found.sameObjects(read(reader, token))) {
-            throw differs(token);
-        }
-        return found.objects();
+        return Objects.requireNonNull(sum.get());
     }
 
     /** Whether a row is the last one of its object; empty where nothing tells before {@link #index}. */
@@ -188,6 +203,6 @@ public final class StateRoot implements TokenStates {
     private static HsmException differs(UUID token) {
         return Fault.DEVICE_ERROR.because("the objects of token " + token
                 + " do not match its recorded state: an object has been changed, removed or put back;"
-                + " restore the store from a backup");
+                + " restore the store from a backup, or keep the other objects with `ferrohsm store salvage`");
     }
 }

@@ -3,16 +3,20 @@
 package org.ferrohsm.core.governance.ledger;
 
 import java.security.SecureRandom;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.UUID;
 import org.ferrohsm.audit.record.AuditAction;
 import org.ferrohsm.audit.record.AuditEvent;
+import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.governance.policy.PolicyReader;
 import org.ferrohsm.core.seal.RootKey;
 import org.ferrohsm.core.seal.RootLabel;
+import org.ferrohsm.core.token.HashTree;
 import org.ferrohsm.core.token.ObjectListing;
 import org.ferrohsm.core.token.StateRoot;
 import org.ferrohsm.core.token.TokenDescription;
@@ -87,6 +91,51 @@ public final class Coverage implements TokenStates {
     public void restored(StoreWriter tx, UUID token) {
         if (ledger.confirm(tx, token).isCovered()) {
             cover(tx, token);
+        }
+    }
+
+    /**
+     * Takes a token's rows as they are, before a new log records them, and says what was not as recorded.
+     *
+     * @param change the last change to its governance that is left in the old log
+     * @param logged the last state root that is left there
+     * @throws HsmException DEVICE_ERROR if its book is missing or older, which would free its keys from their rules
+     */
+    public List<String> salvage(StoreWriter tx, UUID token, long change, Optional<byte[]> logged) {
+        List<String> names = tx.entryNames(token);
+        Optional<GovernanceState> book = ledger.unconfirmed(tx, token);
+        if (book.map(state -> state.changes() < change).orElse(change > 0 || names.contains(POLICY_ENTRY))) {
+            throw Fault.DEVICE_ERROR.because("the governance of token " + token
+                    + " has been removed or put back, and a salvage would free its keys from their rules: put the"
+                    + " newest entry " + Ledger.BOOK_ENTRY + " back, or run `ferrohsm backup restore`");
+        }
+        List<String> parts = new ArrayList<>();
+        byte[] state = stateRoot.current(tx, token);
+        for (UUID object : damagedObjects(tx, token, state)) {
+            tx.deleteObject(token, object);
+            parts.add("the object " + object + " was damaged, and has been left out");
+        }
+        if (stateRoot.acceptRows(tx, token) || !Arrays.equals(logged.orElse(state), state)) {
+            parts.add("the objects were not as recorded");
+        }
+        book.flatMap(each -> each.hint(Ledger.ENTRIES))
+                .filter(digest -> !Arrays.equals(digest, entries.digestOf(EntryTree.items(tx, token, names))))
+                .ifPresent(digest -> parts.add("the PINs, logins or key records were not as recorded"));
+        return parts;
+    }
+
+    /** None if the token has no listing, since only a login could tell then. */
+    private List<UUID> damagedObjects(StoreReader tx, UUID token, byte[] state) {
+        List<UUID> damaged = new ArrayList<>();
+        try {
+            tx.forEachObject(
+                    token,
+                    row -> objects.get(tx, token, state, row.id())
+                            .filter(listed -> listed.isDamagedIn(row))
+                            .ifPresent(listed -> damaged.add(row.id())));
+            return damaged;
+        } catch (HashTree.Broken e) {
+            return List.of();
         }
     }
 

@@ -39,7 +39,8 @@ public final class Ledger {
     static final String ENTRIES = "entries";
 
     static final String WAY_OUT =
-            "nothing has been erased: undo what was done to the store, or run `ferrohsm backup restore` into a new one";
+            "nothing has been erased: undo what was done to the store, or run `ferrohsm backup restore` into a new one;"
+                    + " for newer keys, follow docs/runbooks/damaged-store.md";
 
     private final AuditLog audit;
     private final GovernanceTime time;
@@ -121,7 +122,12 @@ public final class Ledger {
      * begins anew in this one.
      */
     public Optional<GovernanceState> restored(StoreReader tx, UUID token) {
-        return stored(tx, token).map(known -> known.state.reopened(time).renumbered());
+        return unconfirmed(tx, token).map(GovernanceState::renumbered);
+    }
+
+    /** The book of a token, not compared with the log. */
+    Optional<GovernanceState> unconfirmed(StoreReader tx, UUID token) {
+        return stored(tx, token).map(known -> known.state.reopened(time));
     }
 
     private Optional<Decoded> stored(StoreReader tx, UUID token) {

@@ -1,0 +1,67 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.cli.store;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.ferrohsm.cli.command.Hsm;
+import org.ferrohsm.cli.command.Invocation;
+import org.ferrohsm.cli.command.Verb;
+import org.ferrohsm.cli.output.ExitCode;
+import org.ferrohsm.core.boot.HsmConfig;
+import org.ferrohsm.core.boot.HsmSalvage;
+import org.ferrohsm.core.config.ConfigKey;
+import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.core.seal.provider.Ceremony;
+import org.ferrohsm.core.secret.SecretBytes;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+/** {@code store salvage}. */
+@Command(
+        name = "salvage",
+        description = {
+            "copies the tokens of a damaged store to an empty one, as they are; needs a seal, or --secret",
+            "Stop all programs and daemons first. A new audit log begins, as after a restore. The damaged store is not changed."
+        })
+public final class StoreSalvage extends Verb {
+    @Parameters(paramLabel = "URL", description = "the new store: postgres://HOST/DATABASE or sqlite:PATH")
+    String url = "";
+
+    StoreSalvage(Invocation invocation) {
+        super(invocation);
+    }
+
+    @Override
+    protected ExitCode run() {
+        HsmConfig damaged = invocation.config();
+        HsmConfig target = HsmConfig.load(invocation.surroundings(), Map.of(ConfigKey.STORE.key(), url));
+        HsmSalvage.Salvaged salvaged;
+        SecretBytes secrets = invocation.secrets();
+        try (Ceremony ceremony = new Ceremony(damaged.seals(), System::nanoTime)) {
+            salvaged = HsmSalvage.salvage(damaged, target, ceremony.with(secrets, ""), Hsm.actor());
+        } catch (HsmException e) {
+            throw Hsm.openFailure(e);
+        }
+        List<String> lines = new ArrayList<>();
+        lines.add("Copied all tokens to " + target.store() + ", without the audit log to vouch for them.");
+        lines.addAll(salvaged.differences());
+        lines.add("Somebody may have put back older keys, tags or PINs. Check them before you start any program, as"
+                + " docs/runbooks/damaged-store.md describes.");
+        lines.add("The old audit log is in " + salvaged.oldLog()
+                + ", and a new one has begun: move its verification key " + salvaged.newKey() + " to the auditor.");
+        lines.add("Keep " + damaged.store()
+                + " as evidence, but never use it again. Put this line in the configuration:");
+        lines.add("store = " + target.store());
+        Map<String, Object> fields = new LinkedHashMap<>();
+        fields.put("store", target.store());
+        fields.put("tokens", salvaged.tokens());
+        fields.put("differences", salvaged.differences());
+        fields.put("oldLog", salvaged.oldLog().toString());
+        fields.put("newKey", salvaged.newKey().toString());
+        invocation.output().statement(lines, fields);
+        return ExitCode.OK;
+    }
+}

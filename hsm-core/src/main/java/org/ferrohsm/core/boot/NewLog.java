@@ -1,0 +1,193 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.core.boot;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.io.Writer;
+import java.nio.channels.Channels;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Clock;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.ferrohsm.audit.log.AuditExport;
+import org.ferrohsm.audit.log.AuditLog;
+import org.ferrohsm.audit.log.DurableFiles;
+import org.ferrohsm.audit.log.VerificationKey;
+import org.ferrohsm.audit.record.Actor;
+import org.ferrohsm.audit.record.AuditAction;
+import org.ferrohsm.audit.record.AuditEvent;
+import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.core.governance.Requester;
+import org.ferrohsm.core.governance.Restoration;
+import org.ferrohsm.core.governance.approval.VoteCounter;
+import org.ferrohsm.core.governance.ledger.Coverage;
+import org.ferrohsm.core.governance.ledger.GovernanceTime;
+import org.ferrohsm.core.governance.ledger.Ledger;
+import org.ferrohsm.core.seal.RootKey;
+import org.ferrohsm.core.seal.RootKeys;
+import org.ferrohsm.core.seal.SealKeySource;
+import org.ferrohsm.core.seal.rotation.LayeredStore;
+import org.ferrohsm.core.token.StateRoot;
+import org.ferrohsm.core.token.Transactions;
+import org.ferrohsm.crypto.engine.Engines;
+import org.ferrohsm.platform.Durable;
+import org.ferrohsm.platform.Host;
+import org.ferrohsm.platform.PrivateFiles;
+import org.ferrohsm.store.api.Scopes;
+import org.ferrohsm.store.api.StoreException;
+import org.ferrohsm.store.api.StoreWriter;
+import org.ferrohsm.store.api.TokenRow;
+
+/**
+ * Fills an empty store with the rows of another, in one transaction. The other's log may have gone on, or be damaged, so a new one
+ * begins, which names the old. The old one is written to a file, where it can be verified for ever.
+ */
+final class NewLog {
+    /** Where the rows come from. */
+    interface Source {
+        /** Writes the rows, and returns the log that recorded them. */
+        LastStates copy(StoreWriter tx);
+
+        /** Is called for each token before the new log records it. */
+        default void examine(StoreWriter tx, TokenRow token, Coverage coverage) {}
+
+        /** Adds what names the source to a record. */
+        AuditEvent.Builder name(AuditEvent.Builder event);
+
+        /** For those who review it. */
+        String description();
+
+        byte[] digest();
+
+        /** How the command names the empty store, for the end of a sentence. */
+        String optionForStore();
+    }
+
+    /** The files of the old log and of the new log's verification key, and the number of old records. */
+    record Begun(Path oldLog, long oldRecords, Path newKey) {}
+
+    private final Engines engines = new Engines();
+    private final SecureRandom random = engines.random();
+    private final LongSupplier nanos = System::nanoTime;
+    private final HsmConfig config;
+    private final Actor actor;
+    private final Clock clock = Machine.clock();
+    private final List<Path> written = new ArrayList<>();
+
+    /** For one use, in the store that {@code config} names. */
+    NewLog(HsmConfig config, String actor) {
+        this.config = config;
+        this.actor = Machine.actor(actor);
+    }
+
+    /** Closes the keys that it gets. */
+    Begun begin(Supplier<RootKeys> keys, SealKeySource seals, Source source) {
+        boolean done = false;
+        try (LayeredStore store = new LayeredStore(config.openStore(), keys.get(), seals, nanos, random)) {
+            Begun begun = store.restore(tx -> begin(tx, store, source));
+            done = true;
+            return begun;
+        } catch (RuntimeException e) {
+            // The new log may exist, and could never be verified without these files.
+            done = StoreException.isInDoubt(e);
+            throw e instanceof StoreException failure ? Transactions.fault(failure) : e;
+        } finally {
+            if (!done) {
+                written.forEach(NewLog::remove);
+            }
+        }
+    }
+
+    private Begun begin(StoreWriter tx, LayeredStore store, Source source) {
+        if (!tx.entryNames(Scopes.STORE).isEmpty()) {
+            throw Fault.ARGUMENTS_BAD.because("the store " + store.location()
+                    + " is in use, and restoring would destroy what it holds: move it away, or name another"
+                    + source.optionForStore());
+        }
+        LastStates states = source.copy(tx);
+        Path oldLog = keep(states);
+        RootKey root = store.innerKey();
+        try (AuditLog audit = AuditLog.begin(tx, store, config.auditSettings(root, clock, nanos, random), written)) {
+            record(tx, root, audit, source, states);
+            return new Begun(
+                    oldLog, states.count(), config.auditKeyFolder().resolve(VerificationKey.fileName(audit.id())));
+        }
+    }
+
+    /** Writes the old log to a file. An interrupted restore may have left the same file, and a drill another. */
+    private Path keep(LastStates log) {
+        Path folder = config.evidenceFolder();
+        String name = "audit-" + log.claimedLog();
+        Path file = folder.resolve(name + ".export");
+        Path part = folder.resolve(file.getFileName() + ".part");
+        try {
+            Files.createDirectories(folder);
+            Files.deleteIfExists(part);
+            try (Writer out = Channels.newWriter(PrivateFiles.create(part), UTF_8)) {
+                AuditExport.write(log, out);
+            }
+            for (int number = 2; Files.exists(file) && Files.mismatch(part, file) >= 0; number++) {
+                file = folder.resolve(name + "." + number + ".export");
+            }
+            if (Files.notExists(file)) {
+                Durable.sync(part);
+                written.add(Files.move(part, file));
+            }
+            Durable.sync(file);
+            return file;
+        } catch (IOException | UncheckedIOException e) {
+            throw DurableFiles.failure(
+                    file,
+                    Fault.ARGUMENTS_BAD.because(
+                            "cannot write the old audit log to " + file + " (" + e
+                                    + "): set audit.anchor.folder to another folder",
+                            e));
+        } finally {
+            DurableFiles.discard(part);
+        }
+    }
+
+    private void record(StoreWriter tx, RootKey root, AuditLog audit, Source source, LastStates states) {
+        Ledger ledger = new Ledger(root, audit, new GovernanceTime(clock, nanos, Host.boot()), random);
+        Restoration restoration = new Restoration(ledger, audit, new VoteCounter(engines), random);
+        StateRoot stateRoot = new StateRoot(root, random);
+        Coverage coverage = new Coverage(ledger, root, random);
+        Requester requester = new Requester(actor, config.purpose(), null);
+        for (TokenRow token : tx.tokens()) {
+            source.examine(tx, token, coverage);
+            AuditEvent.Builder event = event(source).stateRoot(stateRoot.current(tx, token.id()));
+            states.of(token.id())
+                    .ifPresent(state ->
+                            event.detail("state-in-old-log", HexFormat.of().formatHex(state)));
+            restoration.adopt(tx, token.id(), requester, event, source.digest(), source.description());
+            coverage.restored(tx, token.id());
+        }
+        audit.append(
+                tx,
+                event(source)
+                        .detail("old-log", String.valueOf(states.claimedLog()))
+                        .detail("old-records", states.count())
+                        .detail("old-head", HexFormat.of().formatHex(states.last()))
+                        .build());
+    }
+
+    private AuditEvent.Builder event(Source source) {
+        return source.name(AuditEvent.of(AuditAction.RESTORE).actor(actor));
+    }
+
+    private static void remove(Path file) {
+        try {
+            Files.deleteIfExists(file);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}
