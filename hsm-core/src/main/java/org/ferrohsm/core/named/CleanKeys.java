@@ -42,6 +42,9 @@ public final class CleanKeys {
     private static final int PAGE = 1000;
     private static final int MOST_SHOWN = 4;
 
+    /** No index finds every spelling of a name, so a token with at most this many objects is read whole. */
+    private static final int FEW_OBJECTS = 200;
+
     /** How many labels of versions to come are looked up, where the whole token is not read. */
     private static final int LABELS_AHEAD = 8;
 
@@ -83,7 +86,7 @@ public final class CleanKeys {
                 .orElse(Map.of());
     }
 
-    /** The same for one name. Its cost does not grow with the token, and it can miss an object under an unusual spelling of the name. */
+    /** The same for one name. Its cost does not grow with the token, so in a large one it can miss an unusual spelling of the name. */
     public static List<String> objections(NameGuard guard, Session user, String name) {
         return NameInspection.inForce(guard, user.access())
                 .map(inspection -> {
@@ -248,7 +251,10 @@ public final class CleanKeys {
                 places.add(PartLookup.pairing(key));
             }
             NamedKey named = NamedKey.of(rows, key);
-            if (!named.name().isEmpty() && !wasChecked(named)) {
+            boolean isNewName = !named.name().isEmpty() && !wasChecked(named);
+            if (isNewName && hasFewObjects()) {
+                forEachObject(findings::inspectNeighbour);
+            } else if (isNewName) {
                 places.add(Rows.having(Cka.CKA_LABEL, named.name() + " "));
                 LongStream.rangeClosed(Math.max(1, named.highest() - LABELS_AHEAD), named.highest() + LABELS_AHEAD)
                         .forEach(number -> places.add(Rows.having(Cka.CKA_LABEL, named.name() + "@" + number)));
@@ -256,6 +262,13 @@ public final class CleanKeys {
             rows.find(places.toArray(Template[]::new)).forEach(findings::inspectNeighbour);
         }
         return findings.result();
+    }
+
+    private boolean hasFewObjects() {
+        return access.store()
+                        .read(tx -> tx.findObjects(access.token(), Map.of(), 0, FEW_OBJECTS + 1))
+                        .size()
+                <= FEW_OBJECTS;
     }
 
     /** What has gone wrong under a name since it was checked must not prevent its rotation. */

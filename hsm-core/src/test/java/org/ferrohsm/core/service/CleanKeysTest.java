@@ -126,6 +126,8 @@ class CleanKeysTest {
         assertUnclean("too many older keys have the label", () -> secret("crowded", "release"));
         secret("taken@2", "");
         assertUnclean("\"taken@2\" does not belong", () -> secret("taken", "release"));
+        secret("far@99", "");
+        assertUnclean("\"far@99\" does not belong", () -> secret("far", "release"));
         hsm.objects().create(user, known("plain", "").build());
         assertUnclean(
                 "is a copy of",
