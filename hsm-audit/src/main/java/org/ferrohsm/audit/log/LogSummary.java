@@ -33,7 +33,10 @@ final class LogSummary {
     private static final int ROW = 4 * Long.BYTES + 1 + TreeHash.LENGTH;
     private static final int PAGE = 512;
 
-    private final Map<UUID, TokenSummary> tokens = new TreeMap<>();
+    private Map<UUID, TokenSummary> tokens = new TreeMap<>();
+    /** Most records change no token's summary, so a copy shares the map until one does. */
+    private boolean isShared;
+
     private final long loadedAt;
     private long next;
     private byte[] last;
@@ -96,10 +99,12 @@ final class LogSummary {
         ENTRY.saveBytes(tx, log, Arrays.copyOf(rows.array(), rows.position()), root, random);
     }
 
+    /** A summary that can go on from this one, which must not change any more. */
     LogSummary copy() {
         LogSummary copy = new LogSummary(next, last, complete);
         copy.broken = broken;
-        copy.tokens.putAll(tokens);
+        copy.tokens = tokens;
+        copy.isShared = true;
         return copy;
     }
 
@@ -152,7 +157,7 @@ final class LogSummary {
         AuditRecord record = AuditRecord.of(row).orElse(null);
         boolean startsSegment = record != null && record.event().is(AuditAction.LOG_SEGMENT);
         if (startsSegment || record == null || !Arrays.equals(record.previous(), last)) {
-            tokens.clear();
+            ownTokens().clear();
             complete = startsSegment;
             broken = !startsSegment;
         }
@@ -160,12 +165,24 @@ final class LogSummary {
         last = TreeHash.leaf(row.record());
         if (record != null && record.event().token() != null) {
             UUID token = record.event().token();
-            TokenSummary after = of(token).after(record);
+            TokenSummary before = of(token);
+            TokenSummary after = before.after(record);
+            if (after.isSameAs(before)) {
+                return;
+            }
             if (after.isEmpty()) {
-                tokens.remove(token);
+                ownTokens().remove(token);
             } else {
-                tokens.put(token, after);
+                ownTokens().put(token, after);
             }
         }
+    }
+
+    private Map<UUID, TokenSummary> ownTokens() {
+        if (isShared) {
+            tokens = new TreeMap<>(tokens);
+            isShared = false;
+        }
+        return tokens;
     }
 }

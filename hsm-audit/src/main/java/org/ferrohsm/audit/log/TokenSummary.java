@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.audit.log;
 
+import java.util.Arrays;
 import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.UUID;
@@ -59,5 +60,9 @@ public record TokenSummary(byte[] stateRoot, long change, long changeSeq) {
             event.detail(LAST_CHANGE, change).detail(LAST_CHANGE_SEQ, changeSeq);
         }
         return event.build();
+    }
+
+    boolean isSameAs(TokenSummary other) {
+        return change == other.change && changeSeq == other.changeSeq && Arrays.equals(stateRoot, other.stateRoot);
     }
 }

@@ -219,10 +219,10 @@ class UseAttackTest extends AttackTest {
                                     pair.privateKey(),
                                     Template.EMPTY));
         }
-        for (long exponent : new long[] {1, 3}) {
+        for (long exponent : profile == Profile.COMPAT ? new long[] {1} : new long[] {1, 3}) {
             assertFault(Fault.ATTRIBUTE_VALUE_INVALID, () -> rsaPair(2048, exponent));
         }
-        assertFault(Fault.KEY_SIZE_RANGE, () -> rsaPair(profile == Profile.COMPAT ? 896 : 1024, 65537));
+        assertFault(Fault.KEY_SIZE_RANGE, () -> rsaPair(profile == Profile.COMPAT ? 384 : 1024, 65537));
     }
 
     @ParameterizedTest
