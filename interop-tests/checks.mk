@@ -273,9 +273,15 @@ certificates.packages = lint-go
 certificates.run = (cd admin-cli/src/test/go/verify && go build -buildvcs=false -o "$(CURDIR)/target/tools/" .) \
 	&& $(JUNIT) admin-cli CertPurposesTest "-Dferrohsm.go.verify=$(CURDIR)/target/tools/verify"
 
-modules-openssl.about = has OpenSSL issue certificates under the example policy module; needs pkcs11-provider, or its pkcs11.so in PROVIDER
+modules-openssl.about = has OpenSSL issue certificates under the example policy module, through pkcs11-provider
 modules-openssl.packages = test
-modules-openssl.run = interop-tests/modules/openssl.sh dist $(or $(PROVIDER),/usr/lib/*/ossl-modules/pkcs11.so)
+modules-openssl.run = interop-tests/backports.sh target/providers/debian pkcs11-provider \
+	&& interop-tests/modules/openssl.sh dist $(or $(PROVIDER),target/providers/debian/usr/lib/*/ossl-modules/pkcs11.so)
+
+providers.about = follows the recipes for OpenSSL 3 and 4, nginx, curl and Apache with pkcs11-provider; needs micromamba
+providers.needs = dist deps
+providers.packages = test
+providers.run = interop-tests/providers.sh target/providers env $(JUNIT) interop-tests WebServersIT
 
 # Other platforms
 

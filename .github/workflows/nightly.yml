@@ -52,10 +52,6 @@ jobs:
       # The programs that Debian lacks.
       - if: startsWith(matrix.name, 'service-')
         run: micromamba create -qy -p /opt/programs --override-channels -c conda-forge etcd kubernetes-server vault=2.0
-      - if: matrix.name == 'modules-openssl'
-        run: |
-          echo 'deb http://deb.debian.org/debian bookworm-backports main' >/etc/apt/sources.list.d/backports.list
-          apt-get update && apt-get install -y pkcs11-provider/bookworm-backports
       - run: PATH="$PATH:/opt/programs/bin" make ${{ matrix.name }}
       - if: failure() && matrix.name == 'fuzz'
         uses: actions/upload-artifact@v4

@@ -28,7 +28,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Web servers that fork, whose TLS key is on a token: the configurations of docs/use/programs.md under load and reload. */
+/**
+ * Web servers that fork, and curl, whose TLS key is on a token: the recipes of docs/use/programs.md, under load and reload. They
+ * use libp11's engine, unless `make providers` names the folder of pkcs11-provider.
+ */
 @Timeout(value = 3, unit = TimeUnit.MINUTES)
 class WebServersIT {
     private static final Page PAGE = Page.of("use/programs.md");
@@ -37,6 +40,12 @@ class WebServersIT {
     private static final String WORKER = "www-data";
 
     private static final int RELOADS = 2;
+
+    private static final String PROVIDER = System.getProperty("ferrohsm.provider", "");
+    /** A folder whose openssl, nginx and curl are taken before the system's. */
+    private static final String PROGRAMS = System.getProperty("ferrohsm.programs", "");
+
+    private static final String URI = "pkcs11:token=work;object=web;type=private;pin-value=" + Home.PIN;
 
     @TempDir
     Path folder;
@@ -54,7 +63,17 @@ class WebServersIT {
                 .succeeded();
         home.write("text", "a text".getBytes(StandardCharsets.UTF_8));
         home.with("MODULE", home.product().library().toString());
-        home.run("sh", "-exc", ofThisTest(PAGE.block("sh", "openssl.cnf"))).succeeded();
+        home.write("pin", Home.PIN.getBytes(StandardCharsets.UTF_8));
+        if (!PROVIDER.isEmpty()) {
+            home.with("OPENSSL_MODULES", PROVIDER);
+        }
+        if (!PROGRAMS.isEmpty()) {
+            home.with("PATH", PROGRAMS + ":" + home.environment().get("PATH"));
+        }
+        String recipe = PAGE.block(PROVIDER.isEmpty() ? "sh" : "sh needs=pkcs11-provider", "openssl.cnf");
+        home.run("sh", "-exc", recipe.replace("pin-value=24681357", "pin-value=" + Home.PIN))
+                .succeeded()
+                .says("Verified OK");
         home.with("OPENSSL_CONF", home.file("openssl.cnf").toString());
         try (ServerSocket any = new ServerSocket(0)) {
             port = any.getLocalPort();
@@ -72,32 +91,61 @@ class WebServersIT {
 
     @Test
     void nginx_with_four_workers_answers_every_client_through_two_reloads() throws Exception {
-        String paths = List.of("client_body", "proxy", "fastcgi", "uwsgi", "scgi").stream()
-                .map(kind -> kind + "_temp_path " + kind + ";\n")
-                .collect(Collectors.joining("", "http {\n", ""));
-        configure("nginx.conf", PAGE.block("nginx", "").replace("http {\n", paths), "user " + WORKER + ";\n");
-        List<String> nginx = List.of("nginx", "-p", folder.toString(), "-e", "error.log", "-c", "nginx.conf");
-        serves(nginx, "-s", "reload");
+        serves(nginx(""), "-s", "reload");
         assertEquals(4, workers().size());
+    }
+
+    @Test
+    void curl_is_served_by_a_server_that_demands_its_certificate() {
+        home.run(nginx("ssl_client_certificate web.pem;\nssl_verify_client on;\n").toArray(String[]::new))
+                .succeeded();
+        String curl = PAGE.block("sh needs=server", "curl").replace("8443", Integer.toString(port));
+        if (PROVIDER.isEmpty()) {
+            curl = curl.replace("--key web.key", ofEngine("--engine pkcs11 --key-type ENG --key \"URI\""));
+        }
+        home.run("sh", "-ec", curl).succeeded().says("hello");
     }
 
     @Test
     void apache_that_forks_beforehand_answers_every_client_through_two_reloads() throws Exception {
         Files.writeString(Files.createDirectory(home.file("www")).resolve("index.html"), "hello\n");
-        configure("apache.conf", PAGE.block("apache", ""), "User " + WORKER + "\nGroup " + WORKER + "\n");
+        String block = PAGE.block("apache", "");
+        if (PROVIDER.isEmpty()) {
+            block = block.replace(
+                    "SSLCertificateKeyFile web.key",
+                    ofEngine("SSLCryptoDevice pkcs11") + "\n" + ofEngine("SSLCertificateKeyFile \"URI\""));
+        }
+        configure("apache.conf", block, "User " + WORKER + "\nGroup " + WORKER + "\n");
         serves(List.of("apache2", "-d", folder.toString(), "-f", "apache.conf"), "-k", "graceful");
     }
 
+    /** Writes the page's configuration with these lines added, and returns the command that starts the server. */
+    private List<String> nginx(String lines) {
+        String paths = Stream.of("client_body", "proxy", "fastcgi", "uwsgi", "scgi")
+                .map(kind -> kind + "_temp_path " + kind + ";\n")
+                .collect(Collectors.joining("", "http {\n", lines));
+        String block = PAGE.block("nginx", "").replace("http {\n", paths);
+        if (PROVIDER.isEmpty()) {
+            block = ofEngine("ssl_engine pkcs11;") + "\n"
+                    + block.replace("ssl_certificate_key web.key;", ofEngine("ssl_certificate_key \"engine:pkcs11:URI\";"));
+        }
+        configure("nginx.conf", block, "user " + WORKER + ";\n");
+        // env finds it on the home's PATH.
+        return List.of("env", "nginx", "-p", folder.toString(), "-e", "error.log", "-c", "nginx.conf");
+    }
+
     private void configure(String name, String block, String asRoot) {
-        String text = ofThisTest(block).replace("8443", Integer.toString(port));
+        String text = block.replace("8443", Integer.toString(port));
         home.write(name, ((ROOT ? asRoot : "") + text).getBytes(StandardCharsets.UTF_8));
         if (ROOT) {
             home.run("chown", "-R", WORKER + ":", folder.toString()).succeeded();
         }
     }
 
-    private static String ofThisTest(String block) {
-        return block.replace("pin-value=24681357", "pin-value=" + Home.PIN);
+    /** A setting from the page's table for the engine. */
+    private static String ofEngine(String setting) {
+        assertTrue(PAGE.text().contains("`" + setting + "`"), setting);
+        return setting.replace("URI", URI);
     }
 
     /** Starts the server, and reloads it under load: every client is answered. */
