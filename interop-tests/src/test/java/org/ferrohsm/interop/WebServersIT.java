@@ -97,7 +97,8 @@ class WebServersIT {
 
     @Test
     void curl_is_served_by_a_server_that_demands_its_certificate() {
-        home.run(nginx("ssl_client_certificate web.pem;\nssl_verify_client on;\n").toArray(String[]::new))
+        home.run(nginx("ssl_client_certificate web.pem;\nssl_verify_client on;\n")
+                        .toArray(String[]::new))
                 .succeeded();
         String curl = PAGE.block("sh needs=server", "curl").replace("8443", Integer.toString(port));
         if (PROVIDER.isEmpty()) {
@@ -127,7 +128,8 @@ class WebServersIT {
         String block = PAGE.block("nginx", "").replace("http {\n", paths);
         if (PROVIDER.isEmpty()) {
             block = ofEngine("ssl_engine pkcs11;") + "\n"
-                    + block.replace("ssl_certificate_key web.key;", ofEngine("ssl_certificate_key \"engine:pkcs11:URI\";"));
+                    + block.replace(
+                            "ssl_certificate_key web.key;", ofEngine("ssl_certificate_key \"engine:pkcs11:URI\";"));
         }
         configure("nginx.conf", block, "user " + WORKER + ";\n");
         // env finds it on the home's PATH.

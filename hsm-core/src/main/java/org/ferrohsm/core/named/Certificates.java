@@ -271,7 +271,8 @@ final class Certificates {
         return encoded.stream()
                 .map(der -> Chains.parse(der)
                         .filter(each -> each.getSerialNumber().bitLength() <= LONGEST_SERIAL_BITS)
-                        .orElseThrow(() -> Fault.DATA_INVALID.because("a certificate is malformed")))
+                        .orElseThrow(() -> Fault.DATA_INVALID.because(
+                                "a certificate is malformed, or its key is on a curve that Java lacks")))
                 .toList();
     }
 }

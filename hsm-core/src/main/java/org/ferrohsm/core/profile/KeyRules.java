@@ -24,7 +24,7 @@ final class KeyRules {
         if (!key.contains(Cka.CKA_KEY_TYPE)) {
             return;
         }
-        KeyStrength.require(rules, origin, key);
+        KeyStrength.require(rules, origin, generatedBy, key);
         // What is not sensitive, or made of a password, is known anyway, and wraps nothing that is not.
         boolean secret = key.number(Cka.CKA_CLASS, -1) == Cko.CKO_SECRET_KEY
                 && key.flag(Cka.CKA_SENSITIVE)

@@ -156,7 +156,7 @@ public final class ProfileRules {
 
     /** A key that has been unwrapped, whose size and curve its template did not tell: KEY_SIZE_RANGE, WRAPPED_KEY_INVALID. */
     public void strongEnough(AttributeSet unwrapped) {
-        KeyStrength.require(this, Origin.UNWRAP, unwrapped);
+        KeyStrength.require(this, Origin.UNWRAP, -1, unwrapped);
     }
 
     /** The smallest key of a mechanism that this token takes, in the mechanism's unit. */

@@ -28,12 +28,14 @@ import org.ferrohsm.core.boot.TestTokens;
 import org.ferrohsm.core.call.MechanismCall;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Ckf;
+import org.ferrohsm.core.ck.Ckg;
 import org.ferrohsm.core.ck.Ckk;
 import org.ferrohsm.core.ck.Ckm;
 import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.ck.Cku;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.core.mechanism.parameter.OaepParameters;
 import org.ferrohsm.core.profile.Profile;
 import org.ferrohsm.core.session.Session;
 import org.junit.jupiter.api.AfterAll;
@@ -232,5 +234,37 @@ class UnusualKeysTest {
                 .modPow(exponent, new BigInteger(1, modulus))
                 .toByteArray();
         assertArrayEquals(DATA, Arrays.copyOfRange(padded, padded.length - DATA.length, padded.length));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"512, 65537, false", "2048, 3, false", "1024, 3, false", "1024, 4, false", "1024, 65537, true"})
+    void compat_is_advised_only_for_the_keys_of_x9_31_that_it_generates(long bits, long exponent, boolean advised) {
+        Template wanted = Template.builder()
+                .put(Cka.CKA_MODULUS_BITS, bits)
+                .put(Cka.CKA_PUBLIC_EXPONENT, BigInteger.valueOf(exponent).toByteArray())
+                .build();
+        MechanismCall call = MechanismCall.of(Ckm.CKM_RSA_X9_31_KEY_PAIR_GEN);
+
+        HsmException refusal = assertThrows(
+                HsmException.class, () -> runtime.keys().generatePair(usual, call, wanted, Template.EMPTY));
+
+        assertEquals(advised, String.valueOf(refusal.getMessage()).contains("compat"));
+    }
+
+    @Test
+    void oaep_refuses_a_key_that_is_too_short_for_its_hash() {
+        var pair = runtime.keys()
+                .generatePair(
+                        compat,
+                        MechanismCall.of(Ckm.CKM_RSA_PKCS_KEY_PAIR_GEN),
+                        Template.builder().put(Cka.CKA_MODULUS_BITS, 512).build(),
+                        Template.builder().put(Cka.CKA_DECRYPT, true).build());
+        MechanismCall oaep = new MechanismCall(
+                Ckm.CKM_RSA_PKCS_OAEP, new OaepParameters(Ckm.CKM_SHA256, Ckg.CKG_MGF1_SHA256, 1, new byte[0]));
+
+        HsmException refusal =
+                assertThrows(HsmException.class, () -> runtime.crypto().decryptInit(compat, oaep, pair.privateKey()));
+
+        assertEquals(Fault.KEY_SIZE_RANGE, refusal.fault());
     }
 }

@@ -45,9 +45,14 @@ final class OaepEncoding {
         return new OaepEncoding(hash, new Mgf1(mask, engines), parameters.label(), engines);
     }
 
-    /** The longest message under a modulus of {@code width} bytes. */
+    /** The longest message under a modulus of {@code width} bytes; KEY_SIZE_RANGE if not even an empty one fits. */
     int capacity(int width) {
-        return width - 2 * hash.length() - 2;
+        int capacity = width - 2 * hash.length() - 2;
+        if (capacity < 0) {
+            throw Fault.KEY_SIZE_RANGE.because(
+                    "the key is too short for OAEP with this hash: use a longer key or a shorter hash");
+        }
+        return capacity;
     }
 
     /** A block of {@code width} bytes around a message that fits. */
