@@ -26,8 +26,6 @@ import org.ferrohsm.core.governance.ledger.Ledger;
 import org.ferrohsm.core.governance.module.Message;
 import org.ferrohsm.core.governance.people.People;
 import org.ferrohsm.core.governance.policy.Decision;
-import org.ferrohsm.core.governance.policy.PolicyDocument;
-import org.ferrohsm.core.governance.policy.PolicyReader;
 import org.ferrohsm.core.token.Slots;
 import org.ferrohsm.core.token.Transactions;
 import org.ferrohsm.crypto.object.HsmObject;
@@ -341,7 +339,8 @@ public final class Governance {
     /** The policy in a book with its approvers, empty if none has been put in force yet. */
     static Optional<ActivePolicy> policy(StoreReader tx, GovernanceState state) {
         return state.row(tx, POLICY)
-                .map(text -> new ActivePolicy(read(text), text, Digests.ofPolicy(text), people(tx, state)));
+                .map(text ->
+                        new ActivePolicy(StoredPolicies.read(text), text, Digests.ofPolicy(text), people(tx, state)));
     }
 
     /** Stores the approvers. What the removed keys have left behind goes with them, so that enrolling one again revives nothing. */
@@ -355,14 +354,6 @@ public final class Governance {
             return state.row(tx, PEOPLE).map(People::decode).orElse(People.NOBODY);
         } catch (CborException e) {
             throw Fault.DEVICE_ERROR.because("the list of approvers is damaged", e);
-        }
-    }
-
-    private static PolicyDocument read(byte[] text) {
-        try {
-            return PolicyReader.read(text);
-        } catch (HsmException e) {
-            throw Fault.DEVICE_ERROR.because("the policy in force cannot be read: " + e.getMessage(), e);
         }
     }
 

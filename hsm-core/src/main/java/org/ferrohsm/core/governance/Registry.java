@@ -69,7 +69,7 @@ public final class Registry {
             return state.hint(Governance.POLICY).isPresent();
         }
 
-        /** The policy in force. It is parsed in each call. */
+        /** The policy in force. */
         public Optional<PolicyDocument> policy() {
             return Governance.policy(tx, state).map(ActivePolicy::policy);
         }
