@@ -40,7 +40,7 @@ final class Documents {
 
     private static final String AUTHORITY_RULES = """
             ,
-                {"name": "ca", "keys": {"tags": ["ca"]}, "operations": ["sign"], "formats": ["x509"]},
+                {"name": "ca-formats", "keys": {"tags": ["ca"]}, "operations": ["sign"], "formats": ["x509"]},
                 {"name": "ca-stays", "keys": {"tags": ["ca"]}, "operations": ["destroy"],
                  "approvals": [{"group": "admins", "count": %1$d}]},
                 {"name": "ca-label", "keys": {"labels": ["root"]}, "operations": ["destroy"],
