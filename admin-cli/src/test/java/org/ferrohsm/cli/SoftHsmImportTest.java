@@ -101,6 +101,18 @@ class SoftHsmImportTest extends CliTest {
     }
 
     @Test
+    void an_import_into_the_drop_ins_store_advises_keeping_the_source() throws IOException, InterruptedException {
+        String store = "softhsm2:" + folder;
+        String said = imports("--store", store).err();
+        assertTrue(said.contains("Keep the source: the drop-in's store"), said);
+
+        Script.run(folder, "openssl genpkey -algorithm ed25519 -out key.pem");
+        said = operator.succeeds("key", "import", folder + "/key.pem", "--label", "new", "--pin", "env:PIN", "--store", store)
+                .out();
+        assertTrue(said.contains("Keep the file"), said);
+    }
+
+    @Test
     void a_folder_that_may_be_a_second_token_is_not_passed_over() throws IOException, InterruptedException {
         Script.run(folder, "cp -r " + source + "/tokens . && mkdir tokens/other && touch tokens/other/key.object");
 

@@ -193,6 +193,8 @@ abstract class ImportVerb extends Verb {
             invocation.remark("This was a dry run: nothing was imported.");
         } else if (refused) {
             invocation.remark("Keep the source: it has objects that were not imported.");
+        } else if (invocation.settings().dropIn().isPresent()) {
+            invocation.remark("Keep the source: the drop-in's store is only for tests.");
         } else {
             invocation.remark("The source still has the keys: delete them there once your programs work.");
         }

@@ -234,6 +234,12 @@ public final class KeyImport extends Verb {
                                 + ": if it must, destroy it and import it again with --usage.");
     }
 
+    private String adviceOnFile() {
+        return invocation.settings().dropIn().isPresent()
+                ? "Keep the file: the drop-in's store is only for tests."
+                : "The file still contains the key: delete it and all its copies unless something else needs them.";
+    }
+
     private void report(Outcome outcome, Session session, Token token, List<String> copies, List<String> rest) {
         Plan done = outcome.plan();
         StoredKey key = StoredKey.read(session, outcome.version().orElseThrow().handle());
@@ -254,7 +260,7 @@ public final class KeyImport extends Verb {
         lines.add(uses(key));
         lines.add(
                 rest.isEmpty()
-                        ? "The file still contains the key: delete it and all its copies unless something else needs them."
+                        ? adviceOnFile()
                         : "The file still contains the key, and what was not imported: " + String.join("; ", rest)
                                 + ". `ferrohsm import` takes whole files.");
         Map<String, Object> fields = new LinkedHashMap<>(key.fields());
