@@ -4,6 +4,7 @@
 #
 # run.sh DEBS WORK [SUITE...]: runs other projects' tests for SoftHSM2, unchanged, with the packages in DEBS installed in its place.
 # It needs root. The suites are downloaded to WORK, and run in namespaces that have no network and leave the machine as it was.
+# shellcheck disable=SC2317 # the functions of a suite are called by its name
 set -euo pipefail
 debs=$(realpath "$1")
 mkdir -p "$2"
