@@ -130,6 +130,58 @@ CK_RV C_GetObjectSize(CK_SESSION_HANDLE hSession, CK_OBJECT_HANDLE hObject, CK_U
     return rv;
 }
 
+static bool has(CK_SESSION_HANDLE session, CK_OBJECT_HANDLE object, CK_ATTRIBUTE_TYPE type)
+{
+    return plain_GetAttributeValue(session, object, &(CK_ATTRIBUTE){type, NULL, 0}, 1) == CKR_OK;
+}
+
+/* In SoftHSM2, every key that can have such a list has at least an empty one. */
+static bool has_empty_list(CK_SESSION_HANDLE session, CK_OBJECT_HANDLE object, CK_ATTRIBUTE_TYPE type)
+{
+    CK_ATTRIBUTE_TYPE use = type == CKA_WRAP_TEMPLATE ? CKA_WRAP : type == CKA_UNWRAP_TEMPLATE ? CKA_UNWRAP : CKA_DERIVE;
+    bool is_list = type == CKA_WRAP_TEMPLATE || type == CKA_UNWRAP_TEMPLATE || type == CKA_ALLOWED_MECHANISMS;
+    return is_list && has(session, object, use) && !has(session, object, type);
+}
+
+CK_RV C_GetAttributeValue(CK_SESSION_HANDLE hSession, CK_OBJECT_HANDLE hObject, CK_ATTRIBUTE_PTR pTemplate, CK_ULONG ulCount)
+{
+    if (pTemplate == NULL || ulCount > MOST_ATTRIBUTES) {
+        return plain_GetAttributeValue(hSession, hObject, pTemplate, ulCount);
+    }
+    CK_ATTRIBUTE asked[MOST_ATTRIBUTES];
+    for (CK_ULONG i = 0; i < ulCount; i++) {
+        /* Every object has a class, so asking for its length instead does not change the result of the call. */
+        asked[i] = has_empty_list(hSession, hObject, pTemplate[i].type) ? (CK_ATTRIBUTE){CKA_CLASS, NULL, 0} : pTemplate[i];
+    }
+    CK_RV rv = plain_GetAttributeValue(hSession, hObject, asked, ulCount);
+    for (CK_ULONG i = 0; i < ulCount; i++) {
+        pTemplate[i].ulValueLen = asked[i].type == pTemplate[i].type ? asked[i].ulValueLen : 0;
+    }
+    return rv;
+}
+
+static const CK_ATTRIBUTE *find(const struct template *template, CK_ATTRIBUTE_TYPE type)
+{
+    for (CK_ULONG i = 0; template->attributes != NULL && i < template->count; i++) {
+        if (template->attributes[i].type == type) {
+            return &template->attributes[i];
+        }
+    }
+    return NULL;
+}
+
+static bool is_false(const CK_ATTRIBUTE *flag)
+{
+    return flag != NULL && flag->pValue != NULL && flag->ulValueLen == sizeof(CK_BBOOL) && *(const CK_BBOOL *) flag->pValue == CK_FALSE;
+}
+
+/* False if the flag cannot be read. */
+static bool flag_is(CK_SESSION_HANDLE session, CK_OBJECT_HANDLE object, CK_ATTRIBUTE_TYPE type, CK_BBOOL wanted)
+{
+    CK_BBOOL flag;
+    return plain_GetAttributeValue(session, object, &(CK_ATTRIBUTE){type, &flag, sizeof flag}, 1) == CKR_OK && flag == wanted;
+}
+
 CK_RV C_CreateObject(CK_SESSION_HANDLE hSession, CK_ATTRIBUTE_PTR pTemplate, CK_ULONG ulCount, CK_OBJECT_HANDLE_PTR phObject)
 {
     struct template template;
@@ -142,6 +194,14 @@ CK_RV C_CopyObject(CK_SESSION_HANDLE hSession, CK_OBJECT_HANDLE hObject, CK_ATTR
 {
     struct template template;
     keep_last(&template, pTemplate, ulCount);
+    if ((find(&template, CKA_CLASS) != NULL || find(&template, CKA_OBJECT_ID) != NULL) && flag_is(hSession, hObject, CKA_COPYABLE, CK_TRUE)) {
+        debug("CKR_ATTRIBUTE_READ_ONLY: SoftHSM2 does not allow CKA_CLASS or CKA_OBJECT_ID in the template of a copy");
+        return CKR_ATTRIBUTE_READ_ONLY;
+    }
+    if (is_false(find(&template, CKA_PRIVATE)) && flag_is(hSession, hObject, CKA_PRIVATE, CK_TRUE) && flag_is(hSession, hObject, CKA_COPYABLE, CK_TRUE)) {
+        debug("CKR_TEMPLATE_INCONSISTENT: SoftHSM2 does not allow a public copy of a private object");
+        return CKR_TEMPLATE_INCONSISTENT;
+    }
     return plain_CopyObject(hSession, hObject, template.attributes, template.count, phNewObject);
 }
 
@@ -149,6 +209,12 @@ CK_RV C_SetAttributeValue(CK_SESSION_HANDLE hSession, CK_OBJECT_HANDLE hObject, 
 {
     struct template template;
     keep_last(&template, pTemplate, ulCount);
+    bool is_final = (find(&template, CKA_SENSITIVE) != NULL && flag_is(hSession, hObject, CKA_SENSITIVE, CK_TRUE))
+        || (find(&template, CKA_EXTRACTABLE) != NULL && flag_is(hSession, hObject, CKA_EXTRACTABLE, CK_FALSE));
+    if (is_final && flag_is(hSession, hObject, CKA_MODIFIABLE, CK_TRUE)) {
+        debug("CKR_ATTRIBUTE_READ_ONLY: SoftHSM2 does not allow setting CKA_SENSITIVE once it is true, or CKA_EXTRACTABLE once it is false");
+        return CKR_ATTRIBUTE_READ_ONLY;
+    }
     return plain_SetAttributeValue(hSession, hObject, template.attributes, template.count);
 }
 

@@ -107,7 +107,8 @@ class SoftHsmImportTest extends CliTest {
         assertTrue(said.contains("Keep the source: the drop-in's store"), said);
 
         Script.run(folder, "openssl genpkey -algorithm ed25519 -out key.pem");
-        said = operator.succeeds("key", "import", folder + "/key.pem", "--label", "new", "--pin", "env:PIN", "--store", store)
+        said = operator.succeeds(
+                        "key", "import", folder + "/key.pem", "--label", "new", "--pin", "env:PIN", "--store", store)
                 .out();
         assertTrue(said.contains("Keep the file"), said);
     }
