@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -67,6 +68,29 @@ class ImportedTypesTest extends CliTest {
         assertTrue(weak.contains("the profile compat would take"), weak);
         assertTrue(unknown.code() != 0);
         assertFalse((unknown.out() + unknown.err()).contains("compat"), unknown.err());
+    }
+
+    @Test
+    void the_report_of_an_import_has_the_uses_of_each_private_key() {
+        operator.hasToken("work");
+
+        JsonNode rows = operator.succeeds("import", "pem", file("rsa"), "--pin", "env:PIN", "--json")
+                .json();
+
+        assertEquals(
+                List.of("[\"sign\"]", "[]"),
+                rows.findValues("usage").stream().map(JsonNode::toString).toList());
+    }
+
+    @Test
+    void a_strict_token_takes_no_twisted_curve() {
+        operator.succeeds(
+                "token", "init", "--label", "s", "--profile", "strict", "--so-pin", "env:SO_PIN", "--pin", "env:PIN");
+
+        String refusal = operator.runs("key", "import", file("brainpoolP256t1"), "--pin", "env:PIN")
+                .err();
+
+        assertTrue(refusal.contains("brainpoolP256t1") && refusal.contains("the profile default"), refusal);
     }
 
     private static String file(String name) {

@@ -20,6 +20,7 @@ import org.ferrohsm.core.profile.ImportLimits.Limit;
 import org.ferrohsm.core.profile.Profile;
 import org.ferrohsm.core.text.ShellCommand;
 import org.ferrohsm.crypto.engine.Engines;
+import org.ferrohsm.crypto.mechanism.MechanismTable;
 import org.ferrohsm.crypto.mechanism.family.Families;
 
 /** Says what an imported key can no longer do, and what mends it. */
@@ -27,11 +28,14 @@ public final class LimitNotes {
     private static final String COMPAT = "import it into a token with the profile compat";
 
     private final ImportLimits limits;
+    private final ImportLimits compat;
     private final String token;
 
     /** {@code token} is what {@code --token} would take. */
     public LimitNotes(String profile, String token, Clock clock) {
-        this.limits = new ImportLimits(Profile.named(profile), Families.table(new Engines()), clock);
+        MechanismTable mechanisms = Families.table(new Engines());
+        this.limits = new ImportLimits(Profile.named(profile), mechanisms, clock);
+        this.compat = new ImportLimits(Profile.COMPAT, mechanisms, clock);
         this.token = token;
     }
 
@@ -91,14 +95,17 @@ public final class LimitNotes {
             case NOT_YET_VALID -> "it cannot be used before its CKA_START_DATE. If it must be, " + COMPAT;
             case NO_LONGER_VALID ->
                 "its CKA_END_DATE has passed, so it only verifies, decrypts and unwraps. If it must do more, " + COMPAT;
-            case NO_MECHANISM -> "it cannot be used, because the token's profile has none of its mechanisms: " + COMPAT;
+            case NO_MECHANISM ->
+                "it cannot be used, because the token's profile has none of its mechanisms"
+                        + (compat.of(key, false).contains(Limit.NO_MECHANISM) ? "" : ": " + COMPAT);
             case FEWER_MECHANISMS ->
                 "the token lacks these of its allowed mechanisms: "
                         + Arrays.stream(ImportLimits.allowed(key))
                                 .filter(type -> !limits.serves(type))
                                 .mapToObj(Ckm::name)
                                 .collect(Collectors.joining(", "))
-                        + ". Have programs use its others, or see whether the profile compat has them";
+                        + ". Have programs use its others"
+                        + (Arrays.stream(ImportLimits.allowed(key)).allMatch(compat::serves) ? ", or " + COMPAT : "");
             case NO_PKCS1_DECRYPTION ->
                 "it does not decrypt PKCS#1 v1.5 in a strict token: use OAEP, or the profile default";
             case NO_OWN_IVS ->

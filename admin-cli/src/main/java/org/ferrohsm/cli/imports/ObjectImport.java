@@ -21,7 +21,7 @@ import org.ferrohsm.core.fault.HsmException;
 
 /** The import of one object, and its row in the report. */
 final class ObjectImport {
-    static final List<String> COLUMNS = List.of("class", "label", "id", "result", "note");
+    static final List<String> COLUMNS = List.of("class", "label", "id", "usage", "result", "note");
 
     private final Map<String, Object> names = new LinkedHashMap<>();
     private final SourceObject source;
@@ -154,6 +154,7 @@ final class ObjectImport {
         Map<String, Object> row = new LinkedHashMap<>(names);
         String note = String.join("; ", object.notes());
         boolean unnamed = isRefused() && !object.template().contains(Cka.CKA_LABEL) && !note.contains(object.origin());
+        row.put("usage", holdsSecret() ? StoredKey.of(tried).usage() : List.of());
         row.put("result", object.result().name().toLowerCase(Locale.ROOT));
         row.put("note", unnamed ? object.origin() + ": " + note : note);
         return row;

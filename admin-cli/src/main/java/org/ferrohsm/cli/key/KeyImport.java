@@ -172,8 +172,8 @@ public final class KeyImport extends Verb {
                                     .withChain(inFile.isEmpty() ? waiting(session, related, halves) : inFile),
                             confirmation);
             List<String> rest = found.besides(hasCertificate(session, outcome, inFile) ? inFile : List.of());
-            report(outcome, session, token, copies(related, outcome), rest);
             remarkOnLimits(hsm, token, session, outcome, halves);
+            report(outcome, session, token, copies(related, outcome), rest);
         }
     }
 

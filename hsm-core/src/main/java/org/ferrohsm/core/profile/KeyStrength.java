@@ -37,7 +37,7 @@ final class KeyStrength {
         }
         long type = key.number(Cka.CKA_KEY_TYPE, -1);
         if (type == Ckk.CKK_EC) {
-            curve(key, origin == Origin.UNWRAP ? Fault.WRAPPED_KEY_INVALID : Fault.CURVE_NOT_SUPPORTED);
+            curve(rules, key, origin == Origin.UNWRAP ? Fault.WRAPPED_KEY_INVALID : Fault.CURVE_NOT_SUPPORTED);
         }
         if (MODULAR.containsKey(type)) {
             modulus(type, generatedBy, key);
@@ -100,12 +100,20 @@ final class KeyStrength {
         return generatedBy == Ckm.CKM_RSA_X9_31_KEY_PAIR_GEN;
     }
 
-    private static void curve(AttributeSet key, Fault fault) {
+    private static void curve(ProfileRules rules, AttributeSet key, Fault fault) {
         byte[] parameters = key.bytes(Cka.CKA_EC_PARAMS);
-        Optional<String> weak = parameters.length == 0 ? Optional.empty() : Curves.weak(parameters);
+        if (parameters.length == 0) {
+            return;
+        }
+        Optional<String> weak = Curves.weak(parameters);
         if (weak.isPresent()) {
             throw fault.because("the token's security profile does not allow the curve " + weak.get()
                     + ": use a prime curve of at least " + Curves.STRONG_BITS + " bits" + ProfileRules.OR_COMPAT);
+        }
+        Optional<String> unusual = rules.has(Rule.APPROVED) ? Curves.unusual(parameters) : Optional.empty();
+        if (unusual.isPresent()) {
+            throw fault.because("the token's security profile does not allow the curve " + unusual.get()
+                    + ": use one of SP 800-186, or a token with the profile default");
         }
     }
 }

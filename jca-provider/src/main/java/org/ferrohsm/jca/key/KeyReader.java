@@ -69,12 +69,20 @@ public final class KeyReader {
         return PublicKeys.ofInfo(kind, attributes.bytes(Cka.CKA_PUBLIC_KEY_INFO));
     }
 
-    /** The kind that CKA_KEY_TYPE and CKA_ALLOWED_MECHANISMS say. */
+    /** The kind that CKA_KEY_TYPE, CKA_ALLOWED_MECHANISMS and the curve say. */
     static Optional<KeyKind> kind(ObjectAttributes attributes) {
-        return KeyKind.ofType(attributes.number(Cka.CKA_KEY_TYPE))
-                .map(kind -> kind == KeyKind.RSA && PssKeys.areAll(attributes.get(Cka.CKA_ALLOWED_MECHANISMS))
-                        ? KeyKind.RSA_PSS
-                        : kind);
+        return KeyKind.ofType(attributes.number(Cka.CKA_KEY_TYPE)).map(kind -> switch (kind) {
+            case RSA -> PssKeys.areAll(attributes.get(Cka.CKA_ALLOWED_MECHANISMS)) ? KeyKind.RSA_PSS : kind;
+            case EDWARDS -> isForAgreement(attributes) ? KeyKind.MONTGOMERY : kind;
+            default -> kind;
+        });
+    }
+
+    /** SoftHSM2's programs give X25519 and X448 keys the type of Edwards keys. */
+    private static boolean isForAgreement(ObjectAttributes attributes) {
+        return OctetCurve.ofEcParams(attributes.bytes(Cka.CKA_EC_PARAMS))
+                .filter(curve -> curve == OctetCurve.X25519 || curve == OctetCurve.X448)
+                .isPresent();
     }
 
     private static KeyFacts facts(Token token, long handle, ObjectAttributes attributes) {

@@ -142,14 +142,23 @@ public final class Curves {
      * on the key.
      */
     public static Optional<String> weak(byte[] ecParams) {
+        return other(ecParams)
+                .filter(curve -> curve.bits() < STRONG_BITS || !curve.hasPrimeOrder())
+                .map(Curve::jcaName);
+    }
+
+    /** The name of the curve, if it is one of {@link OtherCurves}. */
+    public static Optional<String> unusual(byte[] ecParams) {
+        return other(ecParams).map(Curve::jcaName);
+    }
+
+    private static Optional<Curve> other(byte[] ecParams) {
         for (Curve curve : ALL) {
             if (curve.isNamedBy(ecParams)) {
                 return Optional.empty();
             }
         }
-        return OtherCurves.named(ecParams)
-                .filter(curve -> curve.bits() < STRONG_BITS || !curve.hasPrimeOrder())
-                .map(Curve::jcaName);
+        return OtherCurves.named(ecParams);
     }
 
     /** What is wrong with CKA_EC_PARAMS that name no curve of their key type. */
