@@ -205,6 +205,8 @@ class ReleasedStoresTest {
     @FieldSource("GOVERNED")
     void an_old_store_keeps_its_keys_and_clients_under_an_upgraded_policy(String store) throws IOException {
         open(store, false);
+        // A new policy would end the approval that is still open.
+        web.get(fact("result")).succeeded();
         Path policy = node.file("policy.json");
         node.run("policy upgrade --out {}", policy).succeeded();
         Answer asked = node.asOfficer("policy apply {}", policy);
