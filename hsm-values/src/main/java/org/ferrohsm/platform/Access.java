@@ -13,7 +13,9 @@ public interface Access {
         PRIVATE,
         NO_OTHER_WRITER,
         NO_GROUP_WRITE,
-        NO_WORLD_WRITE
+        NO_WORLD_WRITE,
+        /** On Windows, the same as {@link #PRIVATE}. */
+        NO_WORLD_READ
     }
 
     /** Follows links. */

@@ -181,6 +181,7 @@ final class PosixPlatform implements Platform {
                         case NO_OTHER_WRITER -> "....-..-.";
                         case NO_GROUP_WRITE -> "....-....";
                         case NO_WORLD_WRITE -> ".......-.";
+                        case NO_WORLD_READ -> "......-..";
                     });
         }
 
@@ -191,6 +192,7 @@ final class PosixPlatform implements Platform {
                 case NO_OTHER_WRITER -> "go-w";
                 case NO_GROUP_WRITE -> "g-w";
                 case NO_WORLD_WRITE -> "o-w";
+                case NO_WORLD_READ -> "o-r";
             };
             return "chmod " + mode + " " + quotedPath;
         }

@@ -148,7 +148,9 @@ record WindowsAcl(UserPrincipal self, UserPrincipal owner, List<AclEntry> entrie
     /** Java shows generic rights as no permission at all. */
     private static boolean exceeds(Set<AclEntryPermission> granted, Limit limit) {
         return granted.isEmpty()
-                || (limit == Limit.PRIVATE ? !HARMLESS.containsAll(granted) : !Collections.disjoint(granted, WRITING));
+                || ((limit == Limit.PRIVATE || limit == Limit.NO_WORLD_READ)
+                        ? !HARMLESS.containsAll(granted)
+                        : !Collections.disjoint(granted, WRITING));
     }
 
     /** Everyone has no domain, and an account that is gone has only its SID. */

@@ -3,6 +3,7 @@
 package org.ferrohsm.core.protection;
 
 import java.util.Locale;
+import java.util.stream.Stream;
 import org.ferrohsm.core.admin.ProtectionOperations.Gap;
 
 /** What must hold for a key to be protected. docs/reference/protection.md has a row for each, and its name is an interface. */
@@ -99,6 +100,15 @@ public enum Condition {
     /** Whether its failures can name files of the daemon's machine. */
     boolean namesFiles() {
         return this == RUNNING || this == PRIVATE_FILES || this == VERIFICATION_KEY;
+    }
+
+    /** The gap for a reader on another machine, to whom this one's paths are not shown. */
+    public static Gap withoutPaths(Gap gap) {
+        return Stream.of(values())
+                .filter(each -> each.namesFiles() && each.toString().equals(gap.condition()))
+                .findFirst()
+                .map(Condition::inGeneral)
+                .orElse(gap);
     }
 
     /** Its gap without any name. */

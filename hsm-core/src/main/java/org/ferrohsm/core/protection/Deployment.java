@@ -3,10 +3,8 @@
 package org.ferrohsm.core.protection;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermission;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -110,7 +108,7 @@ public record Deployment(
 
     private static boolean isPublic(Path file) {
         try {
-            return Files.getPosixFilePermissions(file).contains(PosixFilePermission.OTHERS_READ);
+            return !Access.of(file).isWithin(Access.Limit.NO_WORLD_READ);
         } catch (IOException | UnsupportedOperationException e) {
             return true;
         }

@@ -155,6 +155,8 @@ class KeyTypeNamesTest {
                         .map(line -> line.split(" \\| ", -1))
                         .filter(cells -> cells.length > 3
                                 && List.of(cells[1].split(", ", -1)).contains(Ckk.name(type.keyType())))
+                        // That row takes this CKK_* only for X25519 and X448, as SoftHSM2 spells them.
+                        .filter(cells -> type != KeyType.ED25519 || !cells[0].contains("CKM_ECDH1_DERIVE"))
                         .flatMap(cells -> Stream.of(KeyUsage.values())
                                 .filter(use -> List.of(cells[3].split(", ", -1)).contains(use.toString())))
                         .collect(Collectors.toSet()));

@@ -13,6 +13,7 @@ import org.ferrohsm.core.admin.ProtectionOperations.Gap;
 import org.ferrohsm.core.admin.ProtectionOperations.KeyVerdict;
 import org.ferrohsm.core.admin.ProtectionOperations.Report;
 import org.ferrohsm.core.admin.ProtectionOperations.Standing;
+import org.ferrohsm.core.protection.Condition;
 
 /** The verdicts on the keys under each token's quorum. */
 final class ProtectionEvidence {
@@ -32,7 +33,7 @@ final class ProtectionEvidence {
             if (verdict.gaps().isEmpty()) {
                 scope.add(Sheet.PROTECTION, token.name(), verdict.keys(), verdict.standing(), "", "", "");
             }
-            verdict.gaps().forEach(gap -> add(token, verdict, gap));
+            verdict.gaps().forEach(gap -> add(token, verdict, Condition.withoutPaths(gap)));
         }
         if (report.verdicts().stream().anyMatch(verdict -> verdict.standing() == Standing.PROTECTED)) {
             tokens++;

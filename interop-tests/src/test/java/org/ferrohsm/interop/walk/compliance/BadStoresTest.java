@@ -6,6 +6,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.ferrohsm.interop.walk.compliance.Site.ALICE;
 import static org.ferrohsm.interop.walk.compliance.Site.OLGA;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -20,6 +21,7 @@ import java.util.EnumSet;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.ferrohsm.cli.compliance.control.Check;
+import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.interop.walk.Node;
 import org.ferrohsm.store.fixture.PostgresServer;
 import org.junit.jupiter.api.Tag;
@@ -234,9 +236,14 @@ class BadStoresTest extends WithSpoiltStore {
         }
         assertResult("not seen: No anchor's copy", site.collect(""), Check.INTACT_LOG);
 
+        assertResult(
+                "not met: .*CHECKPOINT_MISMATCH",
+                site.collect("--anchor " + site.node.file("anchor")),
+                Check.INTACT_LOG);
+
         site.configure("audit.anchors = file:" + site.node.file("anchor"));
-        site.restart();
-        assertResult("not met: .*CHECKPOINT_MISMATCH", site.collect(""), Check.INTACT_LOG);
+        HsmException refusal = assertThrows(HsmException.class, site::restart);
+        assertTrue(String.valueOf(refusal.getMessage()).contains("an older copy of the store"), refusal.getMessage());
     }
 
     @Test

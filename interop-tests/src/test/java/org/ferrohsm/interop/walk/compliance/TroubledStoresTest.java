@@ -202,11 +202,16 @@ class TroubledStoresTest {
         sql("DELETE FROM audit");
         sql("DELETE FROM entry WHERE name LIKE 'audit.%'");
         node.start();
-        node.asUser("key generate --type aes:256 --label more").succeeded();
+        assertTrue(node.asUser("key generate --type aes:256 --label more")
+                .text()
+                .contains("is not what the audit log says"));
         node.write(
                 "keys", node.run("audit checkpoint --keys").succeeded().result().getBytes(UTF_8));
 
-        assertTrue(collect("").text("coverage.csv").contains("is older than the log"));
+        String coverage = collect("").text("coverage.csv");
+        assertTrue(
+                coverage.contains("The audit log is damaged") && coverage.contains("The token in slot 0 is damaged"),
+                coverage);
     }
 
     @Test

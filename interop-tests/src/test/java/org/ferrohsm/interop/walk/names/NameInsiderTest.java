@@ -63,7 +63,12 @@ class NameInsiderTest {
         // One key stands for all here, so that every lookup has an answer.
         String policy = Files.readString(files.resolve("policy.json"))
                 .replace("[\"bare\"]", "[\"bare\", \"openpgp\", \"x509\"]");
-        policies = List.of(policy, policy.replaceFirst(",\\s*\\{\"name\": \"release-label\".*\\s*.*\\]\\}", ""));
+        // The insider can trust a key, and under the weaker policy store a CA's certificate, and so get as far as
+        // asking for their use.
+        policy = policy.replace("\"administration\": {", "\"administration\": {\"except\": [\"trust\"], ");
+        String weaker = policy.replaceFirst(",\\s*\\{\"name\": \"release-label\".*\\s*.*\\]\\}", "")
+                .replace("[\"trust\"]", "[\"trust\", \"certificate\"]");
+        policies = List.of(policy, weaker);
         assertFalse(policies.get(1).contains("labels"), policies.get(1));
     }
 

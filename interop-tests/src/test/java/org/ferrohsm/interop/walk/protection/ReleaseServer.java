@@ -54,9 +54,22 @@ final class ReleaseServer implements AutoCloseable {
                 + " --public-keys " + node.file("keys") + " --out " + node.file("files"));
         server.run("token init --label acme --profile " + profile + SO + USER);
         server.run("user add olga --so --new-pin env:SO_PIN" + SO);
+        server.keepOnlyTheFirstKey();
         server.edit("policy.json", "\"passkeys\"", ACCOUNTS + "\"passkeys\"");
         Files.delete(server.verificationKey());
         return server;
+    }
+
+    /** The cases count keys and lines, which a second key of the same kind would only double. */
+    private void keepOnlyTheFirstKey() throws IOException {
+        for (String name : List.of("ferrohsm.json", "policy.json")) {
+            Files.writeString(
+                    file(name),
+                    Files.readString(file(name))
+                            .replaceFirst(",\\s*\"release-openpgp\": \\{[^}]*}", "")
+                            .replaceFirst("\\{\"name\": \"release-openpgp\".*\\s*.*\\s*", "")
+                            .replace(", \"release-openpgp\"", ""));
+        }
     }
 
     /** A running copy of a server that has been closed. */
