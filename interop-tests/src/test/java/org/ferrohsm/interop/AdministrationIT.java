@@ -21,6 +21,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.ferrohsm.cli.Main;
 import org.ferrohsm.cli.input.ConsoleTerminal;
 import org.ferrohsm.cli.output.ExitCode;
@@ -320,7 +321,14 @@ class AdministrationIT {
     }
 
     private void assertNoStoreOfItsOwn() {
-        assertFalse(Files.exists(folder.resolve(".local")));
+        // An auditor's command keeps there what the anchors had.
+        String[] data = folder.resolve(".local/share/ferrohsm").toFile().list();
+        assertEquals(
+                List.of(),
+                Stream.ofNullable(data)
+                        .flatMap(Stream::of)
+                        .filter(name -> !name.equals("anchors"))
+                        .toList());
         assertFalse(Files.exists(folder.resolve(".config")));
     }
 }

@@ -120,7 +120,7 @@ public enum ConfigKey {
     AUDIT_ANCHOR_FOLDER(
             "audit.anchor.folder",
             path("${data}/anchors"),
-            "Where time stamps and cosigned checkpoints are kept, and the old log after a backup is restored."),
+            "Where time stamps and cosigned checkpoints are kept, the largest checkpoint that an auditor has seen in each anchor, and the old log after a backup is restored."),
     AUDIT_ANCHOR_GIT_REMOTE(
             "audit.anchor.git.remote", text(""), "Where to push the git repository after each commit, if anywhere."),
     AUDIT_ANCHOR_S3_KEY_FILE(
