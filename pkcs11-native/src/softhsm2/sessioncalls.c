@@ -178,7 +178,7 @@ static bool is_false(const CK_ATTRIBUTE *flag)
 /* False if the flag cannot be read. */
 static bool flag_is(CK_SESSION_HANDLE session, CK_OBJECT_HANDLE object, CK_ATTRIBUTE_TYPE type, CK_BBOOL wanted)
 {
-    CK_BBOOL flag;
+    CK_BBOOL flag = CK_FALSE;
     return plain_GetAttributeValue(session, object, &(CK_ATTRIBUTE){type, &flag, sizeof flag}, 1) == CKR_OK && flag == wanted;
 }
 

@@ -50,7 +50,7 @@ const linesOf = text => text.split(/[\r\n]/).map(line => line.trim()).filter(lin
 export function checksumsIn(list, text) {
   /** @type {Map<string, string[]>} */
   const found = new Map();
-  for (const { hex, name = '' } of linesOf(text).flatMap(line => parsed(line) ?? [])) {
+  for (const { hex, name = '' } of linesOf(text).map(parsed).filter(line => line !== undefined)) {
     const key = hex.length === list.items[0].checksum.length ? lastSegment(name) : '';
     found.set(key, (found.get(key) ?? []).concat(hex.toLowerCase()));
   }
