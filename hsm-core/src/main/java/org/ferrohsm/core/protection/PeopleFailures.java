@@ -14,6 +14,7 @@ import org.ferrohsm.core.governance.policy.ApprovalTerms;
 import org.ferrohsm.core.governance.policy.BreakGlass;
 import org.ferrohsm.core.governance.policy.GovernedOperation;
 import org.ferrohsm.core.governance.policy.MatchingRules;
+import org.ferrohsm.core.governance.policy.PolicyRule;
 import org.ferrohsm.core.overview.Rosters;
 import org.ferrohsm.core.token.Holder;
 import org.ferrohsm.core.token.Role;
@@ -112,13 +113,17 @@ final class PeopleFailures {
         active.people().all().stream()
                 .filter(key -> key.accounts().stream().anyMatch(Accounts::isAccount))
                 .forEach(key -> unknown.remove(key.person()));
-        if (unknown.isEmpty()
-                || rules.covering(use).anyMatch(rule -> !rule.accounts().isEmpty())) {
+        if (unknown.isEmpty() || rules.covering(use).anyMatch(PeopleFailures::admitsOnlyNames)) {
             return Optional.empty();
         }
         return Optional.of(Condition.SHARED_PIN.fails(
                 Failure.some(unknown) + " could ask under the shared user PIN, and then vote on that request",
-                "list who may ask in " + PolicyFailures.asking(rules, use)
+                "list who may ask by name in " + PolicyFailures.asking(rules, use)
                         + ", such as \"accounts\": [\"client:ci\"], or record each approver's account"));
+    }
+
+    /** Whoever uses a listed account can ask under the shared PIN, and may be an approver. */
+    private static boolean admitsOnlyNames(PolicyRule rule) {
+        return !rule.accounts().isEmpty() && rule.accounts().stream().noneMatch(Accounts::isAccount);
     }
 }

@@ -394,6 +394,15 @@ class ProtectionTest {
     }
 
     @Test
+    void a_listed_account_may_be_an_approvers_under_the_shared_pin() throws IOException {
+        server.amend("\"client:ci\"", "\"client:ci\", \"uid:4243\"");
+
+        String said = server.node.run("doctor" + USER).result();
+
+        assertTrue(said.contains("could ask under the shared user PIN"), said);
+    }
+
+    @Test
     void a_daemon_that_runs_as_root_protects_no_key() {
         server.node.pretendAccount("uid:0");
         assertTrue(server.node.run("doctor").result().contains("the daemon runs as root"));
