@@ -234,7 +234,7 @@ $(OUT)/libferrohsm-pkcs11.so: $(OUT)/lto/libferrohsm-pkcs11.so
 $(OUT)/softhsm2/%: $(OUT)/lto/softhsm2/%
 	install -D $< $@
 
-test-release: $(SOFTHSM2) $(OUT)/libferrohsm-pkcs11.so $(OUT)/libferrohsm-tls.so $(OUT)/libferrohsm-argon2.so $(OUT)/release/embedded/embedded $(patsubst %,$(OUT)/release/test_%.ran,$(TESTS))  ## the tests without sanitizers
+test-release: $(OUT)/libferrohsm-pkcs11.so $(SOFTHSM2) $(OUT)/libferrohsm-tls.so $(OUT)/libferrohsm-argon2.so $(OUT)/release/embedded/embedded $(patsubst %,$(OUT)/release/test_%.ran,$(TESTS))  ## the tests without sanitizers
 	tests/platforms.sh src
 	tests/exports.sh $(OUT)/libferrohsm-pkcs11.so functions.def
 	tests/exports.sh $(OUT)/softhsm2/libsofthsm2.so functions.def

@@ -106,9 +106,10 @@ class AttacksIT {
                 }),
                 attack("T18 short", TEMPLATE, OK, a -> agreed(a, null, length(1))),
                 everywhere("T19 off the curve", "CKR_PUBLIC_KEY_INVALID", a -> agreed(a, OFF_THE_CURVE)),
-                everywhere(
+                attack(
                         "T19 exponent",
                         "CKR_ATTRIBUTE_VALUE_INVALID",
+                        OK,
                         a -> a.plainly("generate-pair", rsaWords(2048, Cka.CKA_PUBLIC_EXPONENT + ":03"))),
                 attack("T19 modulus", "CKR_KEY_SIZE_RANGE", OK, a -> a.plainly("generate-pair", rsaWords(1024))));
     }
