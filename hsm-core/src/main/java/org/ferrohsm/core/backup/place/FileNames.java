@@ -1,0 +1,27 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.core.backup.place;
+
+import java.util.Arrays;
+import java.util.regex.Pattern;
+
+/** The rule for the names of a place's files, which keeps each of them inside the place. */
+final class FileNames {
+    static final int MAX_DEPTH = 8;
+
+    private static final Pattern PART = Pattern.compile("[A-Za-z0-9_-][A-Za-z0-9._-]{0,199}");
+
+    private FileNames() {}
+
+    static boolean isValid(String name) {
+        String[] parts = name.split("/", -1);
+        return parts.length <= MAX_DEPTH && Arrays.stream(parts).allMatch(PART.asMatchPredicate());
+    }
+
+    static String checked(String name) {
+        if (!isValid(name)) {
+            throw new IllegalArgumentException("not a name for a file in a place: " + name);
+        }
+        return name;
+    }
+}
