@@ -8,16 +8,19 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
+import java.security.KeyStoreException;
 import java.security.ProviderException;
-import java.security.Security;
+import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import javax.security.auth.callback.PasswordCallback;
 import org.ferrohsm.client.Cryptoki;
 import org.ferrohsm.client.Session;
+import org.ferrohsm.client.TestPins;
 import org.ferrohsm.client.TokenInSlot;
 import org.ferrohsm.core.admin.TokenOperations;
 import org.ferrohsm.core.ck.Ckf;
@@ -32,6 +35,8 @@ import org.jspecify.annotations.Nullable;
  * A token for one test, with a provider that is logged in. It reads no configuration and no environment variable, and shares
  * nothing with other tokens. Safe for many threads.
  *
+ * <p>While it is open, it takes the place of a real provider in {@link java.security.Security}, and no real token is sent its PIN.
+ *
  * <pre>{@code
  * try (TestToken token = TestToken.create()) {
  *     KeyPair pair = KeyPairGenerator.getInstance("EC", token.provider()).generateKeyPair();
@@ -42,6 +47,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TestToken implements AutoCloseable {
     private static final String SO_PIN = "87654321";
+    private static final List<String> THIS_MACHINE = List.of("localhost", "127.0.0.1", "::1");
+    private static final Map<List<?>, TestToken> SHARED = new ConcurrentHashMap<>();
 
     private final String label;
     private final String pin;
@@ -49,6 +56,10 @@ public final class TestToken implements AutoCloseable {
     private final Applications applications;
     private final FerroHsmProvider provider;
     private final AtomicBoolean closed = new AtomicBoolean();
+    private volatile boolean isShared;
+    private volatile Runnable releasePin = () -> {};
+    private @Nullable TestAuthority authority;
+    private @Nullable TestKeys keys;
 
     private TestToken(Builder builder) {
         label = builder.label;
@@ -63,6 +74,11 @@ public final class TestToken implements AutoCloseable {
         return builder().create();
     }
 
+    /** The token of {@link #create} that all tests of this JVM share, for frameworks that keep an application between tests. */
+    public static TestToken shared() {
+        return builder().shared();
+    }
+
     /** For a token with another label, PIN or profile, or in a folder. */
     public static Builder builder() {
         return new Builder();
@@ -70,14 +86,77 @@ public final class TestToken implements AutoCloseable {
 
     /** The provider of this token. What its {@code configure} returns stays with this token, too. */
     public FerroHsmProvider provider() {
+        // So that Security.addProvider(token.provider()) is right, even though Java ignores it if the name is taken.
+        if (!closed.get()) {
+            ProviderName.guard(provider);
+        }
         return provider;
+    }
+
+    /**
+     * Makes this token's provider the one called {@code FerroHSM}, in the place of any other. {@link #close} puts that one back.
+     *
+     * @return this token
+     * @throws IllegalStateException if this token is closed, or another thread has registered one that is open and not shared
+     */
+    public TestToken register() {
+        if (closed.get()) {
+            throw new IllegalStateException("the test token has been closed");
+        }
+        ProviderName.take(provider, !isShared);
+        return this;
+    }
+
+    /**
+     * Gives a key pair a new certificate for a year, which {@link #trustStore} trusts. Its subject is {@code CN=ALIAS}.
+     *
+     * @param alias if no key has it, an EC key pair on P-256 is generated
+     * @param hosts host names and IP addresses; by default {@code localhost}, {@code 127.0.0.1} and {@code ::1}
+     */
+    public synchronized X509Certificate certify(String alias, String... hosts) throws GeneralSecurityException {
+        try {
+            return keys().certify(alias, hosts.length == 0 ? THIS_MACHINE : List.of(hosts), authority());
+        } catch (HsmException e) {
+            throw new KeyStoreException("cannot certify " + alias + ": " + e.getMessage(), e);
+        }
+    }
+
+    /** Does what {@code ferrohsm key rotate} does: the old key is retired, and the new one has no certificate yet. */
+    public synchronized void rotate(String alias) throws GeneralSecurityException {
+        try {
+            keys().rotate(alias);
+        } catch (HsmException e) {
+            throw new KeyStoreException("cannot rotate " + alias + ": " + e.getMessage(), e);
+        }
+    }
+
+    /** A PKCS#12 key store that trusts whatever {@link #certify} issues until this token is closed. */
+    public KeyStore trustStore() throws GeneralSecurityException, IOException {
+        KeyStore trusted = KeyStore.getInstance("PKCS12");
+        trusted.load(null, null);
+        trusted.setCertificateEntry("authority", authority().certificate());
+        return trusted;
+    }
+
+    private synchronized TestAuthority authority() throws GeneralSecurityException {
+        if (authority == null) {
+            authority = new TestAuthority();
+        }
+        return authority;
+    }
+
+    private TestKeys keys() {
+        if (keys == null || closed.get()) {
+            keys = new TestKeys(applications.get(), pin);
+        }
+        return keys;
     }
 
     /** A key store of this token, loaded with the provider's login. */
     public KeyStore keyStore() throws GeneralSecurityException, IOException {
-        KeyStore keys = KeyStore.getInstance("FERROHSM", provider);
-        keys.load(null, null);
-        return keys;
+        KeyStore store = KeyStore.getInstance("FERROHSM", provider);
+        store.load(null, null);
+        return store;
     }
 
     public String label() {
@@ -109,21 +188,19 @@ public final class TestToken implements AutoCloseable {
     }
 
     /**
-     * Ends the token's logins and its thread, and removes its provider from {@link Security} if it was added there. A token in
-     * memory is gone afterwards; one in a folder can be opened again.
+     * Ends the token's logins and its thread, and gives the name {@code FerroHSM} back. A token in memory is gone afterwards; one
+     * in a folder can be opened again. A {@linkplain #shared shared} token stays open.
      */
-    // Providers are maps, so equals would not tell two of them apart.
-    @SuppressWarnings("ReferenceEquality")
     @Override
     public void close() {
-        if (closed.getAndSet(true)) {
+        if (isShared || closed.getAndSet(true)) {
             return;
         }
-        if (Security.getProvider(FerroHsmProvider.NAME) == provider) {
-            Security.removeProvider(FerroHsmProvider.NAME);
-        }
         try (applications) {
+            ProviderName.giveBack(provider);
             provider.close();
+        } finally {
+            releasePin.run();
         }
     }
 
@@ -137,7 +214,9 @@ public final class TestToken implements AutoCloseable {
         } else {
             requireSame(found, owner.administration().tokens(), profile);
         }
+        releasePin = TestPins.add(owner.tokens().get(0).serial(), pin);
         provider.login(null, callbacks -> ((PasswordCallback) callbacks[0]).setPassword(pin.toCharArray()));
+        ProviderName.guard(provider);
     }
 
     private void initialize(Cryptoki owner, Optional<String> profile) {
@@ -196,6 +275,16 @@ public final class TestToken implements AutoCloseable {
         public Builder folder(Path folder) {
             this.folder = Objects.requireNonNull(folder);
             return this;
+        }
+
+        /** The one token of this description in this JVM. It is created on first use, and is never closed. */
+        public TestToken shared() {
+            List<?> description = List.of(label, pin, profile.orElse("default"), Optional.ofNullable(folder));
+            return SHARED.computeIfAbsent(description, absent -> {
+                TestToken token = create();
+                token.isShared = true;
+                return token;
+            });
         }
 
         /**

@@ -34,13 +34,22 @@ class TestTokenTest {
     @TempDir
     Path folder;
 
+    /** Those of shared tokens. */
+    private final List<Thread> before = storeThreads();
+
     @AfterEach
     void no_store_is_left_open() {
         assertEquals(
                 List.of(),
-                Thread.getAllStackTraces().keySet().stream()
-                        .filter(thread -> thread.getName().equals("ferrohsm-audit"))
+                storeThreads().stream()
+                        .filter(thread -> !before.contains(thread))
                         .toList());
+    }
+
+    private static List<Thread> storeThreads() {
+        return Thread.getAllStackTraces().keySet().stream()
+                .filter(thread -> thread.getName().equals("ferrohsm-audit"))
+                .toList();
     }
 
     private static void assertRefused(Class<? extends Exception> type, String words, Executable call) {

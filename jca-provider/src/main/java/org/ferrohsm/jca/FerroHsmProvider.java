@@ -8,17 +8,21 @@ import java.security.Provider;
 import java.security.SecureRandom;
 import java.security.Security;
 import java.util.LinkedHashSet;
+import java.util.Locale;
 import java.util.Set;
 import java.util.function.Supplier;
 import javax.security.auth.Subject;
 import javax.security.auth.callback.CallbackHandler;
 import javax.security.auth.login.LoginException;
 import org.ferrohsm.client.Cryptoki;
+import org.ferrohsm.client.Session;
 import org.ferrohsm.client.remote.TlsCode;
+import org.ferrohsm.core.call.TokenInfo;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.jca.token.Faults;
 import org.ferrohsm.jca.token.Logins;
 import org.ferrohsm.jca.token.ProviderConfig;
+import org.ferrohsm.jca.token.Token;
 import org.ferrohsm.jca.token.TokenSource;
 import org.jspecify.annotations.Nullable;
 
@@ -87,6 +91,28 @@ public final class FerroHsmProvider extends AuthProvider implements AutoCloseabl
     @Override
     public boolean isConfigured() {
         return true;
+    }
+
+    /** Whether this is the provider of a {@code TestToken}, or was configured from one. */
+    public boolean isOfTestToken() {
+        return source.isOfTest();
+    }
+
+    /**
+     * Asks the token how it is, for a health check. It tries no new PIN, and its cost does not depend on the number of keys.
+     *
+     * @throws java.security.ProviderException with the cause, if the token does not answer or has failed a self-test
+     */
+    public TokenStatus status() {
+        return Faults.plain(() -> {
+            Token token = source.logins().present();
+            TokenInfo info = token.info();
+            return new TokenStatus(
+                    info.label(),
+                    info.serial(),
+                    token.profile().name().toLowerCase(Locale.ROOT),
+                    token.call(Session::isLoggedIn));
+        });
     }
 
     /**

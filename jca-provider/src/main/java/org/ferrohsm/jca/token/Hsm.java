@@ -115,7 +115,7 @@ final class Hsm {
         }
         return tokens.computeIfAbsent(
                 one.token().slot() + (isSeveral ? " " + one.token().serial() : ""),
-                key -> new Logins(one.applications(), one.first(), one.token().slot(), isRemote));
+                key -> new Logins(one.applications(), one.first(), one.token(), isRemote));
     }
 
     private static List<RemoteTokens.Found> matching(RemoteTokens.Listing all, ProviderConfig config) {

@@ -11,6 +11,8 @@ import java.util.function.Supplier;
 import javax.security.auth.callback.CallbackHandler;
 import javax.security.auth.login.LoginException;
 import org.ferrohsm.client.Cryptoki;
+import org.ferrohsm.client.TestPins;
+import org.ferrohsm.client.TokenInSlot;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +26,7 @@ public final class Logins {
 
     private final Supplier<Cryptoki> applications;
     private final long slot;
+    private final String serial;
     private final boolean isRemote;
     private final Map<String, Token> people = new ConcurrentHashMap<>();
     private final Token nobody;
@@ -38,11 +41,12 @@ public final class Logins {
     private volatile String withNote = "";
 
     /** {@code first} is one of the applications, in which nobody logs in. */
-    Logins(Supplier<Cryptoki> applications, Cryptoki first, long slot, boolean isRemote) {
+    Logins(Supplier<Cryptoki> applications, Cryptoki first, TokenInSlot token, boolean isRemote) {
         this.isRemote = isRemote;
         this.configured = isRemote ? PinSource.UNNEEDED : null;
         this.applications = applications;
-        this.slot = slot;
+        this.slot = token.slot();
+        this.serial = token.serial();
         this.nobody = new Token(applications, first, slot);
     }
 
@@ -111,11 +115,21 @@ public final class Logins {
     }
 
     private Token login(GivenPin given) {
+        TestPins.withheldFrom(serial).forEach(pin -> requireOtherThan(pin, given));
         return people.compute(given.person(), (person, known) -> {
             Token token = known != null ? known : new Token(applications, applications.get(), slot);
             token.login(given);
             return token;
         });
+    }
+
+    private static void requireOtherThan(String testPin, GivenPin given) {
+        try (GivenPin withheld = GivenPin.of(testPin.toCharArray())) {
+            if (withheld.digest().equals(given.digest())) {
+                throw Fault.FUNCTION_REJECTED.because("this is the PIN of an open test token, so it was not sent to a"
+                        + " real token: use the test token's provider() or register(), or give it another PIN");
+            }
+        }
     }
 
     /** Logs the provider itself in by its configured PIN, if there is one. */

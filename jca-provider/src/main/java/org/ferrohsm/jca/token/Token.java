@@ -11,6 +11,7 @@ import javax.security.auth.callback.CallbackHandler;
 import org.ferrohsm.client.Cryptoki;
 import org.ferrohsm.client.Session;
 import org.ferrohsm.core.admin.NamedKeyOperations;
+import org.ferrohsm.core.call.TokenInfo;
 import org.ferrohsm.core.ck.Ckf;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
@@ -62,10 +63,14 @@ public final class Token {
         }
     }
 
+    public TokenInfo info() {
+        return application.tokenInfo(slot);
+    }
+
     public TokenProfile profile() {
         TokenProfile known = profile;
         if (known == null) {
-            known = TokenProfile.ofModel(application.tokenInfo(slot).model());
+            known = TokenProfile.ofModel(info().model());
             profile = known;
         }
         return known;
@@ -145,7 +150,7 @@ public final class Token {
 
     /** Whether one more wrong PIN would lock the one that users share. */
     boolean isFinalTry() {
-        return (application.tokenInfo(slot).flags() & Ckf.CKF_USER_PIN_FINAL_TRY) != 0;
+        return (info().flags() & Ckf.CKF_USER_PIN_FINAL_TRY) != 0;
     }
 
     /** False if the security officer has ended this login: with a new PIN the person comes in again. */

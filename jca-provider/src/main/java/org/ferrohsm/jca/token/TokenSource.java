@@ -5,7 +5,6 @@ package org.ferrohsm.jca.token;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import javax.security.auth.callback.CallbackHandler;
 import org.ferrohsm.client.Cryptoki;
@@ -14,29 +13,33 @@ import org.jspecify.annotations.Nullable;
 /** One provider's way to its token, opened when something first needs it. */
 public final class TokenSource {
     private final ProviderConfig config;
-    private final Function<Map<String, String>, Hsm> opener;
+    private final @Nullable Supplier<Cryptoki> ofTest;
     private final Map<Map<String, String>, Hsm> open = new HashMap<>();
     private volatile @Nullable Logins logins;
     private volatile @Nullable CallbackHandler handler;
 
     /** The tokens of the machine's configuration. */
     public TokenSource(ProviderConfig config) {
-        this(config, Hsm::configured);
+        this(config, null);
     }
 
-    private TokenSource(ProviderConfig config, Function<Map<String, String>, Hsm> opener) {
+    private TokenSource(ProviderConfig config, @Nullable Supplier<Cryptoki> ofTest) {
         this.config = config;
-        this.opener = opener;
+        this.ofTest = ofTest;
     }
 
     /** The tokens of these applications, and no others. */
     public static TokenSource ofTest(Supplier<Cryptoki> applications) {
-        return new TokenSource(ProviderConfig.DEFAULT, overrides -> Hsm.ofTest(applications, overrides));
+        return new TokenSource(ProviderConfig.DEFAULT, applications);
     }
 
     /** A source of the same kind with another configuration. */
     public TokenSource with(ProviderConfig other) {
-        return new TokenSource(other, opener);
+        return new TokenSource(other, ofTest);
+    }
+
+    public boolean isOfTest() {
+        return ofTest != null;
     }
 
     public ProviderConfig config() {
@@ -95,7 +98,8 @@ public final class TokenSource {
 
     private Hsm hsm(ProviderConfig wanted) {
         synchronized (open) {
-            return open.computeIfAbsent(wanted.core(), opener);
+            return open.computeIfAbsent(
+                    wanted.core(), core -> ofTest == null ? Hsm.configured(core) : Hsm.ofTest(ofTest, core));
         }
     }
 }
