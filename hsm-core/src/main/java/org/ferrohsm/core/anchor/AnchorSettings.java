@@ -2,12 +2,18 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.anchor;
 
+import java.io.IOException;
+import java.io.StringReader;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.util.Properties;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.http.Proxies;
 import org.ferrohsm.core.remote.AccessKey;
+import org.ferrohsm.core.text.Setting;
+import org.ferrohsm.core.text.SmallText;
 import org.ferrohsm.crypto.engine.Engines;
 
 /**
@@ -31,4 +37,26 @@ public record AnchorSettings(
         int s3Days,
         Proxies proxies,
         Engines engines,
-        Clock clock) {}
+        Clock clock) {
+    /** Reads the file of the key for S3. */
+    public Supplier<AccessKey> s3Keys() {
+        Properties properties = new Properties();
+        Path file = s3KeyFile;
+        try {
+            properties.load(new StringReader(SmallText.read(file)));
+        } catch (IOException e) {
+            throw Fault.ARGUMENTS_BAD.because("cannot read the key for S3, audit.anchor.s3.key.file = " + file, e);
+        }
+        if (properties.containsKey("identity") || properties.containsKey("credentials-command")) {
+            return s3Identity.apply(file);
+        }
+        String keyId = Setting.value(properties.getProperty("access-key-id", ""));
+        String secret = Setting.value(properties.getProperty("secret-access-key", ""));
+        if (keyId.isEmpty() || secret.isEmpty()) {
+            throw Fault.ARGUMENTS_BAD.because(
+                    file + " must have the lines access-key-id = ID and secret-access-key = KEY, or name an identity");
+        }
+        AccessKey key = new AccessKey(keyId, secret, "");
+        return () -> key;
+    }
+}

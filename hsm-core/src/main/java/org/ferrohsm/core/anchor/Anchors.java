@@ -4,8 +4,6 @@ package org.ferrohsm.core.anchor;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.io.IOException;
-import java.io.StringReader;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.HexFormat;
@@ -14,8 +12,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Properties;
-import java.util.function.Supplier;
 import org.ferrohsm.audit.log.Anchor;
 import org.ferrohsm.audit.tlog.NoteException;
 import org.ferrohsm.audit.tlog.NoteKey;
@@ -24,9 +20,6 @@ import org.ferrohsm.core.admin.AuditOperations.AnchorPlace;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.http.Endpoint;
-import org.ferrohsm.core.remote.AccessKey;
-import org.ferrohsm.core.text.Setting;
-import org.ferrohsm.core.text.SmallText;
 import org.ferrohsm.crypto.primitive.HostJce;
 
 /** Makes anchors of what the configuration says. */
@@ -156,28 +149,7 @@ public final class Anchors {
 
     private Anchor objectStore(String name, URI bucket) {
         return new ObjectStoreAnchor(
-                name, bucket, new HttpCall(Optional.empty(), settings.proxies()), accessKeys(), settings);
-    }
-
-    private Supplier<AccessKey> accessKeys() {
-        Properties properties = new Properties();
-        Path file = settings.s3KeyFile();
-        try {
-            properties.load(new StringReader(SmallText.read(file)));
-        } catch (IOException e) {
-            throw Fault.ARGUMENTS_BAD.because("cannot read the key for S3, audit.anchor.s3.key.file = " + file, e);
-        }
-        if (properties.containsKey("identity") || properties.containsKey("credentials-command")) {
-            return settings.s3Identity().apply(file);
-        }
-        String keyId = Setting.value(properties.getProperty("access-key-id", ""));
-        String secret = Setting.value(properties.getProperty("secret-access-key", ""));
-        if (keyId.isEmpty() || secret.isEmpty()) {
-            throw Fault.ARGUMENTS_BAD.because(
-                    file + " must have the lines access-key-id = ID and secret-access-key = KEY, or name an identity");
-        }
-        AccessKey key = new AccessKey(keyId, secret, "");
-        return () -> key;
+                name, bucket, new HttpCall(Optional.empty(), settings.proxies()), settings.s3Keys(), settings);
     }
 
     private Receipts receipts(String name) {

@@ -19,7 +19,6 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.ferrohsm.audit.log.Anchor;
@@ -29,6 +28,7 @@ import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.http.HttpAnswer;
 import org.ferrohsm.core.remote.AccessKey;
 import org.ferrohsm.core.remote.RequestSigner;
+import org.ferrohsm.core.remote.S3Requests;
 import org.ferrohsm.crypto.engine.Engines;
 
 /**
@@ -41,7 +41,6 @@ final class ObjectStoreAnchor implements Anchor {
     private static final String MODE = "x-amz-object-lock-mode";
     private static final String UNTIL = "x-amz-object-lock-retain-until-date";
 
-    private static final Pattern ERROR_CODE = Pattern.compile("<Code>(\\w{1,64})</Code>");
     private static final Pattern LISTED = Pattern.compile("/00([0-9]{18})\\.checkpoint</Key>");
     private static final int READ_AT_EACH_END = 8;
 
@@ -122,8 +121,8 @@ final class ObjectStoreAnchor implements Anchor {
         String prefix = after.substring(0, after.lastIndexOf('/') + 1);
         HttpAnswer answer = read(
                 "GET",
-                url("/" + RequestSigner.encode(bucketAndKey[0]) + "?list-type=2&prefix=" + value(prefix)
-                        + "&start-after=" + value(after)));
+                url("/" + RequestSigner.encode(bucketAndKey[0]) + "?list-type=2&prefix=" + S3Requests.value(prefix)
+                        + "&start-after=" + S3Requests.value(after)));
         String body = new String(answer.body(), UTF_8);
         if (answer.status() != 200 || !body.contains("<ListBucketResult")) {
             return Optional.empty();
@@ -142,17 +141,13 @@ final class ObjectStoreAnchor implements Anchor {
                 .toList();
     }
 
-    private static String value(String text) {
-        return RequestSigner.encode(text).replace("/", "%2F");
-    }
-
     private String path(String origin, long size) {
         return String.format(
                 Locale.ROOT, "%s/%s/%020d.checkpoint", bucket.getPath().replaceFirst("/+$", ""), origin, size);
     }
 
     private URI url(String encoded) {
-        return URI.create(bucket.getScheme() + "://" + bucket.getRawAuthority() + encoded);
+        return S3Requests.url(bucket, encoded);
     }
 
     private HttpAnswer content(URI object) throws AnchorException {
@@ -201,16 +196,9 @@ final class ObjectStoreAnchor implements Anchor {
         }
     }
 
-    /** The error code tells a wrong clock from a wrong key. It comes first because records cut long texts. */
+    /** The cause comes first because records cut long texts. */
     private static AnchorException refused(URI object, HttpAnswer answer) {
-        Matcher code = ERROR_CODE.matcher(new String(answer.body(), UTF_8));
-        return new AnchorException(
-                "refused with " + answer.describe() + (code.find() ? ", " + code.group(1) : "")
-                        + answer.header("x-amz-bucket-region")
-                                .map(region -> " (the bucket is in " + region + ")")
-                                .orElse("")
-                        + ": " + object,
-                null);
+        return new AnchorException(S3Requests.refusal(answer) + ": " + object, null);
     }
 
     private HttpAnswer send(String method, URI object, SortedMap<String, String> headers, byte[] body, Instant now)
