@@ -11,6 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.UUID;
+import java.util.function.Consumer;
 import org.ferrohsm.audit.log.AuditSource;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
@@ -42,6 +43,26 @@ final class RowInput implements AuditSource {
                 default -> throw unknown(kind);
             }
         }
+        beginLog();
+    }
+
+    /** The same for an increment. */
+    void changes(Consumer<Change> sink) throws IOException {
+        for (int kind = in.readUnsignedByte(); kind != RowOutput.LOG; kind = in.readUnsignedByte()) {
+            sink.accept(
+                    switch (kind) {
+                        case RowOutput.ENTRY -> new Change.Entry(id(), text(), bytes());
+                        case RowOutput.TOKEN -> new Change.Token(new TokenRow(id(), in.readInt(), bytes()));
+                        case RowOutput.OBJECT -> new Change.StoredObject(object());
+                        case RowOutput.REMOVED_ENTRY -> new Change.RemovedEntry(id(), text());
+                        case RowOutput.REMOVED_OBJECT -> new Change.RemovedObject(id(), id());
+                        default -> throw unknown(kind);
+                    });
+        }
+        beginLog();
+    }
+
+    private void beginLog() throws IOException {
         log = id();
         String text = text();
         checkpoint = text.isEmpty() ? null : text;

@@ -17,6 +17,7 @@ import org.ferrohsm.store.api.ObjectRow;
 import org.ferrohsm.store.api.Scopes;
 import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.TokenRow;
+import org.jspecify.annotations.Nullable;
 
 /** Writes the rows of a store one after the other, the audit log last; {@link RowInput} reads them. */
 final class RowOutput {
@@ -26,6 +27,8 @@ final class RowOutput {
     static final int OBJECT = 3;
     static final int LOG = 4;
     static final int RECORD = 5;
+    static final int REMOVED_ENTRY = 6;
+    static final int REMOVED_OBJECT = 7;
 
     private final DataOutputStream out;
     private final Progress progress;
@@ -59,24 +62,57 @@ final class RowOutput {
         return new BackupContents(tokens.size(), objects, records);
     }
 
+    void write(Increment increment) throws IOException {
+        for (Change change : increment.changes()) {
+            if (change instanceof Change.Entry entry) {
+                entry(entry.scope(), entry.name(), entry.value());
+            } else if (change instanceof Change.Token token) {
+                token(token.row());
+            } else if (change instanceof Change.StoredObject object) {
+                object(object.row());
+            } else if (change instanceof Change.RemovedEntry entry) {
+                out.writeByte(REMOVED_ENTRY);
+                id(entry.scope());
+                bytes(entry.name().getBytes(StandardCharsets.UTF_8));
+            } else if (change instanceof Change.RemovedObject object) {
+                out.writeByte(REMOVED_OBJECT);
+                id(object.token());
+                id(object.id());
+            }
+        }
+        beginLog(increment.header().log(), increment.checkpoint());
+        for (AuditRow row : increment.records()) {
+            record(row);
+        }
+        end(increment.head());
+    }
+
     private void entries(StoreReader tx, UUID scope) throws IOException {
         for (String name : tx.entryNames(scope)) {
             // The log's keys would let a backup's reader rewrite it.
             if (!Scopes.belongsToLog(scope, name)) {
-                out.writeByte(ENTRY);
-                id(scope);
-                bytes(name.getBytes(StandardCharsets.UTF_8));
-                bytes(tx.entry(scope, name).orElseThrow());
+                entry(scope, name, tx.entry(scope, name).orElseThrow());
             }
         }
     }
 
-    private void token(StoreReader tx, TokenRow token) throws IOException {
+    private void entry(UUID scope, String name, byte[] value) throws IOException {
+        out.writeByte(ENTRY);
+        id(scope);
+        bytes(name.getBytes(StandardCharsets.UTF_8));
+        bytes(value);
+    }
+
+    private void token(TokenRow token) throws IOException {
         out.writeByte(TOKEN);
         id(token.id());
         out.writeInt(token.slot());
         bytes(token.sealed());
         step();
+    }
+
+    private void token(StoreReader tx, TokenRow token) throws IOException {
+        token(token);
         entries(tx, token.id());
         tx.forEachObject(token.id(), row -> {
             try {
@@ -105,19 +141,28 @@ final class RowOutput {
     }
 
     private void log(AuditSource log) throws IOException {
-        UUID id = log.claimedLog();
-        String checkpoint = log.checkpoint();
+        beginLog(log.claimedLog(), log.checkpoint());
+        for (AuditRow row = log.next(); row != null; row = log.next()) {
+            record(row);
+        }
+        end(log.end().head());
+    }
+
+    private void beginLog(@Nullable UUID id, @Nullable String checkpoint) throws IOException {
         out.writeByte(LOG);
         id(id == null ? Scopes.STORE : id);
         bytes(checkpoint == null ? new byte[0] : checkpoint.getBytes(StandardCharsets.UTF_8));
-        for (AuditRow row = log.next(); row != null; row = log.next()) {
-            out.writeByte(RECORD);
-            out.writeLong(row.seq());
-            bytes(row.record());
-            bytes(row.mac());
-            step();
-        }
-        byte[] head = log.end().head();
+    }
+
+    private void record(AuditRow row) throws IOException {
+        out.writeByte(RECORD);
+        out.writeLong(row.seq());
+        bytes(row.record());
+        bytes(row.mac());
+        step();
+    }
+
+    private void end(byte @Nullable [] head) throws IOException {
         out.writeByte(END);
         bytes(head == null ? new byte[0] : head);
     }

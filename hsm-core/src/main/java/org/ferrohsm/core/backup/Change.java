@@ -1,0 +1,20 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.core.backup;
+
+import java.util.UUID;
+import org.ferrohsm.store.api.ObjectRow;
+import org.ferrohsm.store.api.TokenRow;
+
+/** A row of an {@link Increment}. It replaces the row of the same name, or is added at the end. Removing a missing row does nothing. */
+public sealed interface Change {
+    record Entry(UUID scope, String name, byte[] value) implements Change {}
+
+    record Token(TokenRow row) implements Change {}
+
+    record StoredObject(ObjectRow row) implements Change {}
+
+    record RemovedEntry(UUID scope, String name) implements Change {}
+
+    record RemovedObject(UUID token, UUID id) implements Change {}
+}
