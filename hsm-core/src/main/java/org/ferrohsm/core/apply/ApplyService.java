@@ -77,7 +77,13 @@ public final class ApplyService {
         DeclaredToken file = declared(session, declaration);
         try (UserView user =
                 new UserView(session, parts.sessions(), parts.named().gate(), parts.random())) {
-            return NamedKeys.retrying(() -> new Attempt(session, user.session(), file, options).run());
+            Outcome outcome = NamedKeys.retrying(() -> new Attempt(session, user.session(), file, options).run());
+            if (options.mode() == Mode.APPLY
+                    && (outcome.status() == Status.APPLIED || outcome.status() == Status.UNCHANGED)) {
+                // Also when nothing has changed, since an earlier run may have failed here.
+                session.access().saving().requireAllSaved(session.access().token());
+            }
+            return outcome;
         }
     }
 
@@ -173,9 +179,10 @@ public final class ApplyService {
                 if (options.mode() != Mode.APPLY) {
                     return plan.outcome(Status.PLANNED, Optional.empty());
                 }
+                steps.requirePlace();
                 Outcome outcome = commit(plan, grants, Optional.of(steps));
                 if (outcome.status() == Status.APPLIED) {
-                    steps.closeRequests();
+                    steps.complete();
                 }
                 return outcome;
             }

@@ -35,6 +35,7 @@ import org.ferrohsm.core.issuer.Issuers;
 import org.ferrohsm.core.issuer.JwtCredentialFile;
 import org.ferrohsm.core.keyring.ClientKeyCalls;
 import org.ferrohsm.core.keyring.KeyKinds;
+import org.ferrohsm.core.named.AddedKeys;
 import org.ferrohsm.core.named.Authority;
 import org.ferrohsm.core.named.Change;
 import org.ferrohsm.core.named.CleanKeys;
@@ -292,8 +293,13 @@ final class Steps implements Consumer<Changes.Writer>, AutoCloseable {
     }
 
     /** To be called once the change is committed. */
-    void closeRequests() {
-        keys.forEach(KeyChange::closeRequests);
+    void complete() {
+        AddedKeys.completeOrHold(officer, keys);
+    }
+
+    /** To be called before it is committed. */
+    void requirePlace() {
+        AddedKeys.requirePlace(officer, keys);
     }
 
     @Override

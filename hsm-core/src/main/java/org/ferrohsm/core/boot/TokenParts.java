@@ -4,6 +4,7 @@ package org.ferrohsm.core.boot;
 
 import java.security.SecureRandom;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.UUID;
 import java.util.function.Function;
 import org.ferrohsm.audit.log.AuditLog;
@@ -16,7 +17,9 @@ import org.ferrohsm.core.quota.Quota;
 import org.ferrohsm.core.seal.PinKdf;
 import org.ferrohsm.core.seal.RootKey;
 import org.ferrohsm.core.session.Application;
+import org.ferrohsm.core.token.BackupPlaces;
 import org.ferrohsm.core.token.KeyBindings;
+import org.ferrohsm.core.token.KeySaving;
 import org.ferrohsm.core.token.KeyStates;
 import org.ferrohsm.core.token.LastRows;
 import org.ferrohsm.core.token.ObjectSealer;
@@ -38,6 +41,7 @@ final class TokenParts {
     final StateRoot stateRoot;
     final Coverage coverage;
     final KeyStates keyStates;
+    final KeySaving saving;
     final TokenAdmin admin;
 
     private final RootKey root;
@@ -62,7 +66,8 @@ final class TokenParts {
         directory = new Slots(transactions, new Transactions(unchecked), root, random);
         KeyBindings bindings = new KeyBindings(root, random);
         keyStates = new KeyStates(transactions, bindings, random);
-        writer = new ObjectWriter(transactions, directory, sealer, stateRoot, bindings, audit, Quota.NONE);
+        saving = new KeySaving(new Transactions(unchecked), BackupPlaces.NONE, Duration.ZERO, clock);
+        writer = new ObjectWriter(transactions, directory, sealer, stateRoot, bindings, audit, saving, Quota.NONE);
         rows = new LastRows(transactions, directory, stateRoot, ledger.tail());
         PinGuard pins = new PinGuard(store, root, new PinKdf(root, config.pinCost(), random), config.pinTries(), clock);
         admin = new TokenAdmin(transactions, directory, pins, stateRoot, audit, random, config.isDropIn());

@@ -197,6 +197,8 @@ final class DealingMember {
             decoded.checkTrials(Signed.list(fields, 3));
             return decoded;
         });
+        // Once all have confirmed, the members wipe their old shares.
+        session.access().saving().requirePlace();
         try (SecretBytes share = newShare(joined.orElseThrow(), transcript)) {
             requireSame(
                     joins.update(
@@ -229,6 +231,8 @@ final class DealingMember {
                 use(row, epoch);
             }
         }
+        // Also when it is asked again. Until then, the row of the dealing has the share too.
+        session.access().saving().requireAllSaved(session.access().token());
         // Anybody can write a file that its own members confirm, so nothing else follows from one that this token does
         // not know.
         if (joined.isPresent() || active().isPresent()) {

@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.ferrohsm.audit.record.AuditAction;
@@ -102,6 +103,7 @@ public final class Registry {
      * @param more other rows that are stored with it, by name
      * @param grants what follows from it, which approvers read after the description
      * @param isCredential whether it also needs approval where the policy administers {@link GovernedOperation#CREDENTIAL}
+     * @param also runs in the transaction that stores the row
      */
     public record Change(
             String description,
@@ -111,30 +113,35 @@ public final class Registry {
             String leaving,
             Map<String, byte[]> more,
             List<String> grants,
-            boolean isCredential) {
+            boolean isCredential,
+            Consumer<StoreWriter> also) {
 
         public Change(String description, boolean needsApproval, String row, byte @Nullable [] content) {
-            this(description, needsApproval, row, content, "", Map.of(), List.of(), false);
+            this(description, needsApproval, row, content, "", Map.of(), List.of(), false, tx -> {});
         }
 
         /** The removal of a row whose requester goes with it. */
         public static Change removal(String description, String row, String leaving) {
-            return new Change(description, false, row, null, leaving, Map.of(), List.of(), false);
+            return new Change(description, false, row, null, leaving, Map.of(), List.of(), false, tx -> {});
         }
 
         /** The same with those of these rows that it does not write already. */
         public Change with(Map<String, byte[]> rows) {
             Map<String, byte[]> all = new HashMap<>(rows);
             all.putAll(more);
-            return new Change(description, needsApproval, row, content, leaving, all, grants, isCredential);
+            return new Change(description, needsApproval, row, content, leaving, all, grants, isCredential, also);
         }
 
         public Change granting(List<String> clauses) {
-            return new Change(description, needsApproval, row, content, leaving, more, clauses, isCredential);
+            return new Change(description, needsApproval, row, content, leaving, more, clauses, isCredential, also);
         }
 
         public Change asCredential() {
-            return new Change(description, needsApproval, row, content, leaving, more, grants, true);
+            return new Change(description, needsApproval, row, content, leaving, more, grants, true, also);
+        }
+
+        public Change also(Consumer<StoreWriter> write) {
+            return new Change(description, needsApproval, row, content, leaving, more, grants, isCredential, write);
         }
 
         private String inFull() {
@@ -143,7 +150,7 @@ public final class Registry {
 
         /** The same with its grants in the description, to which an approval is bound. */
         private Change boundInFull() {
-            return new Change(inFull(), needsApproval, row, content, leaving, more, List.of(), isCredential);
+            return new Change(inFull(), needsApproval, row, content, leaving, more, List.of(), isCredential, also);
         }
     }
 
@@ -306,6 +313,7 @@ public final class Registry {
             put(tx, rows, change.row, change.content);
         }
         change.more.forEach((name, content) -> put(tx, rows, name, content));
+        change.also.accept(tx);
     }
 
     static void put(StoreWriter tx, Rows rows, String name, byte[] content) {

@@ -8,7 +8,9 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -27,10 +29,14 @@ import org.ferrohsm.core.governance.Registry;
 import org.ferrohsm.core.governance.ledger.GovernanceTime.Mark;
 import org.ferrohsm.core.service.Gate;
 import org.ferrohsm.core.session.Session;
+import org.ferrohsm.core.token.Identities;
 import org.ferrohsm.core.token.PrivateRows;
+import org.ferrohsm.core.token.TokenAccess;
+import org.ferrohsm.core.token.UnsavedKeys;
 import org.ferrohsm.crypto.engine.Engines;
 import org.ferrohsm.crypto.engine.WebSignature;
 import org.ferrohsm.crypto.primitive.HostJce;
+import org.ferrohsm.store.api.StoreWriter;
 
 /** Creates and changes issuers. Keys are generated before the transaction, which would otherwise hold up the store. */
 public final class Issuers {
@@ -53,7 +59,7 @@ public final class Issuers {
 
     public void create(Session session, IssuerSettings settings) {
         Function<Registry.Rows, Registry.Change> creation = prepare(session, settings);
-        change(session, rows -> Optional.of(creation.apply(rows)));
+        changeAndSave(session, () -> change(session, rows -> Optional.of(creation.apply(rows))));
     }
 
     /** Generates a new issuer's keys, and returns what stores it. Names and URLs are unique across tokens. */
@@ -74,7 +80,8 @@ public final class Issuers {
                     .stored("create " + describe(settings), true)
                     .orElseThrow()
                     .with(claims.take(
-                            rows, identities(settings).stream().map(Callers::of).toList(), "", List.of()));
+                            rows, identities(settings).stream().map(Callers::of).toList(), "", List.of()))
+                    .also(noting(session, first, second));
         };
     }
 
@@ -136,11 +143,18 @@ public final class Issuers {
         String description = "accept HS256 tokens for the issuer " + name + " for " + Duration.ofSeconds(keepFor)
                 + "; kid: " + kid + "; fingerprint: " + sealer.fingerprint(secret);
         byte[] sealed = sealer.seal(IssuerKey.SEALED_AS + kid, secret);
-        update(session, seen, (issuer, now) -> {
-            checkImport(issuer, kid, keepFor, now);
-            return issuer.with(new IssuerKey(kid, KeyState.LEGACY, new byte[0], sealed, now, keepFor))
-                    .stored(description, true);
-        });
+        // Its kid is not a thumbprint, so it has no id of its own.
+        UUID id = Identities.next(engines.random());
+        changeAndSave(
+                session,
+                () -> update(session, seen, (issuer, now) -> {
+                    checkImport(issuer, kid, keepFor, now);
+                    return issuer.with(new IssuerKey(kid, KeyState.LEGACY, new byte[0], sealed, now, keepFor))
+                            .stored(description, true)
+                            .map(change -> change.also(tx -> session.access()
+                                    .saving()
+                                    .note(tx, session.access().token(), id)));
+                }));
     }
 
     private static void checkImport(Issuer issuer, String kid, long keepFor, Mark now) {
@@ -161,7 +175,10 @@ public final class Issuers {
             throw Fault.ACTION_PROHIBITED.because("verifiers may not have the next key yet: wait " + wait
                     + " seconds, or use `ferrohsm issuer revoke` if the active key has leaked");
         }
-        rotate(session, issuer);
+        changeAndSave(session, () -> {
+            session.access().saving().requireUsable(issuer.next().id());
+            rotate(session, issuer);
+        });
     }
 
     /** Rotates unless another thread or process has already replaced the active key of {@code seen}. */
@@ -176,6 +193,7 @@ public final class Issuers {
                                         "rotate the issuer " + seen.settings().name() + " to the key "
                                                 + issuer.next().kid(),
                                         false)
+                                .map(change -> change.also(noting(session, fresh)))
                         : Optional.empty());
     }
 
@@ -189,6 +207,7 @@ public final class Issuers {
                 (issuer, now) -> all
                         ? Issuer.of(issuer.settings(), spare, fresh, List.of(), now)
                                 .stored("revoke all keys of the issuer " + name, false)
+                                .map(change -> change.also(noting(session, spare, fresh)))
                         : Issuer.of(
                                         issuer.settings(),
                                         issuer.next(),
@@ -198,7 +217,8 @@ public final class Issuers {
                                                         .equals(seen.active().kid()))
                                                 .toList(),
                                         now)
-                                .stored("revoke the key " + issuer.active().kid() + " of the issuer " + name, false));
+                                .stored("revoke the key " + issuer.active().kid() + " of the issuer " + name, false)
+                                .map(change -> change.also(noting(session, fresh))));
     }
 
     public void remove(Session session, String name) {
@@ -211,8 +231,21 @@ public final class Issuers {
                             rows,
                             identities(issuer.settings()).stream()
                                     .map(Callers::of)
-                                    .toList())));
+                                    .toList()))
+                    .also(tx -> Stream.of(issuer.active(), issuer.next())
+                            .forEach(key -> UnsavedKeys.remove(tx, key.id()))));
         });
+    }
+
+    private static void changeAndSave(Session session, Runnable change) {
+        session.access().saving().requirePlace();
+        change.run();
+        session.access().saving().requireAllSaved(session.access().token());
+    }
+
+    private static Consumer<StoreWriter> noting(Session session, IssuerKey... keys) {
+        TokenAccess access = session.access();
+        return tx -> Stream.of(keys).forEach(key -> access.saving().note(tx, access.token(), key.id()));
     }
 
     private Issuer forOfficer(Session session, String name) {

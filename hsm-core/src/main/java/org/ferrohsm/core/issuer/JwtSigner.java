@@ -55,7 +55,10 @@ public final class JwtSigner {
             throw caller.refuse("cannot use that issuer");
         }
         Issuer issuer = directory.find(caller.token(), name).orElseThrow(IssuerDirectory::unknown);
-        if (issuer.active().isDue(directory.now(issuer))) {
+
+        // The active key goes on until a place of backup.to has the next one.
+        if (issuer.active().isDue(directory.now(issuer))
+                && !caller.session().access().saving().isWaiting(issuer.next().id())) {
             issuers.rotate(caller.session(), issuer);
             issuer = directory.find(caller.token(), name).orElseThrow(IssuerDirectory::unknown);
         }
@@ -98,6 +101,7 @@ public final class JwtSigner {
         Map<String, Opened> cache = caller.cache(OpenedKeys.class, OpenedKeys::new).byIssuer;
         Opened opened = cache.get(issuer.settings().name());
         if (opened == null || !opened.kid.equals(key.kid())) {
+            access.saving().requireUsable(key.id());
             opened = new Opened(
                     key.kid(), key.open(algorithm, engines, new PrivateRows(access.keys(), engines.random())));
             cache.put(issuer.settings().name(), opened);

@@ -5,6 +5,7 @@ package org.ferrohsm.core.keyring;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Function;
@@ -16,6 +17,7 @@ import org.ferrohsm.core.admin.ServiceOperations.CallResult;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.core.fault.Reason;
 import org.ferrohsm.core.named.NamedKeys;
 import org.ferrohsm.crypto.object.VersionId;
 
@@ -30,6 +32,7 @@ public record VersionReceipts(AuditLog audit, Clock clock, SecureRandom random) 
             return versionedKey.versions().stream()
                     .filter(key -> id.length == 0
                             ? key.number() >= number
+                                    && key.number() <= versionedKey.newest().number()
                             : Arrays.equals(id, key.attributes().bytes(Cka.CKA_ID)))
                     .findFirst();
         }
@@ -76,6 +79,8 @@ public record VersionReceipts(AuditLog audit, Clock clock, SecureRandom random) 
         if (result.waiting().isEmpty()) {
             ClientKeyVersion made =
                     plan.madeIn(VersionedKey.require(caller, call.label())).orElseThrow(NamedKeys::conflict);
+            // After a crash, the version is found although no place may have it.
+            caller.session().access().saving().requireSaved(List.of(made.id()), () -> false);
             kept.put(
                     id,
                     CallStore.NO_REQUEST,
@@ -90,7 +95,9 @@ public record VersionReceipts(AuditLog audit, Clock clock, SecureRandom random) 
         try {
             return maker.apply(plan);
         } catch (HsmException e) {
-            if (e.fault() == Fault.FUNCTION_REJECTED || e.fault() == Fault.SESSION_COUNT) {
+            if (e.fault() == Fault.FUNCTION_REJECTED
+                    || e.fault() == Fault.SESSION_COUNT
+                    || e.reason().equals(Optional.of(Reason.NOT_SAVED))) {
                 kept.removePlan(id);
             }
             throw e;

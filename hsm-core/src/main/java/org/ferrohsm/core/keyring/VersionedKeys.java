@@ -23,6 +23,7 @@ import org.ferrohsm.core.attribute.AttributeSet;
 import org.ferrohsm.core.attribute.Template;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.fault.Reason;
 import org.ferrohsm.core.named.Authority;
 import org.ferrohsm.core.named.Change;
@@ -163,6 +164,23 @@ public final class VersionedKeys {
 
     /** Adds a version unless there already is a newer one than {@code key}. That takes nothing away, so the caller needs no right to it. */
     void addVersionAfter(ClientCall caller, ClientKeyVersion key, Change addition) {
+        // Nobody has asked for this version. So while it cannot be saved, the old one goes on, and a later call tries
+        // again.
+        if (caller.session().access().saving().isStalled()) {
+            return;
+        }
+        try {
+            addVersion(caller, key, addition);
+        } catch (HsmException e) {
+            if (e.reason()
+                    .filter(Set.of(Reason.NOT_SAVED, Reason.WRONG_STATE)::contains)
+                    .isEmpty()) {
+                throw e;
+            }
+        }
+    }
+
+    private void addVersion(ClientCall caller, ClientKeyVersion key, Change addition) {
         RunningCall.slow();
         locks.run(
                 caller.token() + key.label(),

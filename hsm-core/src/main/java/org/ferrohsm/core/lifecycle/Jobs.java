@@ -13,7 +13,9 @@ import org.ferrohsm.core.admin.KeyOperations.JobOrder;
 import org.ferrohsm.core.admin.KeyOperations.JobState;
 import org.ferrohsm.core.admin.KeyOperations.JobStep;
 import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.governance.ActivePolicy;
+import org.ferrohsm.core.named.AddedKeys;
 import org.ferrohsm.core.named.KeyChange;
 import org.ferrohsm.core.named.NamedKeys;
 import org.ferrohsm.core.session.Session;
@@ -128,6 +130,7 @@ public final class Jobs {
         check(before.job().order(), policy);
         try (JobBatch batch = new JobBatch(lifecycle, session, before.job(), policy)) {
             JobRow after = batch.plan(before);
+            AddedKeys.requirePlace(session, batch.changes());
             List<KeyChange> made = new ArrayList<>();
             JobStep step = access.store().write(tx -> {
                 made.clear();
@@ -148,7 +151,13 @@ public final class Jobs {
                 made.addAll(batch.changes());
                 return new JobStep(replace(tx, before, after), batch.skipped());
             });
-            made.forEach(KeyChange::closeRequests);
+            try {
+                AddedKeys.complete(lifecycle.named(), session, made);
+            } catch (HsmException e) {
+                // The keys have not been rotated, so the job must come back to them.
+                access.store().write(tx -> row(tx, id).equals(after) ? replace(tx, after, before) : before.job());
+                throw e;
+            }
             return step;
         }
     }

@@ -10,11 +10,13 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.ferrohsm.audit.record.AuditAction;
 import org.ferrohsm.audit.record.AuditEvent;
 import org.ferrohsm.core.attribute.AttributeSet;
@@ -22,7 +24,9 @@ import org.ferrohsm.core.attribute.AttributeValue;
 import org.ferrohsm.core.attribute.Template;
 import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.core.fault.Reason;
 import org.ferrohsm.core.governance.Governance;
+import org.ferrohsm.core.governance.GovernedAction;
 import org.ferrohsm.core.governance.StaleRequests;
 import org.ferrohsm.core.governance.StaleRequests.KeyChanged;
 import org.ferrohsm.core.profile.StateRules;
@@ -52,6 +56,7 @@ public final class KeyChange implements AutoCloseable {
     private final Session session;
     private final TokenAccess access;
     private final String reason;
+    private final Optional<Long> policy;
     private final Map<Template, List<ObjectPosition>> answers = new HashMap<>();
     private final List<Predicate<StoreReader>> conditions = new ArrayList<>();
     private final Map<UUID, Read> read = new LinkedHashMap<>();
@@ -60,8 +65,13 @@ public final class KeyChange implements AutoCloseable {
     private final Map<UUID, Long> revisions = new HashMap<>();
     private final List<Insert> inserted = new ArrayList<>();
     private final List<Function<StoreWriter, AuditEvent.Builder>> writes = new ArrayList<>();
+
+    /** The writes that wait until a place of {@code backup.to} has the new version. */
+    private final List<Function<StoreWriter, AuditEvent.Builder>> deferred = new ArrayList<>();
+
     private final List<Consumer<StoreWriter>> unrecorded = new ArrayList<>();
     private final List<HsmObject> owned = new ArrayList<>();
+    private Optional<HsmObject> staged = Optional.empty();
     private boolean committed;
 
     KeyChange(NamedKeys named, Session session, String reason) {
@@ -69,6 +79,8 @@ public final class KeyChange implements AutoCloseable {
         this.session = session;
         this.access = session.access();
         this.reason = reason;
+        this.policy = Optional.ofNullable(named.governance().activePolicy(access.token()))
+                .map(each -> each.policy().version());
     }
 
     /** Makes the change depend on lookups. Of two answers to one question, the first counts. */
@@ -183,11 +195,17 @@ public final class KeyChange implements AutoCloseable {
 
     /** Ends the planning. {@code text} goes into every record. */
     void finish(String text) {
+        staged = inserted().stream()
+                .filter(HsmObject::holdsSecret)
+                .findFirst()
+                .filter(version -> access.saving().waits() && !(updated.isEmpty() && deleted.isEmpty()));
         for (Insert insert : inserted) {
             insert.objects.forEach(object -> named.objects().requireStorable(session, object));
             insert.event.detail("change", text);
-            writes.add(tx ->
-                    access.writer().insert(tx, access.keys(), insert.event, insert.objects.toArray(HsmObject[]::new)));
+            HsmObject[] objects = insert.objects.stream()
+                    .map(object -> firstForm(object, text))
+                    .toArray(HsmObject[]::new);
+            writes.add(tx -> access.writer().insert(tx, access.keys(), insert.event, objects));
         }
         updated.forEach((id, attributes) -> {
             if (!deleted.contains(id)) {
@@ -195,6 +213,17 @@ public final class KeyChange implements AutoCloseable {
             }
         });
         deleted.forEach(id -> addDelete(before(id), text));
+    }
+
+    private HsmObject firstForm(HsmObject object, String text) {
+        HsmObject first =
+                staged.map(version -> AddedKeys.staged(object, version)).orElse(object);
+        if (!Version.labelOf(first).equals(Version.labelOf(object))) {
+            HsmObject last = own(object.changed(object.attributes()));
+            AuditEvent.Builder event = event(AuditAction.OBJECT_CHANGE, last).detail("change", text);
+            deferred.add(tx -> access.writer().update(tx, access.keys(), event, last));
+        }
+        return first;
     }
 
     private HsmObject before(UUID id) {
@@ -217,7 +246,7 @@ public final class KeyChange implements AutoCloseable {
             event.detail("policy-tags", String.join(",", PolicyTags.of(attributes)));
         }
         ObjectWriter writer = access.writer().after(named.guard().noting(access.token(), before, attributes));
-        writes.add(tx -> {
+        (isStaged() ? deferred : writes).add(tx -> {
             if (moves) {
                 named.states().publish(tx, access.token(), after);
             }
@@ -232,7 +261,7 @@ public final class KeyChange implements AutoCloseable {
             event.detail("from", state(object).toString());
         }
         ObjectWriter writer = access.writer().after(named.guard().noting(access.token(), object, null));
-        writes.add(tx -> writer.delete(tx, access.keys(), event, ref(object)));
+        (isStaged() ? deferred : writes).add(tx -> writer.delete(tx, access.keys(), event, ref(object)));
     }
 
     private AuditEvent.Builder event(AuditAction action, HsmObject object) {
@@ -254,11 +283,16 @@ public final class KeyChange implements AutoCloseable {
 
     /** Invariant 5: whether everything that the change depends on is still as it was read. */
     public boolean isCurrent(StoreReader tx) {
+        return conditions.stream().allMatch(condition -> condition.test(tx)) && isAsRead(tx, Set.of());
+    }
+
+    private boolean isAsRead(StoreReader tx, Set<UUID> added) {
         TokenKeys keys = access.keys();
-        return conditions.stream().allMatch(condition -> condition.test(tx))
-                && answers.entrySet().stream()
-                        .allMatch(answer ->
-                                Rows.positions(tx, keys, answer.getKey()).equals(answer.getValue()))
+        return answers.entrySet().stream()
+                        .allMatch(answer -> Rows.positions(tx, keys, answer.getKey()).stream()
+                                .filter(found -> !added.contains(found.id()))
+                                .toList()
+                                .equals(answer.getValue()))
                 && read.values().stream()
                         .allMatch(each -> tx.objectVersion(access.token(), each.object.id())
                                                 .orElse(0)
@@ -284,13 +318,45 @@ public final class KeyChange implements AutoCloseable {
         };
     }
 
-    void committed() {
+    boolean addsKey() {
+        return inserted().stream().anyMatch(HsmObject::isKey);
+    }
+
+    /** Whether {@link #write} only stores the new version, and leaves the rest to {@link #complete}. */
+    boolean isStaged() {
+        return staged.isPresent();
+    }
+
+    /** To be called once the change is committed and its keys are saved. */
+    void complete() {
+        staged.ifPresent(version -> named.governance().performUngoverned(tx -> writeDeferred(tx, version)));
         committed = true;
         closeRequests();
     }
 
-    /** Closes the requests for the keys as they were. To be called once the change is committed. */
-    public void closeRequests() {
+    /** The approval was spent when the version was stored, so it still covers this only if nothing has changed since. */
+    private List<AuditEvent.Builder> writeDeferred(StoreWriter tx, HsmObject version) {
+        Set<UUID> added = inserted().stream().map(HsmObject::id).collect(Collectors.toSet());
+        if (!isAsRead(tx, added)
+                || !added.stream()
+                        .allMatch(id -> tx.objectVersion(access.token(), id).orElse(0) == 1)
+                || !policy.equals(named.governance()
+                        .activePolicy(tx, access.token())
+                        .map(each -> each.policy().version()))) {
+            throw Reason.WRONG_STATE.because(
+                    "the key or the policy changed while the new version was being saved, so that stays as "
+                            + GovernedAction.quoted(AddedKeys.label(version))
+                            + " and replaces nothing: check the key, and try again");
+        }
+        byte[] approval = inserted.get(0).event.build().approvalHash();
+        return deferred.stream()
+                .map(write -> write.apply(tx))
+                .map(event -> approval == null ? event : event.doneWithApproval(approval))
+                .toList();
+    }
+
+    /** Closes the requests for the keys as they were. */
+    private void closeRequests() {
         Map<UUID, KeyChanged> keys = new HashMap<>();
         boolean rotates = inserted().stream().anyMatch(HsmObject::holdsSecret);
         updated.forEach((id, attributes) -> {

@@ -85,8 +85,17 @@ public record NamedKeys(
 
     /** Makes a user's change. Unless {@code digest} is empty, it must be that of the plan. */
     public Applied apply(Session session, NamedChange change, String digest) {
-        Supplier<Applied> once = () ->
-                apply(session, Authority.USER, keyOf(session, change), Change.of(change), change.reason(), digest);
+        return apply(session, change, digest, true);
+    }
+
+    /** The same for one of many imports. A new name does not wait for a place, so the caller must wait for all keys in the end. */
+    public Applied applyInBulk(Session session, NamedChange change) {
+        return apply(session, change, "", false);
+    }
+
+    private Applied apply(Session session, NamedChange change, String digest, boolean waits) {
+        Supplier<Applied> once = () -> apply(
+                session, Authority.USER, keyOf(session, change), Change.of(change), change.reason(), digest, waits);
         boolean harmless = switch (change.kind()) {
             case GENERATE, CREATE, KEEP, CERTIFY, STORE_CERTIFICATE -> true;
             default -> change.transition().equals(Optional.of(Transition.SUSPEND));
@@ -96,13 +105,13 @@ public record NamedKeys(
 
     /** Changes a key, provided that it is still as {@code key} shows it. */
     public Applied apply(Session session, Authority authority, NamedKey key, Change change) {
-        return apply(session, authority, key, change, "", "");
+        return apply(session, authority, key, change, "", "", true);
     }
 
     /** Makes a change for a client of the service, with the reason for its record. */
     public Applied applyForClient(Session session, Authority authority, NamedKey key, Change change, String reason) {
         requireShort(reason);
-        return apply(session, authority, key, change, reason, "");
+        return apply(session, authority, key, change, reason, "", true);
     }
 
     private static void requireShort(String reason) {
@@ -112,7 +121,13 @@ public record NamedKeys(
     }
 
     private Applied apply(
-            Session session, Authority authority, NamedKey key, Change change, String reason, String digest) {
+            Session session,
+            Authority authority,
+            NamedKey key,
+            Change change,
+            String reason,
+            String digest,
+            boolean waits) {
         try (Draft draft = new Draft(this, session, authority, key, reason, false)) {
             Plan plan = complete(draft, change);
             if (!digest.isEmpty() && !digest.equals(plan.digest())) {
@@ -123,6 +138,18 @@ public record NamedKeys(
                     .anyMatch(effect ->
                             effect.action() != Action.PRESENT || !effect.parts().isEmpty())) {
                 commit(draft, plan.text());
+                if (waits || draft.change.isStaged()) {
+                    AddedKeys.complete(this, session, List.of(draft.change));
+                } else {
+                    draft.change.complete();
+                }
+            }
+            if (waits) {
+                // Whoever is told that the token has a key deletes its file.
+                draft.steps(Action.PRESENT)
+                        .forEach(step -> session.access()
+                                .saving()
+                                .requireSaved(List.of(step.object().id()), () -> false));
             }
             return new Applied(
                     plan,
@@ -217,6 +244,7 @@ public record NamedKeys(
     }
 
     private void commit(Draft draft, String text) {
+        AddedKeys.requirePlace(draft.session, List.of(draft.change));
         Governance.Work work = draft.change.work();
         Optional<GovernedAction> action = Approvals.needed(draft, text);
         if (!draft.certificates.isEmpty()) {
@@ -237,7 +265,6 @@ public record NamedKeys(
                 return work.run(tx);
             });
         }
-        draft.change.committed();
     }
 
     /** The votes that have just let a certificate be signed can cover storing it, but nothing more. */

@@ -178,6 +178,9 @@ public final class ObjectKeeper {
                                 () -> writer.insert(access.keys(), event, stored));
             }
         }
+        if (onToken > 0) {
+            gate.saveOrWithdraw(session, List.of(stored));
+        }
         if (onToken < objects.length) {
             gate.admit(session, action, Math.max(0, mechanism)).used();
         }
@@ -196,7 +199,17 @@ public final class ObjectKeeper {
         List<Consumer<StoreWriter>> checks = objects.stream()
                 .map(object -> guard.admit(session, action, null, object))
                 .toList();
+        if (objects.stream().anyMatch(HsmObject::isKey)) {
+            session.access().saving().requirePlace();
+        }
         return session.access().writer().after(tx -> checks.forEach(check -> check.accept(tx)));
+    }
+
+    /** Refuses to copy a key that no place has yet: the copy could protect data. */
+    void requireUsable(Session session, HsmObject original) {
+        if (original.isKey()) {
+            gate.requireSaved(session, AuditAction.OBJECT_COPY, original);
+        }
     }
 
     /** Stores created objects in one transaction, with a record for each. */
@@ -220,6 +233,7 @@ public final class ObjectKeeper {
                                 .map(object -> writer.insert(tx, access.keys(), event.apply(object), object))
                                 .toList()),
                         () -> writer.insertEach(access.keys(), event, objects));
+        gate.saveOrWithdraw(session, objects);
     }
 
     /** Puts an object's next version in place of {@code before}. */

@@ -106,6 +106,7 @@ public final class ObjectService {
     public HsmObject copied(Session session, long handle, Template template) {
         HsmObject original = session.access().open(handle, Fault.OBJECT_HANDLE_INVALID);
         keeper.rights().requireCopyable(session, original);
+        keeper.requireUsable(session, original);
         AttributeSet attributes =
                 resolver.copy(original.attributes(), template, session.access().role() == Role.SO);
         session.access().rules().changed(original.attributes(), attributes);

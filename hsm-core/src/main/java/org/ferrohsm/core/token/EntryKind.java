@@ -96,6 +96,8 @@ public record EntryKind(String pattern, Use use) {
             new EntryKind("free-slot", DERIVED),
             new EntryKind("audit.anchor.*", ADVICE),
             new EntryKind("audit.webhook.*", ADVICE),
+            new EntryKind("audit.unsaved", ADVICE),
+            new EntryKind("audit.unsaved.*", ADVICE),
             new EntryKind("backups", ADVICE),
             new EntryKind("backups/*", ADVICE),
             new EntryKind("root.progress", ADVICE));

@@ -31,6 +31,7 @@ public final class ObjectWriter {
     private final StateRoot stateRoot;
     private final KeyBindings bindings;
     private final AuditLog audit;
+    private final KeySaving saving;
     private final Quota quota;
     private final Consumer<StoreWriter> first;
 
@@ -41,8 +42,9 @@ public final class ObjectWriter {
             StateRoot stateRoot,
             KeyBindings bindings,
             AuditLog audit,
+            KeySaving saving,
             Quota quota) {
-        this(store, slots, sealer, stateRoot, bindings, audit, quota, tx -> {});
+        this(store, slots, sealer, stateRoot, bindings, audit, saving, quota, tx -> {});
     }
 
     private ObjectWriter(
@@ -52,6 +54,7 @@ public final class ObjectWriter {
             StateRoot stateRoot,
             KeyBindings bindings,
             AuditLog audit,
+            KeySaving saving,
             Quota quota,
             Consumer<StoreWriter> first) {
         this.first = first;
@@ -61,17 +64,22 @@ public final class ObjectWriter {
         this.stateRoot = stateRoot;
         this.bindings = bindings;
         this.audit = audit;
+        this.saving = saving;
         this.quota = quota;
     }
 
     /** The same writer for a user with another quota. */
     public ObjectWriter within(Quota other) {
-        return new ObjectWriter(store, slots, sealer, stateRoot, bindings, audit, other);
+        return new ObjectWriter(store, slots, sealer, stateRoot, bindings, audit, saving, other);
     }
 
     /** The same writer, which does {@code step} in the transaction of a change, just before it. */
     public ObjectWriter after(Consumer<StoreWriter> step) {
-        return new ObjectWriter(store, slots, sealer, stateRoot, bindings, audit, quota, step);
+        return new ObjectWriter(store, slots, sealer, stateRoot, bindings, audit, saving, quota, step);
+    }
+
+    KeySaving saving() {
+        return saving;
     }
 
     /** Adds objects, all or none, with one record. */
@@ -79,18 +87,22 @@ public final class ObjectWriter {
         ObjectRow[] rows = sealed(keys, objects);
         store.write(tx -> {
             first.accept(tx);
-            return audit.append(tx, insert(tx, keys, event, rows).build());
+            return audit.append(tx, insert(tx, keys, event, objects, rows).build());
         });
     }
 
     /** The same in the caller's transaction, which gets the record to append. */
     public AuditEvent.Builder insert(StoreWriter tx, TokenKeys keys, AuditEvent.Builder event, HsmObject... objects) {
         first.accept(tx);
-        return insert(tx, keys, event, sealed(keys, objects));
+        return insert(tx, keys, event, objects, sealed(keys, objects));
     }
 
-    private AuditEvent.Builder insert(StoreWriter tx, TokenKeys keys, AuditEvent.Builder event, ObjectRow[] rows) {
+    private AuditEvent.Builder insert(
+            StoreWriter tx, TokenKeys keys, AuditEvent.Builder event, HsmObject[] objects, ObjectRow[] rows) {
         slots.requireSame(tx, keys.token(), keys.initialisation());
+        for (HsmObject object : objects) {
+            saving.note(tx, keys.token(), object);
+        }
         for (ObjectRow row : rows) {
             StoredBytes.charge(tx, row, quota);
         }
@@ -105,7 +117,8 @@ public final class ObjectWriter {
             first.accept(tx);
             List<AuditEvent> records = new ArrayList<>();
             for (int i = 0; i < rows.length; i++) {
-                records.add(insert(tx, keys, event.apply(objects.get(i)), new ObjectRow[] {rows[i]})
+                HsmObject object = objects.get(i);
+                records.add(insert(tx, keys, event.apply(object), new HsmObject[] {object}, new ObjectRow[] {rows[i]})
                         .build());
             }
             return audit.append(tx, records);
@@ -134,6 +147,9 @@ public final class ObjectWriter {
     public void replaceSecrets(TokenKeys keys, AuditEvent.Builder event, HsmObject next) {
         store.write(tx -> {
             tx.erasesSecret();
+            if (!next.secrets().types().isEmpty()) {
+                saving.note(tx, keys.token(), next);
+            }
             return audit.append(tx, update(tx, keys, event, next).build());
         });
     }
@@ -182,11 +198,33 @@ public final class ObjectWriter {
     public AuditEvent.Builder delete(StoreWriter tx, TokenKeys keys, AuditEvent.Builder event, ObjectRef object) {
         ObjectRow before = row(tx, keys, object.id());
         first.accept(tx);
-        StoredBytes.refund(tx, before);
-        tx.deleteObject(keys.token(), object.id());
-        LastFetch.remove(tx, keys.token(), object.id());
         BackupHistory.addOldest(tx, object.id(), event);
-        return event.token(keys.token()).stateRoot(stateRoot.removed(tx, before));
+        return delete(tx, event, before);
+    }
+
+    private AuditEvent.Builder delete(StoreWriter tx, AuditEvent.Builder event, ObjectRow row) {
+        StoredBytes.refund(tx, row);
+        tx.deleteObject(row.token(), row.id());
+        LastFetch.remove(tx, row.token(), row.id());
+        UnsavedKeys.remove(tx, row.id());
+        return event.token(row.token()).stateRoot(stateRoot.removed(tx, row));
+    }
+
+    /** Removes new objects again, unless one of the keys among them may have been used. Says whether it has. */
+    public boolean withdraw(UUID token, Function<HsmObject, AuditEvent.Builder> event, List<HsmObject> objects) {
+        return store.write(tx -> {
+            if (!objects.stream().filter(HsmObject::isKey).allMatch(key -> KeySaving.isHeld(tx, key.id()))) {
+                return false;
+            }
+            List<AuditEvent> records = new ArrayList<>();
+            for (HsmObject object : objects) {
+                tx.object(token, object.id())
+                        .ifPresent(row ->
+                                records.add(delete(tx, event.apply(object), row).build()));
+            }
+            audit.append(tx, records);
+            return true;
+        });
     }
 
     /** What binds a key's value, whichever object has it. */

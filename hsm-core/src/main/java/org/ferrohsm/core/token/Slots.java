@@ -182,6 +182,7 @@ public final class Slots {
     public void remove(StoreWriter tx, TokenDescription token) {
         putFree(tx, (int) free(tx, tx.tokens()) + 1);
         tx.deleteToken(token.id());
+        UnsavedKeys.clear(tx, token.id());
     }
 
     private static void putFree(StoreWriter tx, int slot) {

@@ -352,6 +352,10 @@ public final class TokenAccess implements AutoCloseable {
         return writer;
     }
 
+    public KeySaving saving() {
+        return writer.saving();
+    }
+
     public Transactions store() {
         return store;
     }

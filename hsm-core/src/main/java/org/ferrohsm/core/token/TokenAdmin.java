@@ -223,6 +223,7 @@ public final class TokenAdmin {
             stateRoot.cleared(tx, token.id());
             KeyBindings.clear(tx, token.id());
             StoredBytes.clear(tx, token.id());
+            UnsavedKeys.clear(tx, token.id());
             TermEntries.clear(tx, token.id());
             IssuedEntries.clear(tx, token.id());
             slots.renew(tx, token, label, profile);

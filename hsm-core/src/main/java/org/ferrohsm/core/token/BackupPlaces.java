@@ -1,0 +1,47 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.core.token;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/** The places of {@code backup.to}, as those see them who wait for one. No method may be called in a transaction. */
+public interface BackupPlaces {
+    /** Without {@code backup.to}. */
+    BackupPlaces NONE = new BackupPlaces() {
+        @Override
+        public boolean isSet() {
+            return false;
+        }
+
+        @Override
+        public List<State> states() {
+            return List.of();
+        }
+
+        @Override
+        public boolean await(long seq, Duration most) {
+            return false;
+        }
+
+        @Override
+        public boolean hasUnsent() {
+            return false;
+        }
+    };
+
+    /** A place. {@code problem} says why the last attempt to write to it failed, and {@code since} when such failures began. */
+    record State(String name, Optional<Path> folder, Optional<String> problem, Optional<Long> since) {}
+
+    boolean isSet();
+
+    List<State> states();
+
+    /** Whether a place has the store as it was at this record of the log, at the latest after {@code most}. */
+    boolean await(long seq, Duration most);
+
+    /** Whether a change of keys or rights is in no place yet. */
+    boolean hasUnsent();
+}

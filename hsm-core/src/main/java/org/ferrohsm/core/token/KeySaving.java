@@ -1,0 +1,281 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.core.token;
+
+import java.time.Clock;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.core.fault.Reason;
+import org.ferrohsm.crypto.engine.RunningCall;
+import org.ferrohsm.crypto.object.HsmObject;
+import org.ferrohsm.crypto.object.KmipKey;
+import org.ferrohsm.crypto.object.VersionId;
+import org.ferrohsm.store.api.StoreReader;
+import org.ferrohsm.store.api.StoreWriter;
+
+/**
+ * Keeps a new key from being used until a place of {@code backup.to} has it (ADR 89). Only the methods that take a transaction may be
+ * called in one: the others wait.
+ */
+public final class KeySaving {
+    /** How long the answer to an emergency stop waits for a place that seems to work. The stop itself is in force by then. */
+    private static final Duration GRACE = Duration.ofSeconds(2);
+
+    private static final long NOTHING = -1;
+    private static final int LONGEST_LABEL = 200;
+    private static final int MOST_NAMED = 20;
+    private static final int MOST_EXAMINED = 2000;
+    private static final String NOT_MADE = "no key was stored";
+
+    /** Marks an opened key that needs no further check. */
+    private record Usable() {}
+
+    /** The private and secret keys that are in no backup. {@code named} are the newest of those that KMIP clients have made. */
+    public record Count(long keys, Optional<Long> since, long ofClients, List<UnsavedNote> named) {}
+
+    private final Transactions store;
+    private final BackupPlaces places;
+    private final Duration wait;
+    private final Clock clock;
+
+    /** The record that the last wait was for, if it was in vain. A place that hangs reports no failure of its own. */
+    private final AtomicLong missed = new AtomicLong(NOTHING);
+
+    public KeySaving(Transactions store, BackupPlaces places, Duration wait, Clock clock) {
+        this.store = store;
+        this.places = places;
+        this.wait = wait;
+        this.clock = clock;
+    }
+
+    public BackupPlaces places() {
+        return places;
+    }
+
+    /** Whether new keys wait for a place. */
+    public boolean waits() {
+        return places.isSet() && !wait.isZero();
+    }
+
+    /** Notes an object that the transaction is about to store. */
+    void note(StoreWriter tx, UUID token, HsmObject object) {
+        if (object.holdsSecret() || (object.isKey() && waits())) {
+            note(
+                    tx,
+                    token,
+                    object.id(),
+                    object.holdsSecret(),
+                    KmipKey.client(object.attributes()),
+                    VersionId.family(object.attributes()));
+        }
+    }
+
+    /** The same for a private or secret key that is no object. */
+    public void note(StoreWriter tx, UUID token, UUID key) {
+        note(tx, token, key, true, "", "");
+    }
+
+    private void note(StoreWriter tx, UUID token, UUID key, boolean isSecret, String client, String label) {
+        UnsavedKeys.add(
+                tx,
+                new UnsavedNote(
+                        key,
+                        token,
+                        tx.lastAudit().orElse(NOTHING) + 1,
+                        clock.millis(),
+                        waits(),
+                        isSecret,
+                        client,
+                        client.isEmpty() ? "" : label.substring(0, Math.min(label.length(), LONGEST_LABEL)),
+                        UnsavedNote.NONE,
+                        UnsavedNote.NONE));
+    }
+
+    /** Notes a backup that somebody has asked for. It may be on the store's own disk, so it frees no key that waits for a place. */
+    public void backedUp(StoreWriter tx, long seq) {
+        if (!waits() || UnsavedKeys.of(tx).held() == 0) {
+            UnsavedKeys.saved(tx, seq);
+        }
+    }
+
+    /** Whether new keys wait, and no place is known to work. */
+    public boolean isStalled() {
+        return waits() && isAway();
+    }
+
+    private boolean isAway() {
+        long seq = missed.get();
+        if (seq != NOTHING && places.await(seq, Duration.ZERO)) {
+            missed.compareAndSet(seq, NOTHING);
+        }
+        return missed.get() != NOTHING
+                || places.states().stream().allMatch(place -> place.problem().isPresent());
+    }
+
+    /** Waits before a key is made while no place works, so that a failure spends no approval and leaves nothing to undo. */
+    public void requirePlace() {
+        if (isStalled() && !await(lastRecord(), wait)) {
+            throw notSaved(NOT_MADE);
+        }
+    }
+
+    /**
+     * Waits until a place has keys that have just been stored.
+     *
+     * @param withdrawal removes them if they are all still {@linkplain #isHeld held}, and says whether it has
+     */
+    public void requireSaved(Collection<UUID> keys, BooleanSupplier withdrawal) {
+        if (!waits() || awaitKeys(keys)) {
+            return;
+        }
+        if (withdrawal.getAsBoolean()) {
+            throw notSaved(NOT_MADE);
+        }
+        if (newestNote(keys) != NOTHING) {
+            throw notSaved("the new key cannot be used until one has it");
+        }
+    }
+
+    /** The same for all held keys of a token, which stay if it fails. */
+    public void requireAllSaved(UUID token) {
+        if (waits()) {
+            requireSaved(store.read(tx -> newestHeld(tx, token)), () -> false);
+        }
+    }
+
+    private static List<UUID> newestHeld(StoreReader tx, UUID token) {
+        UnsavedKeys list = UnsavedKeys.of(tx);
+        return list.newestFirst()
+                .limit(list.held() == 0 ? 0 : Long.MAX_VALUE)
+                .filter(note -> note.isHeld() && note.token().equals(token))
+                .limit(1)
+                .map(UnsavedNote::id)
+                .toList();
+    }
+
+    /** Whether nobody can have used a key yet. */
+    static boolean isHeld(StoreReader tx, UUID key) {
+        return UnsavedKeys.find(tx, key).filter(UnsavedNote::isHeld).isPresent();
+    }
+
+    /** Whether using a key would have to wait. */
+    public boolean isWaiting(UUID key) {
+        return waits() && store.read(tx -> isHeld(tx, key));
+    }
+
+    /** Waits until a stored key may be used. That is asked once for each time that it is opened. */
+    public void requireUsable(UUID token, HsmObject key) {
+        if (key.onToken()) {
+            key.prepared(Usable.class, opened -> {
+                requireUsable(key.id());
+                // A key that has been withdrawn has no note either.
+                if (waits()
+                        && store.read(tx -> tx.objectVersion(token, key.id())).isEmpty()) {
+                    throw Fault.KEY_HANDLE_INVALID.because("the key no longer exists");
+                }
+                return new Usable();
+            });
+        }
+    }
+
+    /** The same for a key that is no object. */
+    public void requireUsable(UUID key) {
+        if (!store.read(tx -> isHeld(tx, key))) {
+            return;
+        }
+        if (waits()) {
+            requireSaved(List.of(key), () -> false);
+            RunningCall.checkpoint();
+        } else {
+            // The operator has chosen not to wait. Whoever still does must not withdraw a key that is in use.
+            store.write(tx -> {
+                UnsavedKeys.release(tx, key);
+                return true;
+            });
+        }
+    }
+
+    /** Gives a place a moment to save what has been changed, and says so if it has not. */
+    public Optional<String> warning() {
+        return !places.isSet() || !places.hasUnsent() || await(lastRecord(), isAway() ? Duration.ZERO : GRACE)
+                ? Optional.empty()
+                : Optional.of("the change is in force, but not saved yet, so a restore would undo it: " + problems());
+    }
+
+    public Count count() {
+        if (!store.read(UnsavedKeys::exists)) {
+            begin();
+        }
+        return store.read(tx -> {
+            UnsavedKeys list = UnsavedKeys.of(tx);
+            return new Count(
+                    list.keys(),
+                    list.since(),
+                    list.ofClients(),
+                    list.newestFirst()
+                            .limit(MOST_EXAMINED)
+                            .filter(UnsavedNote::isOfClient)
+                            .limit(Math.max(0, Math.min(list.ofClients(), MOST_NAMED)))
+                            .toList());
+        });
+    }
+
+    private void begin() {
+        try {
+            store.write(tx -> {
+                UnsavedKeys.of(tx).put(tx);
+                return true;
+            });
+        } catch (HsmException e) {
+            // On a full disk, the keys are simply counted again next time.
+        }
+    }
+
+    private boolean awaitKeys(Collection<UUID> keys) {
+        long seq = newestNote(keys);
+        if (seq == NOTHING) {
+            return true;
+        }
+        // Only the list decides, so that no key can be in use while another process withdraws it.
+        return await(seq, wait) && newestNote(keys) == NOTHING;
+    }
+
+    private long newestNote(Collection<UUID> keys) {
+        return store.read(tx -> keys.stream()
+                .flatMap(key -> UnsavedKeys.find(tx, key).stream())
+                .mapToLong(UnsavedNote::seq)
+                .max()
+                .orElse(NOTHING));
+    }
+
+    private long lastRecord() {
+        return store.read(StoreReader::lastAudit).orElse(0);
+    }
+
+    private boolean await(long seq, Duration most) {
+        RunningCall.suspend();
+        boolean isSaved = places.await(seq, most);
+        missed.set(isSaved ? NOTHING : seq);
+        return isSaved;
+    }
+
+    private HsmException notSaved(String outcome) {
+        return Reason.NOT_SAVED.because("no place of backup.to was reached within " + wait.toSeconds() + " s, so "
+                + outcome + ": " + problems() + ". Mend that and try again, or set backup.wait = 0");
+    }
+
+    private String problems() {
+        return places.states().stream()
+                .map(place -> place.name()
+                        + place.problem().map(why -> " (" + why + ")").orElse(" has not answered"))
+                .collect(Collectors.joining("; "));
+    }
+}
