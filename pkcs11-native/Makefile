@@ -26,6 +26,7 @@ LDFLAGS_LIBRARY = -shared -Wl,-soname,$(@F) -Wl,--no-undefined -Wl,-z,nodelete \
 # The static libraries, and the Debian package that they come from. scripts/cross names its own.
 OPENSSL = $(foreach name,ssl crypto,$(shell $(CC) -print-file-name=lib$(name).a))
 OPENSSL_PACKAGE := libssl-dev
+OPENSSL_SOURCE = $(if $(OPENSSL_PACKAGE),$(shell dpkg-query -W -f '$${source:Version}' $(OPENSSL_PACKAGE) 2>/dev/null))
 has_header = $(shell $(CC) $(CFLAGS) -E -include $1 -x c /dev/null >/dev/null 2>&1 && echo yes)
 # The product works without these two, and several distributions lack them.
 TLS := $(if $(and $(word 2,$(wildcard $(OPENSSL))),$(call has_header,openssl/opensslv.h)),$(OUT)/libferrohsm-tls.so $(OUT)/libferrohsm-tls.properties)
@@ -222,7 +223,7 @@ $(OUT)/libferrohsm-tls.so: $(OUT)/release/native/libferrohsm-tls.so
 $(OUT)/libferrohsm-tls.properties: $(OPENSSL)
 	@mkdir -p $(@D)
 	echo OPENSSL_VERSION_STR | $(CC) $(CFLAGS) -E -P -include openssl/opensslv.h -x c - | sed -n 's/^"\(.*\)"$$/openssl=\1/p' >$@
-	$(if $(OPENSSL_PACKAGE),dpkg-query -W -f 'source=$${source:Version}\n' $(OPENSSL_PACKAGE) >>$@ 2>/dev/null || true)
+	$(if $(OPENSSL_SOURCE),echo 'source=$(OPENSSL_SOURCE)' >>$@)
 
 # The compiler gives these bare names for files that it does not find.
 libssl.a libcrypto.a:

@@ -2,15 +2,21 @@
 # SPDX-FileCopyrightText: The FerroHSM authors
 # SPDX-License-Identifier: Apache-2.0
 #
-# deb.sh DIST FOLDER: makes Debian packages of the built product, for this machine's architecture. Two runs on the same source
-# give the same bytes. Whoever distributes them names themselves by MAINTAINER ("Name <address>").
+# deb.sh DIST FOLDER [ARM-JDK]: makes Debian packages of the built product, for this machine's architecture or, with a JDK for Arm, for
+# that. Two runs on the same source give the same bytes.
+# Whoever distributes them names themselves by MAINTAINER ("Name <address>").
 set -eu
 maintainer=${MAINTAINER:-The FerroHSM authors <root@localhost>}
 cd "$(dirname "$0")/.."
 dist=$1
 folder=$2
-arch=$(dpkg --print-architecture)
-triplet=$(dpkg-architecture -qDEB_HOST_MULTIARCH 2>/dev/null || gcc -dumpmachine)
+arm_jdk=${3:-}
+if [ -n "$arm_jdk" ]; then
+    arch=arm64 triplet=aarch64-linux-gnu strip=aarch64-linux-gnu-strip
+else
+    arch=$(dpkg --print-architecture) strip=strip
+    triplet=$(dpkg-architecture -qDEB_HOST_MULTIARCH 2>/dev/null || gcc -dumpmachine)
+fi
 version=$(sed -n 's|^  <version>\(.*\)</version>|\1|p' pom.xml | head -n 1 | sed 's/-SNAPSHOT/~snapshot/')
 SOURCE_DATE_EPOCH=$(git log -1 --format=%ct 2>/dev/null || stat -c %Y pom.xml)
 export SOURCE_DATE_EPOCH
@@ -53,7 +59,7 @@ finish() {
         (cd "$package" && find etc -type f | sort | sed 's|^|/|') >"$package/DEBIAN/conffiles"
     fi
     find "$package" -type f \( -name '*.so' -o -path '*/bin/*' -o -name ferrohsm-client-check -o -name ferrohsm-private-daemon -o -name softhsm2-util -o -name jspawnhelper -o -name jexec \) \
-        ! -name 'libamazon*' ! -name libsqlitejdbc.so -exec sh -c 'strip --strip-unneeded "$1" 2>/dev/null || true' - {} \;
+        ! -name 'libamazon*' ! -name libsqlitejdbc.so -exec sh -c '"$1" --strip-unneeded "$2" 2>/dev/null || true' - "$strip" {} \;
     find "$package" -name '*.so' -exec chmod a-x {} +
     (cd "$package" && find . -type f ! -path './DEBIAN/*' -printf '%P\n' | LC_ALL=C sort | xargs -d '\n' md5sum) \
         >"$package/DEBIAN/md5sums"
@@ -66,7 +72,7 @@ finish() {
 mkdir -p "$folder"
 rm -f "$folder"/*.deb
 mkdir -p "$work/ferrohsm-runtime/usr/lib/jvm"
-scripts/runtime.sh "$work/ferrohsm-runtime/usr/lib/jvm/ferrohsm-runtime"
+scripts/runtime.sh "$work/ferrohsm-runtime/usr/lib/jvm/ferrohsm-runtime" "" "$arm_jdk"
 finish ferrohsm-runtime "libc6 (>= 2.34), zlib1g" "minimal Java runtime for FerroHSM" <<END
 The part of OpenJDK that the FerroHSM packages run on, so that no other Java has to be installed. An installed Java of version
 17 or later is used in its place.

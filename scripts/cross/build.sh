@@ -3,14 +3,15 @@
 # SPDX-License-Identifier: Apache-2.0
 #
 # build.sh DIST [PACKAGE...]: makes the packages for other platforms in target/cross/packages, and leaves their trees in target/cross/trees.
-# A PACKAGE is linux, rpm, musl, zip, msi or macos; without any, all are made. Two runs on the same source give the same bytes.
+# A PACKAGE is linux, rpm, musl, zip, msi, macos or arm; without any, all are made. Two runs on the same source give the same bytes.
+# On x86-64, arm makes the archive, the RPMs and the Debian packages (arm-deb) for Linux on aarch64, in a folder of that name.
 # RELEASE_URL is the folder from which Homebrew and abuild will download the archives; without it they look next to their recipe.
 set -eu
 dist=$(realpath "$1")
 shift
 cd "$(dirname "$0")/../.."
 . scripts/cross/tools.sh
-packages=$cross/packages
+packages=$cross/packages${MACHINE:+/$MACHINE}
 level=${COMPRESSION:-9}
 made=' '
 
@@ -43,7 +44,7 @@ fill() {
 
 if [ $# = 0 ]; then
     rm -rf "$packages" "$cross/trees"
-    set -- linux rpm musl zip msi macos
+    set -- linux rpm musl zip msi macos arm
 fi
 mkdir -p "$packages"
 for package in "$@"; do
@@ -74,6 +75,12 @@ for package in "$@"; do
             folder=${RELEASE_URL:-'file://#{__dir__}'}
             fill deploy/homebrew/ferrohsm.rb.in "FOLDER=${folder%/}" "ARM=$(sum sha256sum macos-aarch64)" "INTEL=$(sum sha256sum macos-x86_64)" \
                 >"$packages/ferrohsm.rb"
+            ;;
+        arm) [ "$machine" = aarch64 ] || MACHINE=aarch64 scripts/cross/build.sh "$dist" linux rpm arm-deb ;;
+        arm-deb)
+            tree debian-arm64 debian-aarch64
+            use_arm_root
+            scripts/deb.sh "$PWD/$cross/trees/$name" "$PWD/$packages" "$PWD/$arm_jdk"
             ;;
         *) echo "build.sh does not know the package $package" >&2; exit 2 ;;
     esac

@@ -17,7 +17,7 @@ for part in "$work"/parts/*; do
     (cd "$part" && find . -type d -path '*ferrohsm*' -printf '%%dir "/%P"\n' -o ! -type d -printf '"/%P"\n') | LC_ALL=C sort |
         sed 's|^"/etc/|%config(noreplace) &|; s|^"/usr/share/doc/|%doc &|; s|^"/usr/share/licenses/|%license &|' >"$work/${part##*/}.files"
 done
-rpmbuild --quiet -bb deploy/rpm/ferrohsm.spec --define "_topdir $work/rpm" --define "_dbpath $work/database" --define "work $work" \
+rpmbuild --quiet -bb --target "$machine" deploy/rpm/ferrohsm.spec --define "_topdir $work/rpm" --define "_dbpath $work/database" --define "work $work" \
     --define "product_version $(echo "$version" | sed 's/-SNAPSHOT/~snapshot/')" --define "openssl_version $OPENSSL" \
     --define "_binary_payload w${COMPRESSION:-9}.gzdio" >"$work/log" 2>&1 || { cat "$work/log" >&2; exit 1; }
 rm -f "$2"/*.rpm

@@ -10,7 +10,8 @@ OPENSSL=$(sed -n '/^name = "openssl-src"/{n;s/.*+\(.*\)"/\1/p;}' scripts/cross/o
 
 cross=target/cross
 tools=$cross/tools
-machine=$(uname -m)
+# The processor that the packages for Linux are for.
+machine=${MACHINE:-$(uname -m)}
 # shellcheck disable=SC2034 # for the caller
 version=$(sed -n 's|^  <version>\(.*\)</version>|\1|p' pom.xml | head -n 1)
 SOURCE_DATE_EPOCH=$(git log -1 --format=%ct 2>/dev/null || stat -c %Y pom.xml)
@@ -48,7 +49,7 @@ use_zig() {
 
 # Sets linux_jdk, which needs no newer glibc than 2.17.
 use_linux_jdk() {
-    once "$tools/jdk-$JAVA-linux" conda "$tools/jdk-$JAVA-linux" "linux-$(echo "$machine" | sed s/x86_64/64/)" "openjdk=$JAVA"
+    once "$tools/jdk-$JAVA-linux" conda "$tools/jdk-$JAVA-linux" "linux-$(uname -m | sed s/x86_64/64/)" "openjdk=$JAVA"
     linux_jdk=$tools/jdk-$JAVA-linux/lib/jvm
 }
 
@@ -57,6 +58,22 @@ use_windows_jdk() {
     once "$tools/jdk-$JAVA-windows" conda "$tools/jdk-$JAVA-windows" win-64 "openjdk=$JAVA"
     # shellcheck disable=SC2034 # for the caller
     windows_jdk=$tools/jdk-$JAVA-windows/Library/lib/jvm
+}
+
+# Sets arm_root, with the libraries that the Debian packages for Arm are linked with, and arm_jdk.
+use_arm_root() {
+    arm_root=$tools/debian-arm64
+    once "$arm_root" scripts/cross/debian-root.sh "$arm_root" libc6-dev libargon2-dev libssl-dev openjdk-17-jdk-headless
+    arm_jdk=$arm_root/usr/lib/jvm/java-17-openjdk-arm64
+}
+
+# Builds pkcs11-native as Debian for Arm would, in $cross/native/debian-arm64
+arm_libraries() {
+    use_arm_root
+    static=../$arm_root/usr/lib/aarch64-linux-gnu
+    make -s -C pkcs11-native all OUT="../$cross/native/debian-arm64" JAVA_HOME="$(scripts/build-java.sh)" \
+        CC="aarch64-linux-gnu-gcc --sysroot=../$arm_root" OPENSSL="$static/libssl.a $static/libcrypto.a" \
+        OPENSSL_SOURCE="$(sed -n 's/^libssl-dev //p' "$arm_root/packages")"
 }
 
 # use_openssl TARGET: sets openssl, the folder of a static one

@@ -2,8 +2,8 @@
 # SPDX-FileCopyrightText: The FerroHSM authors
 # SPDX-License-Identifier: Apache-2.0
 #
-# tree.sh DIST PLATFORM FOLDER: makes a copy of the built product for another platform: linux (glibc 2.28) or linux-musl, both for this
-# machine's processor, windows-x86_64, macos-x86_64 or macos-aarch64. Run it in the project's root.
+# tree.sh DIST PLATFORM FOLDER: makes a copy of the built product for another platform: linux (glibc 2.28) or linux-musl, both for the
+# processor MACHINE, debian-arm64, windows-x86_64, macos-x86_64 or macos-aarch64. Run it in the project's root.
 set -eu
 . scripts/cross/tools.sh
 dist=$1
@@ -12,9 +12,8 @@ tree=$3
 native=$tree/lib/native
 jars=$tree/lib/java
 
-# replace_libraries TARGET
+# replace_libraries BUILD: takes those in $cross/native/BUILD
 replace_libraries() {
-    libraries "$1"
     for file in "$cross/native/$1"/*ferrohsm*; do
         place=$native
         for folder in "$tree/bin" "$tree/lib"; do
@@ -61,8 +60,17 @@ add_accp() {
     once "$tools/accp-$accp-$1" mvn -q -B -ntp -N dependency:copy "-DoutputDirectory=$tools/accp-$accp-$1" \
         "-Dartifact=software.amazon.cryptools:AmazonCorrettoCryptoProvider:$accp:jar:$1"
     cp "$tools/accp-$accp-$1"/*.jar "$jars/"
-    unpack "$jars"/AmazonCorretto*.jar com/amazon/corretto/crypto/provider/libamazonCorrettoCryptoProvider.dylib
+    case $1 in osx-*) suffix=dylib ;; *) suffix=so ;; esac
+    unpack "$jars"/AmazonCorretto*.jar "com/amazon/corretto/crypto/provider/libamazonCorrettoCryptoProvider.$suffix"
     scripts/unsign.sh "$jars"/AmazonCorretto*.jar "$jars/unsigned/accp.jar"
+}
+
+# Takes the libraries of our dependencies for Linux with glibc on Arm.
+use_arm_dependencies() {
+    remove_accp
+    add_accp linux-aarch_64
+    unpack "$sqlite" org/sqlite/native/Linux/aarch64/libsqlitejdbc.so
+    unpack target/java/jffi-*-native.jar jni/aarch64-Linux/libjffi-1.2.so
 }
 
 add_linux_runtime() {
@@ -97,10 +105,18 @@ rm -rf "$tree/lib/softhsm2"
 sqlite=$(ls "$jars"/sqlite-jdbc-*.jar)
 case $platform in
     linux)
+        libraries "$machine-linux-gnu.2.28"
         replace_libraries "$machine-linux-gnu.2.28"
-        add_linux_runtime
+        if [ "$machine" = "$(uname -m)" ]; then add_linux_runtime; else use_arm_dependencies; fi
+        ;;
+    debian-arm64)
+        arm_libraries
+        replace_libraries debian-arm64
+        cp -r "$cross/native/debian-arm64/softhsm2" "$tree/lib/"
+        use_arm_dependencies
         ;;
     linux-musl)
+        libraries "$machine-linux-musl"
         replace_libraries "$machine-linux-musl"
         remove_accp
         unpack "$sqlite" "org/sqlite/native/Linux-Musl/$machine/libsqlitejdbc.so"
