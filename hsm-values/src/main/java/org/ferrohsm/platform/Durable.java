@@ -77,6 +77,14 @@ public final class Durable {
         }
     }
 
+    /** An unused name under which a file can be written until it is whole. It is visible, since a killed process leaves it behind. */
+    public static Path part(Path file) {
+        String name = String.valueOf(file.getFileName());
+        // So many characters, of up to four bytes each, leave room for the rest of a name.
+        int kept = name.offsetByCodePoints(0, Math.min(50, name.codePointCount(0, name.length())));
+        return file.resolveSibling(name.substring(0, kept) + "." + UUID.randomUUID() + ".part");
+    }
+
     /** An unused, hidden name in the same folder. */
     public static Path aside(Path file) {
         return file.resolveSibling("." + file.getFileName() + "-" + UUID.randomUUID());

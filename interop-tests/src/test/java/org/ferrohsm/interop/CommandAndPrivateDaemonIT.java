@@ -6,10 +6,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.ferrohsm.bridge.server.PrivateDaemons;
@@ -134,6 +136,34 @@ class CommandAndPrivateDaemonIT {
         assertEquals(
                 4, all.text().lines().filter(line -> line.startsWith("Created")).count(), all::toString);
         assertNotEquals(killed, daemon());
+    }
+
+    @Test
+    void no_daemon_starts_if_a_seal_runs_a_program_which_needs_the_commands_variables() throws IOException {
+        Path seals = Files.createDirectories(home.configuration().resolveSibling("seals"));
+        Files.writeString(home.configuration(), "seal.folder = " + seals + "\n", StandardOpenOption.APPEND);
+        Files.writeString(seals.resolve("vault.conf"), "type = transit\ncredentials-command = /bin/true\n");
+
+        ferrohsm("token list").succeeded().says("first");
+        assertEquals(List.of(), home.privateDaemons());
+    }
+
+    @Test
+    void a_result_on_the_standard_output_is_alone_there() {
+        ferrohsm("key generate --type ec:P-256 --label web --pin env:PIN").succeeded();
+        String request = "\"$0\" cert self-sign web --subject CN=web --pin env:PIN --out /dev/stdout | cat";
+
+        String text = home.run("sh", "-c", request, home.product().command().toString())
+                .text();
+        assertTrue(text.strip().matches("-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----"), text);
+    }
+
+    @Test
+    void in_a_deleted_folder_the_command_says_so() {
+        String script = "mkdir gone && cd gone && rmdir ../gone && exec \"$0\" token list";
+        Outcome outcome = home.run("sh", "-c", script, home.product().command().toString())
+                .failed();
+        assertTrue(outcome.errors().contains("ferrohsm: the current folder has been deleted"), outcome::toString);
     }
 
     @Test

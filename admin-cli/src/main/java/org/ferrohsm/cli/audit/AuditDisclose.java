@@ -17,7 +17,7 @@ import org.ferrohsm.audit.disclosure.Period;
 import org.ferrohsm.audit.disclosure.Samples;
 import org.ferrohsm.audit.tally.Column;
 import org.ferrohsm.cli.command.Invocation;
-import org.ferrohsm.cli.command.NewFile;
+import org.ferrohsm.cli.command.OutputFile;
 import org.ferrohsm.cli.command.Verb;
 import org.ferrohsm.cli.output.CliException;
 import org.ferrohsm.cli.output.ExitCode;
@@ -69,7 +69,7 @@ public final class AuditDisclose extends Verb {
     @Override
     protected ExitCode run() {
         if (out != null) {
-            NewFile.requireNew(out);
+            OutputFile.requireWritable(out);
         } else if (invocation.options().format() == OutputFormat.json) {
             throw new CliException(ExitCode.USAGE, "--json needs --out");
         }
@@ -109,7 +109,7 @@ public final class AuditDisclose extends Verb {
         if (out == null) {
             content.accept(invocation.out());
         } else {
-            NewFile.write(out, false, content::accept);
+            OutputFile.write(out, false, content::accept);
         }
     }
 

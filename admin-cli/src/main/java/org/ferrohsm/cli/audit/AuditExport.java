@@ -8,8 +8,8 @@ import java.nio.file.Path;
 import java.util.Iterator;
 import java.util.Map;
 import org.ferrohsm.cli.command.Invocation;
-import org.ferrohsm.cli.command.NewFile;
 import org.ferrohsm.cli.command.OpenLog;
+import org.ferrohsm.cli.command.OutputFile;
 import org.ferrohsm.cli.command.Verb;
 import org.ferrohsm.cli.output.ExitCode;
 import org.ferrohsm.core.maintenance.AuditService;
@@ -45,8 +45,9 @@ public final class AuditExport extends Verb {
 
     @Override
     protected ExitCode run() {
+        invocation.writesResultTo(file);
         try (OpenLog audit = OpenLog.of(invocation)) {
-            NewFile.write(file, true, out -> {
+            OutputFile.write(file, true, out -> {
                 if (format == null) {
                     audit.service().export(from, before, out);
                 } else {

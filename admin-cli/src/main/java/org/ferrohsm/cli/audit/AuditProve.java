@@ -13,6 +13,7 @@ import org.ferrohsm.audit.verify.Damage;
 import org.ferrohsm.audit.verify.ProofService;
 import org.ferrohsm.cli.command.Invocation;
 import org.ferrohsm.cli.command.OpenLog;
+import org.ferrohsm.cli.command.OutputFile;
 import org.ferrohsm.cli.command.TextFile;
 import org.ferrohsm.cli.output.CliException;
 import org.ferrohsm.cli.output.ExitCode;
@@ -92,7 +93,7 @@ public final class AuditProve implements Callable<Integer> {
         if (out == null) {
             invocation.output().statement(proof.lines().toList(), Map.of("seq", what.record, "proof", proof));
         } else {
-            TextFile.write(out, proof, false);
+            OutputFile.write(out, false, writer -> writer.write(proof));
             invocation
                     .output()
                     .statement(

@@ -16,7 +16,7 @@ import org.ferrohsm.audit.disclosure.Summary;
 import org.ferrohsm.audit.record.AuditAction;
 import org.ferrohsm.audit.tally.Counter;
 import org.ferrohsm.cli.command.Invocation;
-import org.ferrohsm.cli.command.NewFile;
+import org.ferrohsm.cli.command.OutputFile;
 import org.ferrohsm.cli.command.Verb;
 import org.ferrohsm.cli.output.CliException;
 import org.ferrohsm.cli.output.ExitCode;
@@ -60,11 +60,11 @@ public final class AuditSummarize extends Verb {
         if (counters.isEmpty() && bounds.isEmpty()) {
             throw new CliException(ExitCode.USAGE, "say what to prove, with --show or --at-most");
         }
-        NewFile.requireNew(out);
+        OutputFile.requireWritable(out);
         period.readAnchored(invocation, (log, anchors) -> {
             Summarizer totals = new Summarizer(log, period.since(), period.until(), anchors, new SecureRandom());
             List<Summary> written = new ArrayList<>();
-            NewFile.write(out, false, text -> written.add(totals.write(counters, bounds, text)));
+            OutputFile.write(out, false, text -> written.add(totals.write(counters, bounds, text)));
             Stream.concat(counters.stream(), bounds.keySet().stream())
                     .map(Counter::line)
                     .distinct()

@@ -13,11 +13,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import org.bouncycastle.asn1.x509.TBSCertList;
 import org.ferrohsm.cli.command.DataFiles;
 import org.ferrohsm.cli.command.Hsm;
 import org.ferrohsm.cli.command.Invocation;
 import org.ferrohsm.cli.command.KeyName;
 import org.ferrohsm.cli.command.NewFile;
+import org.ferrohsm.cli.command.OutputFile;
 import org.ferrohsm.cli.command.PinOption;
 import org.ferrohsm.cli.command.Plural;
 import org.ferrohsm.cli.command.TextFile;
@@ -98,11 +100,8 @@ public final class CertCrl extends Verb {
             throw new CliException(ExitCode.USAGE, "--newest signs nothing, so it takes neither --days nor --hash");
         }
         List<Path> earlier = new ArrayList<>(previous);
-        if (out != null) {
-            delete(beside(out, ".new"));
-            NewFile.requireNew(beside(out, ".new"));
-            Optional.of(out).filter(Files::exists).ifPresent(earlier::add);
-        }
+        outFile().map(Durable::part).ifPresent(NewFile::requireNew);
+        outFile().filter(Files::exists).ifPresent(earlier::add);
         try (Hsm hsm = invocation.open()) {
             Session session = pin.login(invocation, hsm, choice.in(hsm));
             Ca ca = Ca.of(hsm, session, key.one(hsm, session));
@@ -133,8 +132,8 @@ public final class CertCrl extends Verb {
 
     /** An approval is for exact bytes, so they wait beside the output file, as those of a certificate do. */
     private byte[] sign(Ca ca) {
-        Optional<Path> waiting = Optional.ofNullable(out).map(file -> beside(file, ".unsigned"));
-        Optional<byte[]> earlier = waiting.filter(Files::exists).map(TextFile::bytes);
+        Optional<Path> waiting = outFile().map(file -> file.resolveSibling(file.getFileName() + ".unsigned"));
+        Optional<byte[]> earlier = waiting.filter(Files::exists).map(CertCrl::readUnsigned);
         byte[] unsigned = ca.operations()
                 .prepare(
                         ca.session(),
@@ -161,7 +160,7 @@ public final class CertCrl extends Verb {
             if (e.request() != null) {
                 invocation.remark(waiting.map(file -> "The unsigned list waits in " + file
                                 + " for the next run. Approvers can check it with --file.")
-                        .orElse("Without --out, each run asks for another list: add --out FILE or --wait."));
+                        .orElse("Without a file, each run asks for another list: add --out FILE or --wait."));
             }
             throw e;
         } finally {
@@ -175,16 +174,17 @@ public final class CertCrl extends Verb {
     private void write(byte[] list) {
         byte[] content =
                 format == Format.der ? list : PemText.write(PEM_TYPE, list).getBytes(StandardCharsets.US_ASCII);
-        DataFiles.to(out == null ? null : beside(out, ".new")).write(invocation, file -> file.write(content));
-        if (out != null) {
-            try {
-                Durable.move(beside(out, ".new"), out);
-            } catch (IOException e) {
-                throw new CliException(
-                        ExitCode.USAGE,
-                        "the list is signed and published, but " + out + " cannot be replaced (" + e.getMessage()
-                                + "): write it elsewhere with --newest");
-            }
+        if (out == null || OutputFile.isStream(out)) {
+            DataFiles.to(out).write(invocation, file -> file.write(content));
+            return;
+        }
+        try {
+            Durable.replace(out, content);
+        } catch (IOException e) {
+            throw new CliException(
+                    ExitCode.USAGE,
+                    "the list is signed and published, but " + out + " cannot be replaced (" + e.getMessage()
+                            + "): write it elsewhere with --newest");
         }
     }
 
@@ -214,8 +214,21 @@ public final class CertCrl extends Verb {
         }
     }
 
-    private static Path beside(Path file, String suffix) {
-        return file.resolveSibling(file.getFileName() + suffix);
+    private Optional<Path> outFile() {
+        return Optional.ofNullable(out).filter(file -> !OutputFile.isStream(file));
+    }
+
+    /** Nobody has named this file, so it may be replaced only if an earlier run can have written it. */
+    private static byte[] readUnsigned(Path file) {
+        byte[] content = TextFile.bytes(file);
+        try {
+            if (TBSCertList.getInstance(content).getNextUpdate() != null) {
+                return content;
+            }
+        } catch (IllegalArgumentException | IllegalStateException | IndexOutOfBoundsException | ClassCastException e) {
+            // It is refused below.
+        }
+        throw new CliException(ExitCode.USAGE, file + " is not a list that waits for approval: move it away");
     }
 
     private static void delete(Path file) {

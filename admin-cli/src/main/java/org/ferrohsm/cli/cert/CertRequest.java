@@ -7,7 +7,7 @@ import org.ferrohsm.cli.command.DataFiles;
 import org.ferrohsm.cli.command.Hsm;
 import org.ferrohsm.cli.command.Invocation;
 import org.ferrohsm.cli.command.KeyName;
-import org.ferrohsm.cli.command.NewFile;
+import org.ferrohsm.cli.command.OutputFile;
 import org.ferrohsm.cli.command.PinOption;
 import org.ferrohsm.cli.command.SigningOptions;
 import org.ferrohsm.cli.command.StoredKey;
@@ -49,7 +49,7 @@ public final class CertRequest extends Verb {
     @Override
     protected ExitCode run() {
         if (out != null) {
-            NewFile.requireNew(out);
+            OutputFile.requireWritable(out);
         }
         try (Hsm hsm = invocation.open()) {
             Session session = pin.login(invocation, hsm, choice.in(hsm));

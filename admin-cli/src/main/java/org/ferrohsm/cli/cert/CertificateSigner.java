@@ -12,6 +12,7 @@ import java.util.function.Consumer;
 import org.ferrohsm.cli.command.DataFiles;
 import org.ferrohsm.cli.command.Invocation;
 import org.ferrohsm.cli.command.NewFile;
+import org.ferrohsm.cli.command.OutputFile;
 import org.ferrohsm.cli.command.TextFile;
 import org.ferrohsm.cli.output.CliException;
 import org.ferrohsm.cli.output.ExitCode;
@@ -38,12 +39,12 @@ final class CertificateSigner {
     /** Signs, writes {@code out} if there is one, and then gives the certificate in DER to {@code finish}. */
     void issue(UnsignedCertificate certificate, @Nullable Path out, Consumer<byte[]> finish) {
         byte[] fresh = certificate.encode(writer, new SecureRandom());
-        if (out == null) {
+        if (out == null || OutputFile.isStream(out)) {
             try {
-                finish.accept(writer.signed(fresh));
+                finish.accept(out == null ? writer.signed(fresh) : write(fresh, out));
                 return;
             } catch (HsmException e) {
-                throw explained(e, "Without --out, each run asks for another certificate: add --out FILE or --wait.");
+                throw explained(e, "Without a file, each run asks for another certificate: add --out FILE or --wait.");
             }
         }
         Path waiting = out.resolveSibling(out.getFileName() + ".unsigned");

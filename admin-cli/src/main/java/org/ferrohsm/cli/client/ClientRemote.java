@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.ferrohsm.cli.command.Hsm;
 import org.ferrohsm.cli.command.Invocation;
-import org.ferrohsm.cli.command.NewFile;
+import org.ferrohsm.cli.command.OutputFile;
 import org.ferrohsm.cli.output.CliException;
 import org.ferrohsm.cli.output.ExitCode;
 import org.ferrohsm.core.admin.ClientOperations.NewCredential;
@@ -78,7 +78,7 @@ public final class ClientRemote extends CredentialVerb {
     protected ExitCode run() {
         // Checked first, so that no approval is spent on a credential that cannot be saved.
         Path file = out != null ? out : Path.of(client + ".remote");
-        NewFile.requireNew(file);
+        OutputFile.requireWritable(file);
         List<RemoteFile.Node> addresses = RemoteFile.nodes("--nodes", String.join(",", nodes));
         List<RemoteFile.Node> spare = RemoteFile.standby("--standby", String.join(",", standby), addresses);
         Optional<String> expected = Optional.ofNullable(name).map(each -> RemoteFile.name("--name", each));
@@ -96,7 +96,7 @@ public final class ClientRemote extends CredentialVerb {
             NewCredential made = hsm.admin().clients().createRemoteCredential(login(hsm), client, days);
             String text = new RemoteFile(addresses, spare, made.secret(), expected, authorities)
                     .text(Optional.ofNullable(caFile));
-            NewFile.write(file, true, writer -> writer.write(text));
+            OutputFile.write(file, true, writer -> writer.write(text));
             String expires = Table.time(made.info().expires());
             invocation
                     .output()

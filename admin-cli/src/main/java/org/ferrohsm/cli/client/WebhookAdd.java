@@ -3,7 +3,6 @@
 package org.ferrohsm.cli.client;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.Map;
@@ -82,9 +81,8 @@ public final class WebhookAdd extends Verb {
                     WebhookFile.create(token.slot(), name, format, address, Optional.empty(), new SecureRandom());
             Path file = folder.resolve(content.fileName());
             // Written first, so that no approval is spent on a credential that cannot be saved.
-            Path pending = folder.resolve(content.fileName() + ".new");
+            Path pending = Durable.part(file);
             try {
-                Files.deleteIfExists(pending);
                 NewFile.write(pending, true, text -> text.write(content.text()));
                 NewFile.sync(pending);
                 hsm.admin().webhooks().put(session, webhook, content.digest());

@@ -2,11 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.cli.command;
 
-import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
@@ -43,7 +40,12 @@ public final class DataFiles {
 
     /** The file with the data; null for the standard input. */
     public @Nullable Path in() {
-        return in;
+        return fileOf(in);
+    }
+
+    /** The file that an option names; null for the standard input. */
+    public static @Nullable Path fileOf(@Nullable Path option) {
+        return OutputFile.STANDARD.equals(option) ? null : option;
     }
 
     public boolean isGiven() {
@@ -53,13 +55,13 @@ public final class DataFiles {
     /** See {@link NewFile#requireNew}. */
     public void requireNewOutput() {
         if (out != null) {
-            NewFile.requireNew(out);
+            OutputFile.requireWritable(out);
         }
     }
 
     /** What a reader makes of the data. */
     public <T> T read(Reader<T> reader) {
-        return read(in, reader);
+        return read(in(), reader);
     }
 
     /** The same with another file. */
@@ -80,16 +82,8 @@ public final class DataFiles {
 
     /** Writes a result: a new file whole or not at all. */
     public void write(Invocation invocation, NewFile.Bytes result) {
-        if (out != null) {
-            NewFile.writeBytes(out, false, result);
-            return;
-        }
         invocation.out().flush();
-        try (OutputStream standard = new KeptOpen()) {
-            result.write(standard);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        OutputFile.writeBytes(out == null ? OutputFile.STANDARD : out, false, result);
     }
 
     /** Writes one thing in PEM to a new file, or to the standard output. */
@@ -97,23 +91,6 @@ public final class DataFiles {
         to(out).write(
                         invocation,
                         file -> file.write(PemText.write(type, content).getBytes(StandardCharsets.US_ASCII)));
-    }
-
-    /** The standard output, whose failure is found where the command ends. */
-    private static final class KeptOpen extends FilterOutputStream {
-        KeptOpen() {
-            super(System.out);
-        }
-
-        @Override
-        public void write(byte[] bytes, int offset, int length) throws IOException {
-            out.write(bytes, offset, length);
-        }
-
-        @Override
-        public void close() throws IOException {
-            out.flush();
-        }
     }
 
     /** The file's name without its extension. */

@@ -3,6 +3,7 @@
 package org.ferrohsm.cli.command;
 
 import java.io.PrintWriter;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -20,12 +21,12 @@ import org.ferrohsm.core.config.ConfigValues;
 import org.ferrohsm.core.config.IneffectiveSetting;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.secret.SecretBytes;
+import org.ferrohsm.platform.Pipes;
 import org.jspecify.annotations.Nullable;
 
 /** One run of the command: what it is given by its surroundings and by the options that all verbs take. */
 public final class Invocation implements AutoCloseable {
     private final Map<String, String> environment;
-    private final PrintWriter out;
     private final PrintWriter err;
     private final Terminal terminal;
     private final LineRunner runner;
@@ -33,6 +34,7 @@ public final class Invocation implements AutoCloseable {
     private final @Nullable Invocation shell;
     private @Nullable ApprovalWait approvals;
     private boolean checkedSettings;
+    private PrintWriter out;
 
     /** An invocation that runs no others. */
     public Invocation(Map<String, String> environment, PrintWriter out, PrintWriter err, Terminal terminal) {
@@ -63,6 +65,14 @@ public final class Invocation implements AutoCloseable {
     /** Where results go. */
     public Output output() {
         return options.format().open(out, err);
+    }
+
+    /** If that is the standard output, all else goes to the standard error from now on. */
+    public void writesResultTo(Path file) {
+        if (Pipes.isStandardOutput(file)) {
+            out.flush();
+            out = err;
+        }
     }
 
     /** Remarks for people beside the result. */

@@ -15,6 +15,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import org.ferrohsm.audit.log.DurableFiles;
@@ -30,6 +31,14 @@ public final class NewFile {
     @FunctionalInterface
     public interface Content {
         void write(Writer out) throws IOException;
+
+        default Bytes inUtf8() {
+            return bytes -> {
+                try (Writer out = new BufferedWriter(new OutputStreamWriter(bytes, StandardCharsets.UTF_8))) {
+                    write(out);
+                }
+            };
+        }
     }
 
     /** Writes the content as bytes. */
@@ -42,21 +51,16 @@ public final class NewFile {
 
     /** Writes a file that others may read, or, where it is {@code secret}, its owner alone. */
     public static void write(Path file, boolean secret, Content content) {
-        writeBytes(file, secret, bytes -> {
-            try (Writer out = new BufferedWriter(new OutputStreamWriter(bytes, StandardCharsets.UTF_8))) {
-                content.write(out);
-            }
-        });
+        writeBytes(file, secret, content.inUtf8());
     }
 
     /** The same for bytes. */
     public static void writeBytes(Path file, boolean secret, Bytes content) {
-        Path part = file.resolveSibling(file.getFileName() + ".part");
+        requireUnused(file);
+        Path part = Durable.part(file);
+        // Ctrl-C must not leave half a secret behind.
+        part.toFile().deleteOnExit();
         try {
-            if (Files.exists(file)) {
-                throw new FileAlreadyExistsException(file.toString());
-            }
-            Files.deleteIfExists(part);
             FileChannel channel = secret ? PrivateFiles.create(part) : PrivateFiles.createPublic(part);
             try {
                 try (OutputStream out = new BufferedOutputStream(Channels.newOutputStream(channel))) {
@@ -86,9 +90,7 @@ public final class NewFile {
     /** Fails now if the file could not be written later, when an approval has been spent on its content. */
     public static void requireNew(Path file) {
         Path folder = file.toAbsolutePath().getParent();
-        if (Files.exists(file)) {
-            throw exists(file);
-        }
+        requireUnused(file);
         if (folder == null || !Files.isDirectory(folder)) {
             throw noFolder(file);
         }
@@ -105,6 +107,17 @@ public final class NewFile {
             throw new CliException(
                     ExitCode.USAGE,
                     "cannot flush " + file + " to its disk (" + e.getMessage() + "): choose another disk");
+        }
+    }
+
+    private static void requireUnused(Path file) {
+        if (OutputFile.isStream(file)) {
+            throw new CliException(
+                    ExitCode.USAGE,
+                    file + " is a pipe or a device, but this result must be on a disk: name a new file");
+        }
+        if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
+            throw exists(file);
         }
     }
 

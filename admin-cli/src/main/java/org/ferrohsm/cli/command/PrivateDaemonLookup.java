@@ -50,10 +50,12 @@ final class PrivateDaemonLookup {
         // The first process of a container takes the daemon with it.
         boolean hasSuccessor =
                 config.daemon().lingerSeconds() > 0 && ProcessHandle.current().pid() != 1;
-        // The daemon has neither a preloaded clock or proxy, nor the variables with which git reaches an anchor.
+        // The daemon has neither a preloaded clock or proxy, nor the variables with which git reaches an anchor, or a
+        // seal's program its service.
         boolean needsOwnEnvironment =
                 !environment.getOrDefault("LD_PRELOAD", "").isEmpty()
-                        || !config.value(ConfigKey.AUDIT_ANCHORS).isEmpty();
+                        || !config.value(ConfigKey.AUDIT_ANCHORS).isEmpty()
+                        || config.seals().mayRunProgram();
         return config.value(ConfigKey.MODE).equals("auto")
                 && config.storeFile().filter(Files::exists).isPresent()
                 && hasSuccessor

@@ -2,10 +2,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.cli.command;
 
+import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import org.ferrohsm.cli.output.ExitCode;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Spec;
 
 /** A verb: runs once and tells how it ended. */
@@ -26,6 +28,10 @@ public abstract class Verb implements Callable<Integer> {
     @Override
     public final Integer call() {
         invocation.approvals().allowRerun(() -> spec != null && Rerun.isPossible(spec));
+        OptionSpec out = spec == null ? null : spec.findOption("--out");
+        if (out != null && out.getValue() instanceof Path file) {
+            invocation.writesResultTo(file);
+        }
         while (true) {
             try {
                 return run().code();

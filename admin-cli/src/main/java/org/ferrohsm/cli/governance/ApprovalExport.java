@@ -6,8 +6,8 @@ import java.nio.file.Path;
 import java.util.Map;
 import org.ferrohsm.cli.command.Hsm;
 import org.ferrohsm.cli.command.Invocation;
+import org.ferrohsm.cli.command.OutputFile;
 import org.ferrohsm.cli.command.Requests;
-import org.ferrohsm.cli.command.TextFile;
 import org.ferrohsm.cli.command.TokenOption;
 import org.ferrohsm.cli.command.Verb;
 import org.ferrohsm.cli.output.CliException;
@@ -50,7 +50,7 @@ public final class ApprovalExport extends Verb {
             RequestRecord record = request.in(requests);
             String id = record.request().id().toString();
             RequestFile file = requests.file(record.request());
-            TextFile.write(out, (format == 1 ? file.withoutText() : file).write(), false);
+            OutputFile.write(out, false, writer -> writer.write((format == 1 ? file.withoutText() : file).write()));
             invocation.output().statement("Wrote request " + id + " to " + out + ".", Map.of("id", id));
         }
         return ExitCode.OK;

@@ -4,6 +4,7 @@ package org.ferrohsm.cli.governance;
 
 import java.nio.file.Path;
 import org.ferrohsm.cli.command.Invocation;
+import org.ferrohsm.cli.command.OutputFile;
 import org.ferrohsm.cli.command.TextFile;
 import org.ferrohsm.cli.command.Verb;
 import org.ferrohsm.cli.input.Confirmation;
@@ -59,7 +60,10 @@ public final class ApprovalSign extends Verb {
         view.confirm(invocation, ShownRequest.of(exported), verdict, confirmation);
         Vote vote = Vote.cast(
                 request.digest(), verdict, key.open(invocation), Machine.clock().millis(), said);
-        TextFile.write(out, Armour.VOTE.write(request.id().toString(), vote.encode()), false);
+        OutputFile.write(
+                out,
+                false,
+                writer -> writer.write(Armour.VOTE.write(request.id().toString(), vote.encode())));
         invocation.remark("Wrote your verdict to " + out
                 + ". Run `ferrohsm approval import` with it on the machine that has the request.");
         return ExitCode.OK;

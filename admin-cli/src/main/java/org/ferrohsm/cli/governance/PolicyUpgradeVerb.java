@@ -13,7 +13,7 @@ import java.util.Objects;
 import java.util.Optional;
 import org.ferrohsm.cli.command.Hsm;
 import org.ferrohsm.cli.command.Invocation;
-import org.ferrohsm.cli.command.NewFile;
+import org.ferrohsm.cli.command.OutputFile;
 import org.ferrohsm.cli.command.TextFile;
 import org.ferrohsm.cli.command.TokenOption;
 import org.ferrohsm.cli.command.Verb;
@@ -159,7 +159,7 @@ public final class PolicyUpgradeVerb extends Verb {
                         ExitCode.USAGE,
                         "policy.json already exists: upgrade it with `ferrohsm policy upgrade policy.json`, or add --out");
             }
-            NewFile.writeBytes(target, false, stream -> stream.write(text));
+            OutputFile.writeBytes(target, false, stream -> stream.write(text));
             return target;
         }
         Path own = source.file.get();

@@ -6,9 +6,8 @@ import java.nio.file.Path;
 import java.util.Map;
 import org.ferrohsm.cli.command.Hsm;
 import org.ferrohsm.cli.command.Invocation;
-import org.ferrohsm.cli.command.NewFile;
+import org.ferrohsm.cli.command.OutputFile;
 import org.ferrohsm.cli.command.SoPinOption;
-import org.ferrohsm.cli.command.TextFile;
 import org.ferrohsm.cli.command.TokenOption;
 import org.ferrohsm.cli.command.Verb;
 import org.ferrohsm.cli.output.ExitCode;
@@ -42,12 +41,12 @@ public final class CosignerCard extends Verb {
 
     @Override
     protected ExitCode run() {
-        NewFile.requireNew(out);
+        OutputFile.requireWritable(out);
         try (Hsm hsm = invocation.open()) {
             Card card = Card.decode(hsm.admin()
                     .cosigners()
                     .card(pin.login(invocation, hsm, choice.in(hsm)).handle(), name));
-            TextFile.write(out, card.text(), false);
+            OutputFile.write(out, false, writer -> writer.write(card.text()));
             invocation
                     .output()
                     .statement(

@@ -7,10 +7,9 @@ import java.util.List;
 import java.util.Map;
 import org.ferrohsm.cli.command.Hsm;
 import org.ferrohsm.cli.command.Invocation;
-import org.ferrohsm.cli.command.NewFile;
+import org.ferrohsm.cli.command.OutputFile;
 import org.ferrohsm.cli.command.PinOption;
 import org.ferrohsm.cli.command.SoPinOption;
-import org.ferrohsm.cli.command.TextFile;
 import org.ferrohsm.cli.command.TokenOption;
 import org.ferrohsm.cli.command.Verb;
 import org.ferrohsm.cli.output.CliException;
@@ -58,7 +57,7 @@ public final class CosignerExport extends Verb {
         if (pin.isGiven() && soPin.isGiven()) {
             throw new CliException(ExitCode.USAGE, "use only one of --pin and --so-pin");
         }
-        NewFile.requireNew(out);
+        OutputFile.requireWritable(out);
         try (Hsm hsm = invocation.open()) {
             Group group = soPin.isGiven()
                     ? held(hsm.admin()
@@ -67,7 +66,7 @@ public final class CosignerExport extends Verb {
                                     soPin.login(invocation, hsm, choice.in(hsm)).handle()))
                     : Groups.named(hsm, pin.login(invocation, hsm, choice.in(hsm)), name)
                             .orElseThrow(this::notFound);
-            TextFile.write(out, group.text(), false);
+            OutputFile.write(out, false, writer -> writer.write(group.text()));
             Map<String, Object> fields = Groups.fields(group);
             fields.put("file", out.toString());
             invocation

@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.ferrohsm.cli.command.Hsm;
 import org.ferrohsm.cli.command.Invocation;
-import org.ferrohsm.cli.command.NewFile;
+import org.ferrohsm.cli.command.OutputFile;
 import org.ferrohsm.cli.command.PinOption;
 import org.ferrohsm.cli.command.TextFile;
 import org.ferrohsm.cli.command.TokenOption;
@@ -99,7 +99,7 @@ public final class CosignerGroup extends Verb {
     protected ExitCode run() {
         List<byte[]> members = members();
         Optional<GroupOrder> first = after == null ? Optional.of(first(members)) : Optional.empty();
-        NewFile.requireNew(out);
+        OutputFile.requireWritable(out);
         try (Hsm hsm = invocation.open()) {
             Session session = pin.login(invocation, hsm, choice.in(hsm));
             Optional<Group> previous = Optional.ofNullable(after).map(name -> previous(hsm, session, name));
@@ -112,7 +112,7 @@ public final class CosignerGroup extends Verb {
                     || (threshold != null && threshold != group.threshold())) {
                 throw usage("the key keeps its label, type, tags and threshold: leave out the option that differs");
             }
-            TextFile.write(out, group.text(), false);
+            OutputFile.write(out, false, writer -> writer.write(group.text()));
             Map<String, Object> fields = Groups.fields(group);
             fields.put("file", out.toString());
             List<String> lines = new ArrayList<>(List.of("Wrote " + out + ", to " + group.inWords() + "."));

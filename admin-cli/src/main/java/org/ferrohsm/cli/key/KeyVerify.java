@@ -4,6 +4,7 @@ package org.ferrohsm.cli.key;
 
 import java.nio.file.Path;
 import java.util.Map;
+import org.ferrohsm.cli.command.DataFiles;
 import org.ferrohsm.cli.command.DataSigner;
 import org.ferrohsm.cli.command.Hsm;
 import org.ferrohsm.cli.command.Invocation;
@@ -71,7 +72,7 @@ public final class KeyVerify extends Verb {
     }
 
     private StoredKey signer(Hsm hsm, Session session, byte[] signed) {
-        RepeatedInput input = new RepeatedInput(data);
+        RepeatedInput input = new RepeatedInput(DataFiles.fileOf(data));
         try {
             return new VersionSearch(invocation, hsm, session, key)
                     .find(version -> {

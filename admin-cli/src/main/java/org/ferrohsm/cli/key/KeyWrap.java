@@ -8,7 +8,7 @@ import java.util.Map;
 import org.ferrohsm.cli.command.Hsm;
 import org.ferrohsm.cli.command.Invocation;
 import org.ferrohsm.cli.command.KeyName;
-import org.ferrohsm.cli.command.NewFile;
+import org.ferrohsm.cli.command.OutputFile;
 import org.ferrohsm.cli.command.PinOption;
 import org.ferrohsm.cli.command.StoredKey;
 import org.ferrohsm.cli.command.TokenOption;
@@ -68,7 +68,7 @@ public final class KeyWrap extends Verb {
             throw new CliException(
                     ExitCode.USAGE, "--format azure, and no other, needs --kid https://VAULT/keys/NAME/VERSION");
         }
-        NewFile.requireNew(out);
+        OutputFile.requireWritable(out);
         try (Hsm hsm = invocation.open()) {
             Session session = pin.login(invocation, hsm, choice.in(hsm));
             StoredKey leaving = key.one(hsm, session).secretHalf();
@@ -77,7 +77,7 @@ public final class KeyWrap extends Verb {
             StoredKey wrappingKey = name.one(hsm, session).openHalf(session);
             format.require(wrappingKey);
             byte[] wrapped = wrap(session, leaving, wrappingKey);
-            NewFile.writeBytes(out, true, file -> file.write(format.file(wrapped, kid)));
+            OutputFile.writeBytes(out, true, file -> file.write(format.file(wrapped, kid)));
             report(leaving, wrappingKey);
         }
         return ExitCode.OK;

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.ferrohsm.cli.command.Invocation;
-import org.ferrohsm.cli.command.NewFile;
+import org.ferrohsm.cli.command.OutputFile;
 import org.ferrohsm.cli.command.Verb;
 import org.ferrohsm.cli.output.ExitCode;
 import org.ferrohsm.core.seal.evidence.Enrolment;
@@ -45,10 +45,10 @@ public final class SealEvidence extends Verb {
 
     @Override
     protected ExitCode run() {
-        NewFile.requireNew(out);
+        OutputFile.requireWritable(out);
         TpmEvidence.Present present = new TpmEvidence(tcti, pcrs).present();
         Enrolment enrolment = present.enrolment();
-        NewFile.write(out, false, text -> text.write(enrolment.text()));
+        OutputFile.write(out, false, text -> text.write(enrolment.text()));
         present.warnings().forEach(warning -> invocation.remark("Warning: " + warning + "."));
         invocation
                 .output()

@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.ferrohsm.cli.command.Invocation;
-import org.ferrohsm.cli.command.TextFile;
+import org.ferrohsm.cli.command.OutputFile;
 import org.ferrohsm.cli.command.Verb;
 import org.ferrohsm.cli.output.ExitCode;
 import org.ferrohsm.core.token.Holder;
@@ -42,7 +42,7 @@ public final class UserRequest extends Verb {
         String pin = PinRequest.newPin(new Engines().random());
         PinRequest request = PinRequest.of(holder, pin);
         Path file = out != null ? out : Path.of(holder.name() + ".pin-request");
-        TextFile.write(file, request.text(), true);
+        OutputFile.write(file, true, writer -> writer.write(request.text()));
         String so = user.officer ? " --so" : "";
         invocation
                 .output()

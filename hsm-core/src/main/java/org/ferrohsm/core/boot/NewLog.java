@@ -127,10 +127,9 @@ final class NewLog {
         Path folder = config.evidenceFolder();
         String name = "audit-" + log.claimedLog();
         Path file = folder.resolve(name + ".export");
-        Path part = folder.resolve(file.getFileName() + ".part");
+        Path part = Durable.part(file);
         try {
             Files.createDirectories(folder);
-            Files.deleteIfExists(part);
             try (Writer out = Channels.newWriter(PrivateFiles.create(part), UTF_8)) {
                 AuditExport.write(log, out);
             }

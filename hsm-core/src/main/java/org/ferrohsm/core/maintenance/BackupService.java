@@ -96,9 +96,8 @@ public final class BackupService {
             throw Fault.ARGUMENTS_BAD.because(file + " already exists: choose a new file");
         }
 
-        Path part = target.resolveSibling(target.getFileName() + ".part");
+        Path part = Durable.part(target);
         try {
-            Files.deleteIfExists(part);
             write(application, part, progress);
             Files.move(part, target);
             Durable.sync(target);

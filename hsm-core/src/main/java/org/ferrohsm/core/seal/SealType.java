@@ -46,6 +46,11 @@ public enum SealType {
         return this == GUARDIAN || this == AWS_ATTESTED;
     }
 
+    /** Whether opening it always starts another program. */
+    public boolean runsProgram() {
+        return this == TPM || this == PKCS11 || isAttested();
+    }
+
     /** Whether it can open a backup once this machine is lost. systemd encrypts a credential for one machine, and an image can be lost too. */
     public boolean isPortable() {
         return this != TPM && this != CREDENTIAL && !isAttested();

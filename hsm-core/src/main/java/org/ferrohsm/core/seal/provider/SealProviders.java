@@ -2,7 +2,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.seal.provider;
 
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -66,6 +69,25 @@ public final class SealProviders {
     /** Whether a seal's key ends with this process. */
     public boolean isInMemory(SealSlot slot) {
         return settings.keyFile() == null && slot.name().equals(SealSlot.DEFAULT);
+    }
+
+    /** Whether a seal that is configured here starts a program, which gets this process's environment. True if that is unknown. */
+    public boolean mayRunProgram() {
+        try (DirectoryStream<Path> files =
+                Files.newDirectoryStream(settings.folder().get(), "*.conf")) {
+            for (Path file : files) {
+                SealConfig config = new SealConfig(file);
+                if (config.has(CredentialSource.COMMAND)
+                        || SealType.named(config.text("type", "file")).runsProgram()) {
+                    return true;
+                }
+            }
+            return false;
+        } catch (NoSuchFileException e) {
+            return false;
+        } catch (IOException | HsmException e) {
+            return true;
+        }
     }
 
     /** A seal that is not stored yet, and what protects it. */
