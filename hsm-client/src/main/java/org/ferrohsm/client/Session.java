@@ -97,8 +97,20 @@ public interface Session {
     byte[] encryptFinal();
 
     /** Encrypts a single message with the functions for messages, in which the token can choose the nonce. */
-    MessageOutcome encryptMessage(
-            long mechanism, long key, MessageParameters parameters, byte[] associated, byte[] data);
+    default MessageOutcome encryptMessage(
+            long mechanism, long key, MessageParameters parameters, byte[] associated, byte[] data) {
+        messageEncryptInit(mechanism, key);
+        try {
+            return encryptMessage(parameters, associated, data);
+        } finally {
+            cancel(OperationKind.MESSAGE_ENCRYPT);
+        }
+    }
+
+    /** Begins an operation that lasts until it is cancelled, even if one of its messages fails. */
+    void messageEncryptInit(long mechanism, long key);
+
+    MessageOutcome encryptMessage(MessageParameters parameters, byte[] associated, byte[] data);
 
     void decryptInit(MechanismCall call, long key);
 

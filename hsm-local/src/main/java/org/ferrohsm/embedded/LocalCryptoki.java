@@ -10,9 +10,11 @@ import org.ferrohsm.client.TokenInSlot;
 import org.ferrohsm.core.admin.Administration;
 import org.ferrohsm.core.admin.local.LocalAdministration;
 import org.ferrohsm.core.boot.HsmConfig;
+import org.ferrohsm.core.boot.HsmRuntime;
 import org.ferrohsm.core.call.TokenInfo;
 import org.ferrohsm.core.ck.Ckf;
 import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.platform.Interrupts;
 import org.jspecify.annotations.Nullable;
 
 /** An application of the core in this process. */
@@ -76,7 +78,10 @@ public final class LocalCryptoki implements Cryptoki {
         LocalApplication last = application;
         application = null;
         if (last != null) {
-            last.close();
+            Interrupts.deferred(() -> {
+                last.close();
+                return true;
+            });
         }
     }
 
@@ -84,10 +89,23 @@ public final class LocalCryptoki implements Cryptoki {
         LocalApplication current = application;
         if (current == null) {
             requireSql();
-            current = new LocalApplication(SharedRuntimes.open(config), applicationName);
+            current = new LocalApplication(openRuntime(), applicationName);
             application = current;
         }
         return current;
+    }
+
+    private HsmRuntime openRuntime() {
+        return Interrupts.deferred(() -> {
+            try {
+                return SharedRuntimes.open(config);
+            } catch (RuntimeException e) {
+                if (Thread.currentThread().isInterrupted()) {
+                    throw Fault.FUNCTION_CANCELED.because("interrupted while opening the store", e);
+                }
+                throw e;
+            }
+        });
     }
 
     /** The JDK's own tools start without the module that the store needs, where the failure would be an Error. */

@@ -18,7 +18,6 @@ import org.ferrohsm.core.mechanism.parameter.MessageParameters;
 import org.ferrohsm.core.secret.SecretBytes;
 import org.ferrohsm.core.service.CryptoService;
 import org.ferrohsm.core.service.KeyService;
-import org.ferrohsm.core.service.MessageService;
 import org.ferrohsm.core.service.ObjectService;
 import org.ferrohsm.core.service.SessionService;
 
@@ -214,16 +213,16 @@ final class LocalSession implements Session {
     }
 
     @Override
-    public MessageOutcome encryptMessage(
-            long mechanism, long key, MessageParameters parameters, byte[] associated, byte[] data) {
-        MessageService messages = application.runtime().messages();
-        messages.encryptInit(session, MechanismCall.of(mechanism), key);
-        try {
-            return messages.whole(
-                    session, OperationKind.MESSAGE_ENCRYPT, parameters, associated, data, Output.UNLIMITED);
-        } finally {
-            cancel(OperationKind.MESSAGE_ENCRYPT);
-        }
+    public void messageEncryptInit(long mechanism, long key) {
+        application.runtime().messages().encryptInit(session, MechanismCall.of(mechanism), key);
+    }
+
+    @Override
+    public MessageOutcome encryptMessage(MessageParameters parameters, byte[] associated, byte[] data) {
+        return application
+                .runtime()
+                .messages()
+                .whole(session, OperationKind.MESSAGE_ENCRYPT, parameters, associated, data, Output.UNLIMITED);
     }
 
     @Override

@@ -10,8 +10,8 @@ import org.ferrohsm.core.boot.HsmRuntime;
 import org.ferrohsm.core.config.ConfigKey;
 
 /**
- * The cores that run in this process: one for each configuration, whoever uses it. It is closed with its last user, and
- * with the process, so that what the audit log still has to say is said.
+ * The cores that run in this process: one for each configuration, whoever uses it. It is closed with its last user. The
+ * end of the process only completes its audit log, because Java runs the application's shutdown hooks at the same time.
  */
 final class SharedRuntimes {
     private static final Map<Map<ConfigKey, String>, Shared> OPEN = new ConcurrentHashMap<>();
@@ -21,7 +21,7 @@ final class SharedRuntimes {
     /** A core and how many use it. */
     private record Shared(HsmRuntime runtime, Thread atExit, int users) {
         Shared(HsmRuntime runtime) {
-            this(runtime, new Thread(() -> closeAtExit(runtime), "ferrohsm-close"), 1);
+            this(runtime, new Thread(() -> prepareForExit(runtime), "ferrohsm-exit"), 1);
         }
 
         Shared with(int more) {
@@ -53,8 +53,8 @@ final class SharedRuntimes {
         try {
             Runtime.getRuntime().addShutdownHook(shared.atExit);
         } catch (IllegalStateException e) {
-            // The process is ending already, and the last user closes the core.
-            return shared;
+            // The process is ending already.
+            prepareForExit(shared.runtime);
         }
         return shared;
     }
@@ -71,9 +71,9 @@ final class SharedRuntimes {
 
     /** A program that ends says nothing of ours: what could not be written, such as to a deleted store, shows in the log. */
     @SuppressWarnings("EmptyCatch")
-    private static void closeAtExit(HsmRuntime runtime) {
+    private static void prepareForExit(HsmRuntime runtime) {
         try {
-            runtime.close();
+            runtime.prepareForExit();
         } catch (RuntimeException e) {
             // Nobody is left who could act on it.
         }

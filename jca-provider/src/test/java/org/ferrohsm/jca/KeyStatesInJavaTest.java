@@ -3,6 +3,7 @@
 package org.ferrohsm.jca;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -17,10 +18,15 @@ import java.security.PrivateKey;
 import java.security.Provider;
 import java.security.PublicKey;
 import java.security.Signature;
+import java.security.cert.Certificate;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import javax.crypto.Cipher;
 import javax.crypto.spec.IvParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
+import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.X509KeyManager;
 import org.ferrohsm.core.admin.KeyOperations.Transition;
 import org.ferrohsm.core.attribute.Template;
 import org.ferrohsm.core.boot.HsmConfig;
@@ -31,12 +37,16 @@ import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.ck.Cku;
 import org.ferrohsm.core.secret.SecretBytes;
 import org.ferrohsm.core.session.Session;
+import org.ferrohsm.jca.key.KeyReader;
+import org.ferrohsm.jca.key.OpaqueKey;
 import org.ferrohsm.jca.spec.FerroKeySpec;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a running Java program sees when an operator changes the states of its keys. */
 class KeyStatesInJavaTest {
@@ -92,6 +102,67 @@ class KeyStatesInJavaTest {
         assertFalse(store.containsAlias("orders@1"));
         change(handle, Transition.RECALL);
         assertArrayEquals(new byte[3], crypt(Cipher.DECRYPT_MODE, "orders@1", encrypted));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"SunX509", "PKIX"})
+    void key_managers_offer_only_keys_that_can_sign_and_a_retired_one_still_decrypts(String manager) throws Exception {
+        KeyPair old = certified(manager);
+        operator.lifecycle().rotate(session, manager, "");
+        assertEquals(List.of(), offered(manager));
+        PrivateKey current = (PrivateKey) store.getKey(manager, null);
+        long handle = operator.objects()
+                .search(
+                        session,
+                        Template.builder()
+                                .put(Cka.CKA_CLASS, Cko.CKO_PRIVATE_KEY)
+                                .put(Cka.CKA_LABEL, manager)
+                                .build())[0];
+        PublicKey publicKey = ((OpaqueKey) current)
+                .reference()
+                .token()
+                .call(own -> ((OpaqueKey) current).reference().with(own, key -> KeyReader.publicKey(own, key)));
+        certify(manager, new KeyPair(publicKey, current));
+        assertEquals(List.of(current), offered(manager));
+        change(handle, Transition.SUSPEND);
+        assertEquals(List.of(), offered(manager));
+        change(handle, Transition.RESUME);
+        assertEquals(List.of(current), offered(manager));
+
+        KeyStore.PrivateKeyEntry retired = (KeyStore.PrivateKeyEntry) store.getEntry(manager + "@1", null);
+        assertEquals(old.getPublic(), store.getCertificate(manager + "@1").getPublicKey());
+        Cipher cipher = Cipher.getInstance("RSA/ECB/OAEPPadding", provider);
+        cipher.init(Cipher.ENCRYPT_MODE, retired.getCertificate());
+        byte[] sealed = cipher.doFinal(new byte[3]);
+        cipher.init(Cipher.DECRYPT_MODE, retired.getPrivateKey());
+        assertArrayEquals(new byte[3], cipher.doFinal(sealed));
+
+        store.deleteEntry(manager + "@1");
+        store.deleteEntry(manager);
+        store.store(null, null);
+    }
+
+    private static KeyPair certified(String alias) throws Exception {
+        KeyPairGenerator generator = KeyPairGenerator.getInstance("RSA", provider);
+        generator.initialize(2048);
+        KeyPair pair = generator.generateKeyPair();
+        certify(alias, pair);
+        return pair;
+    }
+
+    private static void certify(String alias, KeyPair pair) throws Exception {
+        Certificate certificate = TestCertificates.selfSigned(alias, pair, "SHA256withRSA", provider);
+        store.setKeyEntry(alias, pair.getPrivate(), null, new Certificate[] {certificate});
+    }
+
+    private static List<PrivateKey> offered(String manager) throws Exception {
+        KeyManagerFactory factory = KeyManagerFactory.getInstance(manager);
+        factory.init(store, null);
+        X509KeyManager keys = (X509KeyManager) factory.getKeyManagers()[0];
+        String[] aliases = keys.getServerAliases("RSA", null);
+        return aliases == null
+                ? List.of()
+                : Stream.of(aliases).map(keys::getPrivateKey).toList();
     }
 
     private static long find(long objectClass) {

@@ -14,6 +14,7 @@ import java.security.Provider;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import javax.crypto.spec.SecretKeySpec;
 import org.ferrohsm.core.ChildJvm;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.jca.key.ObjectAttributes;
@@ -100,6 +101,17 @@ class ToolsTest {
         assertOk(keytool("-changealias", "-alias", "s", "-destalias", "t"));
         assertOk(keytool("-delete", "-alias", "t"));
         assertTrue(assertOk(keytool("-list")).contains("contains 0 entries"));
+    }
+
+    @Test
+    void keytool_cannot_change_a_password_and_says_what_can() throws Exception {
+        TestToken.keyStore(token.provider()).setKeyEntry("s", new SecretKeySpec(new byte[32], "AES"), null, null);
+        for (TestProcess.Result result : List.of(
+                keytool("-storepasswd", "-new", "11223344"),
+                keytool("-keypasswd", "-alias", "s", "-new", "11223344"))) {
+            assertEquals(1, result.status());
+            assertTrue(result.output().contains("ferrohsm token set-pin"), result.output());
+        }
     }
 
     @Test

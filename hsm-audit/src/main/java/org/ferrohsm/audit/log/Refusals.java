@@ -31,6 +31,7 @@ public final class Refusals {
     private final AuditLog log;
     private final LongSupplier nanos;
     private final Map<AuditEvent, Count> counts = new ConcurrentHashMap<>();
+    private volatile boolean counting = true;
 
     Refusals(AuditLog log, LongSupplier nanos) {
         this.log = log;
@@ -58,7 +59,7 @@ public final class Refusals {
     }
 
     private void watch(AuditEvent refusal) {
-        if (counts.size() < MOST) {
+        if (counting && counts.size() < MOST) {
             counts.putIfAbsent(refusal, new Count(nanos.getAsLong(), 0));
         }
     }
@@ -74,6 +75,12 @@ public final class Refusals {
         if (!counts.isEmpty()) {
             close((refusal, count) -> refusal.session() != null && sessions.contains(refusal.session()));
         }
+    }
+
+    /** Records all counts, and every later refusal at once. */
+    public void recordEach() {
+        counting = false;
+        closeAll();
     }
 
     /** Records all counts. */

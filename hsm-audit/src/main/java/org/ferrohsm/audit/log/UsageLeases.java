@@ -49,6 +49,8 @@ public final class UsageLeases {
     /** One lease at a time is opened for a key. */
     private final Object[] stripes = new Object[STRIPES];
 
+    private volatile boolean eachUse;
+
     /** {@code nanos} is monotonic time in nanoseconds. */
     public UsageLeases(AuditLog log, LeaseTerms terms, LongSupplier nanos) {
         this.log = log;
@@ -71,7 +73,7 @@ public final class UsageLeases {
 
     /** The same for a key with a label or tags, which are asked for only if a record is written. */
     public Lease acquire(LeaseKey key, Supplier<KeyDetails> details) {
-        if (terms.recordsEachUse() || TracedCall.current().isPresent()) {
+        if (eachUse || terms.recordsEachUse() || TracedCall.current().isPresent()) {
             return new RecordedUse(log, key, details.get());
         }
         CountedLease lease = open.get(key);
@@ -81,7 +83,18 @@ public final class UsageLeases {
                 return lease;
             }
         }
-        return renew(key, details.get(), false);
+        Lease renewed = renew(key, details.get(), false);
+        if (eachUse) {
+            // It was opened while the others were closed.
+            closeAll();
+        }
+        return renewed;
+    }
+
+    /** Ends all leases, and gives every later use a record of its own: for a process that may end at any moment. */
+    public void recordEachUse() {
+        eachUse = true;
+        closeAll();
     }
 
     /** Makes sure that today has a lease for a use that began on another day, where it was counted. */

@@ -17,8 +17,8 @@ import org.ferrohsm.wire.codec.ReturnValues;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One connection to the daemon, for one call at a time. A pending interrupt is preserved across the call. An interrupt
- * during the call closes the connection, since nobody would read the answer.
+ * One connection to the daemon, for one call at a time. A pending interrupt is preserved across the call. If an interrupt
+ * ends a call, the connection can make no other.
  */
 final class Connection {
     private final Link link;
@@ -66,6 +66,7 @@ final class Connection {
      *
      * @throws HsmException the daemon's fault with its own words; DEVICE_ERROR for an answer that nobody can understand
      * @throws NotSentException if the connection has ended before
+     * @throws UnansweredException if an interrupt ends the wait. The caller must close the connection
      * @throws IOException if it ends in the middle: nobody knows what has happened
      */
     <T> T call(Call call, Consumer<WireWriter> request, Function<WireReader, T> answer) throws IOException {
@@ -109,11 +110,40 @@ final class Connection {
             frames.send();
             // The HTTP service makes such calls, and has other work for its cores.
             return decode(call, frames.receive(call != Call.C_Administer), answer);
+        } catch (UnansweredException e) {
+            throw e;
         } catch (IOException e) {
             close();
             throw e;
         } finally {
             frames.wipe();
+        }
+    }
+
+    /** Tells the daemon to end the unanswered call soon. */
+    void hangUp() {
+        try {
+            link.shutdownOutput();
+        } catch (IOException e) {
+            close();
+        }
+    }
+
+    /** Whether the daemon is done with the unanswered call. */
+    boolean isAnswered() {
+        try {
+            return !link.isOpen() || link.hasInput();
+        } catch (IOException e) {
+            return true;
+        }
+    }
+
+    /** The result of the unanswered call, once it {@link #isAnswered}. Null if it has failed. */
+    <T> @Nullable T lateResult(Call call, Function<WireReader, T> answer) {
+        try {
+            return link.isOpen() ? decode(call, frames.receive(false), answer).result() : null;
+        } catch (IOException | HsmException e) {
+            return null;
         }
     }
 

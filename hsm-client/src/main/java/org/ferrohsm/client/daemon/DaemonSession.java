@@ -280,25 +280,24 @@ final class DaemonSession implements Session {
     }
 
     @Override
-    public MessageOutcome encryptMessage(
-            long mechanism, long key, MessageParameters parameters, byte[] associated, byte[] data) {
+    public void messageEncryptInit(long mechanism, long key) {
         calls.run(Call.C_MessageEncryptInit2, out -> {
             MessageParameterCodec.writeMechanism(out, mechanism);
             out.ulong(key);
         });
-        try {
-            return calls.call(
-                    Call.C_EncryptMessage2,
-                    out -> {
-                        MessageParameterCodec.writeParameters(out, parameters);
-                        out.bytes(associated);
-                        out.bytes(data);
-                        out.u32(Output.UNLIMITED);
-                    },
-                    MessageParameterCodec::readOutcome);
-        } finally {
-            cancel(OperationKind.MESSAGE_ENCRYPT);
-        }
+    }
+
+    @Override
+    public MessageOutcome encryptMessage(MessageParameters parameters, byte[] associated, byte[] data) {
+        return calls.call(
+                Call.C_EncryptMessage2,
+                out -> {
+                    MessageParameterCodec.writeParameters(out, parameters);
+                    out.bytes(associated);
+                    out.bytes(data);
+                    out.u32(Output.UNLIMITED);
+                },
+                MessageParameterCodec::readOutcome);
     }
 
     @Override

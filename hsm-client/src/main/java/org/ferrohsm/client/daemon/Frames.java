@@ -4,6 +4,7 @@ package org.ferrohsm.client.daemon;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.channels.ClosedByInterruptException;
 import java.util.Arrays;
 import java.util.function.Consumer;
 import org.ferrohsm.core.fault.Fault;
@@ -88,10 +89,12 @@ final class Frames {
      *
      * @throws NotSentException if the connection has ended
      */
-    void send() throws NotSentException {
+    void send() throws IOException {
         frame.clear().limit(used);
         try {
             link.write(frame);
+        } catch (ClosedByInterruptException e) {
+            throw e;
         } catch (IOException e) {
             throw new NotSentException(e);
         }
@@ -105,7 +108,11 @@ final class Frames {
             link.poll(frame);
         }
         while (frame.position() < HEADER) {
-            link.read(frame);
+            try {
+                link.read(frame);
+            } catch (ClosedByInterruptException e) {
+                throw frame.position() == 0 ? new UnansweredException() : e;
+            }
         }
         used = Math.max(used, frame.position());
         int got = frame.position() - HEADER;

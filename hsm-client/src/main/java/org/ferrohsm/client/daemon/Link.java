@@ -13,7 +13,9 @@ import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.concurrent.TimeUnit;
+import org.ferrohsm.platform.Interrupts;
 import org.ferrohsm.wire.Backoff;
 
 /**
@@ -23,6 +25,9 @@ import org.ferrohsm.wire.Backoff;
 final class Link implements AutoCloseable {
     /** Polling this often takes some tens of microseconds, less than sleeping and being woken. */
     private static final int POLLS = 80;
+
+    /** How long an interrupted thread still waits. Nearly every call ends sooner, and then its outcome is not in doubt. */
+    private static final Duration GRACE = Duration.ofMillis(250);
 
     private final Backoff backoff = new Backoff();
     private final SocketChannel channel;
@@ -107,6 +112,11 @@ final class Link implements AutoCloseable {
         }
     }
 
+    /** Whether a read would find bytes, or the end of the connection. */
+    boolean hasInput() throws IOException {
+        return key.interestOps(SelectionKey.OP_READ).selector().selectNow(selected -> {}) > 0;
+    }
+
     void shutdownOutput() throws IOException {
         channel.shutdownOutput();
     }
@@ -118,10 +128,17 @@ final class Link implements AutoCloseable {
     /** False if the time is up first; 0 sets no limit. */
     private boolean await(int operation, long millis) throws IOException {
         boolean ready = key.interestOps(operation).selector().select(selected -> {}, millis) > 0;
-        if (Thread.currentThread().isInterrupted()) {
-            throw new ClosedByInterruptException();
+        if (ready || !Thread.currentThread().isInterrupted()) {
+            return ready;
         }
-        return ready;
+        long began = System.nanoTime();
+        for (long left = GRACE.toNanos(); left > 0; left = GRACE.toNanos() - (System.nanoTime() - began)) {
+            long wait = TimeUnit.NANOSECONDS.toMillis(left) + 1;
+            if (Interrupts.deferred(() -> key.selector().select(selected -> {}, wait)) > 0) {
+                return true;
+            }
+        }
+        throw new ClosedByInterruptException();
     }
 
     @Override

@@ -33,6 +33,9 @@ public final class RelayConnection implements AutoCloseable {
         } catch (HsmException e) {
             link.close();
             throw new IOException("the daemon does not accept network clients: restart it after the upgrade", e);
+        } catch (UnansweredException e) {
+            link.close();
+            throw e;
         }
     }
 

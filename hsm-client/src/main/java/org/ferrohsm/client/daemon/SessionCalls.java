@@ -13,6 +13,7 @@ import org.ferrohsm.wire.Call;
 import org.ferrohsm.wire.WireReader;
 import org.ferrohsm.wire.WireWriter;
 import org.ferrohsm.wire.codec.MechanismWriter;
+import org.jspecify.annotations.Nullable;
 
 /** The common forms of calls in a session. */
 final class SessionCalls {
@@ -23,6 +24,9 @@ final class SessionCalls {
     private final long handle;
     private final int generation;
     private volatile boolean ended;
+
+    /** Set once the transport has taken the session back, and may have given it to another caller. */
+    private volatile @Nullable HsmException interrupt;
 
     SessionCalls(Transport daemon, long handle, int generation) {
         this.daemon = daemon;
@@ -37,7 +41,7 @@ final class SessionCalls {
     /** Whether the daemon that opened the session is still there. */
     boolean isOpen() {
         try {
-            return !ended && daemon.generation() == generation;
+            return !ended && interrupt == null && daemon.generation() == generation;
         } catch (HsmException e) {
             ended = true;
             return false;
@@ -87,7 +91,7 @@ final class SessionCalls {
 
     /** Any call; the session comes first. */
     <T> T call(Call call, Consumer<WireWriter> request, Function<WireReader, T> answer) {
-        return watched(() -> daemon.call(call, inSession(request), answer));
+        return watched(() -> daemon.call(handle, call, inSession(request), answer));
     }
 
     private Consumer<WireWriter> inSession(Consumer<WireWriter> request) {
@@ -98,9 +102,16 @@ final class SessionCalls {
     }
 
     private <T> T watched(Supplier<T> call) {
+        HsmException earlier = interrupt;
+        if (earlier != null) {
+            throw Fault.FUNCTION_CANCELED.because(String.valueOf(earlier.getMessage()), earlier);
+        }
         try {
             return call.get();
         } catch (HsmException e) {
+            if (Transport.isInterrupt(e)) {
+                interrupt = e;
+            }
             if (e.fault() == Fault.SESSION_HANDLE_INVALID || e.fault() == Fault.DEVICE_REMOVED) {
                 ended = true;
             }

@@ -4,13 +4,18 @@ package org.ferrohsm.client.daemon;
 
 import java.io.IOException;
 import java.net.BindException;
+import java.nio.channels.ClosedByInterruptException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.ferrohsm.core.call.OperationKind;
+import org.ferrohsm.core.ck.Ckf;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.wire.Call;
@@ -26,11 +31,15 @@ import org.jspecify.annotations.Nullable;
 final class SocketTransport implements Transport {
     private static final int MOST_CONNECTIONS = 256;
     private static final int HANDLES_AT_ONCE = 1024;
+    private static final long ALL_OPERATIONS = Stream.of(OperationKind.values())
+            .mapToLong(OperationKind::flag)
+            .reduce(Ckf.CKF_FIND_OBJECTS, (all, flag) -> all | flag);
 
     private final List<Path> sockets;
     private final Program program;
     private final boolean isCommand;
     private final Semaphore places = new Semaphore(MOST_CONNECTIONS);
+    private final AbandonedCalls abandoned = new AbandonedCalls();
     private volatile IdleConnections idle;
 
     /** Makes no calls, so it only closes when the daemon exits. */
@@ -38,7 +47,7 @@ final class SocketTransport implements Transport {
     /** A session that shows whether the daemon still knows this application; 0 if there is none yet. */
     private long witness;
 
-    private int generation;
+    private volatile int generation;
 
     SocketTransport(List<Path> sockets, Program program, boolean isCommand) {
         this.sockets = List.copyOf(sockets);
@@ -54,6 +63,10 @@ final class SocketTransport implements Transport {
     @Override
     public long open(long slot, long flags) {
         int current = generation();
+        OptionalLong spare = abandoned.takeSession(current);
+        if (spare.isPresent() && reset(spare.getAsLong(), slot)) {
+            return spare.getAsLong();
+        }
         long handle = call(
                 Call.C_OpenSession,
                 out -> {
@@ -69,22 +82,51 @@ final class SocketTransport implements Transport {
         return handle;
     }
 
+    /** Ends what an abandoned call has left in a session. False if it is gone, or is another slot's. */
+    private boolean reset(long session, long slot) {
+        try {
+            call(
+                    session,
+                    Call.C_SessionCancel,
+                    out -> {
+                        out.ulong(session);
+                        out.ulong(ALL_OPERATIONS);
+                    },
+                    in -> true);
+            return call(session, Call.C_GetSessionInfo, out -> out.ulong(session), SessionInfoReply::read)
+                            .slot()
+                    == slot;
+        } catch (HsmException e) {
+            if (Transport.isInterrupt(e)) {
+                throw e;
+            }
+            return false;
+        }
+    }
+
     @Override
     public long[] search(long session, Consumer<WireWriter> request) {
-        call(Call.C_FindObjectsInit, request, in -> true);
+        call(session, Call.C_FindObjectsInit, request, in -> true);
+        boolean isOurs = true;
         try {
             LongStream.Builder found = LongStream.builder();
             for (long[] next = find(session); next.length > 0; next = find(session)) {
                 LongStream.of(next).forEach(found);
             }
             return found.build().toArray();
+        } catch (HsmException e) {
+            isOurs = !Transport.isInterrupt(e);
+            throw e;
         } finally {
-            call(Call.C_FindObjectsFinal, out -> out.ulong(session), in -> true);
+            if (isOurs) {
+                call(session, Call.C_FindObjectsFinal, out -> out.ulong(session), in -> true);
+            }
         }
     }
 
     private long[] find(long session) {
         return call(
+                session,
                 Call.C_FindObjects,
                 out -> {
                     out.ulong(session);
@@ -101,6 +143,7 @@ final class SocketTransport implements Transport {
         watch = null;
         witness = 0;
         last.end();
+        abandoned.clear();
         if (first != null) {
             end(first);
         }
@@ -126,6 +169,7 @@ final class SocketTransport implements Transport {
      * @throws HsmException DEVICE_REMOVED if there is no daemon
      */
     @Override
+    @SuppressWarnings("NonAtomicVolatileUpdate")
     public synchronized int generation() {
         Connection before = watch;
         if (before == null || !before.isAlive()) {
@@ -141,35 +185,61 @@ final class SocketTransport implements Transport {
                 watch = next;
             } catch (IOException e) {
                 next.close();
-                throw Fault.DEVICE_REMOVED.because("the daemon has stopped", e);
+                throw e instanceof ClosedByInterruptException
+                        ? interruptedConnecting(e)
+                        : Fault.DEVICE_REMOVED.because("the daemon has stopped", e);
             }
         }
         return generation;
     }
 
+    @Override
+    public <T> T call(Call call, Consumer<WireWriter> request, Function<WireReader, T> answer) {
+        return call(AbandonedCalls.NO_SESSION, call, request, answer);
+    }
+
     /**
      * Makes a call on a connection that is free.
      *
-     * @throws HsmException what the daemon answers; DEVICE_REMOVED if there is none, or it ends during the call
+     * @throws HsmException what the daemon answers; DEVICE_REMOVED if there is none, or it ends during the call;
+     *     FUNCTION_CANCELED if this thread is interrupted, and the answer does not come soon
      */
     @Override
-    public <T> T call(Call call, Consumer<WireWriter> request, Function<WireReader, T> answer) {
+    public <T> T call(long session, Call call, Consumer<WireWriter> request, Function<WireReader, T> answer) {
+        abandoned.sweep();
         places.acquireUninterruptibly();
+        int current = generation;
         try {
             IdleConnections mine = idle;
-            Connection connection = mine.take();
-            while (connection != null) {
+            while (true) {
+                Connection used = mine.take();
+                Connection connection = used != null ? used : connect(mine);
                 try {
                     return call(mine, connection, call, request, answer);
+                } catch (UnansweredException e) {
+                    abandoned.add(connection, call, session, current);
+                    throw e;
                 } catch (NotSentException e) {
                     // It ended while nobody used it: the next may be alive, and a new one tells for sure.
-                    connection = mine.take();
+                    if (used == null) {
+                        throw e;
+                    }
                 }
             }
-            return call(mine, connect(mine), call, request, answer);
+        } catch (ClosedByInterruptException e) {
+            if (!(e instanceof UnansweredException)) {
+                abandoned.spare(session, current);
+            }
+            throw Fault.FUNCTION_CANCELED.because(
+                    "interrupted during " + call + "; the call may or may not have taken effect", e);
         } catch (IOException e) {
             throw Fault.DEVICE_REMOVED.because(
                     "the daemon stopped during " + call + "; the call may or may not have taken effect", e);
+        } catch (HsmException e) {
+            if (Transport.isInterrupt(e)) {
+                abandoned.spare(session, current);
+            }
+            throw e;
         } finally {
             places.release();
         }
@@ -182,13 +252,21 @@ final class SocketTransport implements Transport {
             Consumer<WireWriter> request,
             Function<WireReader, T> answer)
             throws IOException {
+        boolean isFree = true;
         try {
             return connection.call(call, request, answer);
+        } catch (UnansweredException e) {
+            isFree = false;
+            throw e;
         } finally {
-            if (connection.isOpen()) {
+            if (isFree && connection.isOpen()) {
                 idle.giveBack(connection);
             }
         }
+    }
+
+    private static HsmException interruptedConnecting(IOException cause) {
+        return Fault.FUNCTION_CANCELED.because("interrupted while connecting to the daemon", cause);
     }
 
     private boolean isSameApplication(Connection connection) throws IOException {
@@ -209,6 +287,8 @@ final class SocketTransport implements Transport {
         for (Path socket : sockets) {
             try {
                 return introduced(new Connection(socket), mine.introduction());
+            } catch (ClosedByInterruptException e) {
+                throw interruptedConnecting(e);
             } catch (IOException e) {
                 failures.add(e);
             }
@@ -226,7 +306,7 @@ final class SocketTransport implements Transport {
         try {
             connection.call(Call.C_Initialize, out -> Protocol.introduce(introduction, out), in -> true);
             return connection;
-        } catch (HsmException e) {
+        } catch (HsmException | UnansweredException e) {
             connection.close();
             throw e;
         }

@@ -65,4 +65,10 @@ record AuditParts(
         leases.closeAll();
         log.refusals().closeAll();
     }
+
+    /** The same, and keeps no more counts in memory. */
+    void stopCounting() {
+        leases.recordEachUse();
+        log.refusals().recordEach();
+    }
 }

@@ -111,7 +111,7 @@ final class AuditWorker implements AutoCloseable {
 
     /** Makes a last checkpoint if it is due. Without interrupting: that would close the store's files. Idempotent. */
     @Override
-    public void close() {
+    public synchronized void close() {
         if (ending.getCount() == 0) {
             return;
         }

@@ -366,6 +366,20 @@ public final class HsmRuntime implements AutoCloseable {
         return parts.maintenance.stagedBackups();
     }
 
+    /**
+     * Writes what {@link #close} would, but leaves the tokens usable, for a process that is ending while it may still use keys.
+     * From now on each use is recorded before it returns, so the process can stop at any moment.
+     */
+    public void prepareForExit() {
+        try {
+            parts.auditing.stopCounting();
+        } finally {
+            worker.close();
+            // As closing does, this moves SQLite's write-ahead log into the store's own file.
+            store.discardOldRows();
+        }
+    }
+
     /** Ends all applications, closes the open leases with their exact counts, and the store. Idempotent. */
     @Override
     public void close() {

@@ -17,6 +17,7 @@ public final class MessageOperation extends Operation {
     private final long key;
     private @Nullable Operation message;
     private boolean inMessage;
+    private byte @Nullable [] announced;
 
     /** With the key behind the handle {@code key}. */
     public MessageOperation(Mechanism mechanism, MechanismCall call, long key) {
@@ -53,6 +54,18 @@ public final class MessageOperation extends Operation {
     public void keep(Operation next, boolean parts) {
         message = next;
         inMessage = parts;
+    }
+
+    /** Keeps a nonce that the token has generated for the next message. */
+    public void announce(byte[] nonce) {
+        announced = nonce.clone();
+    }
+
+    /** The announced nonce, which no later message gets. Null if there is none. */
+    public byte @Nullable [] takeAnnounced() {
+        byte[] nonce = announced;
+        announced = null;
+        return nonce;
     }
 
     /** The message has given its result. */

@@ -16,10 +16,12 @@ import org.ferrohsm.core.mechanism.parameter.NoParameters;
 import org.ferrohsm.core.operation.MessageCipher;
 import org.ferrohsm.core.operation.MessageOperation;
 import org.ferrohsm.core.operation.Operation;
+import org.ferrohsm.core.profile.Rule;
 import org.ferrohsm.core.profile.UsedNonces;
 import org.ferrohsm.core.session.Session;
 import org.ferrohsm.crypto.mechanism.Mechanism;
 import org.ferrohsm.crypto.mechanism.MessageForm;
+import org.ferrohsm.crypto.object.HsmObject;
 import org.jspecify.annotations.Nullable;
 
 /** Encrypting and decrypting many messages with one mechanism and one key (PKCS#11 3.2 sections 5.9 and 5.11). */
@@ -94,6 +96,9 @@ public final class MessageService {
         synchronized (session) {
             MessageOperation process = MessageFlow.idle(session, kind);
             MessageParameters parameters = message(given);
+            if (kind == OperationKind.MESSAGE_ENCRYPT && parameters.generator() == MessageParameters.ANNOUNCE) {
+                return announce(session, process, parameters, aad.length + (long) data.length);
+            }
             if (room < data.length) {
                 return new MessageOutcome(Output.lengthOnly(data.length), null, null);
             }
@@ -106,6 +111,33 @@ public final class MessageService {
                 return new MessageOutcome(output, nonce(kind, parameters, cipher), tag(kind, cipher));
             });
         }
+    }
+
+    /** For interfaces such as the JCA, whose callers may ask for the nonce before they give the associated data. */
+    private MessageOutcome announce(Session session, MessageOperation process, MessageParameters given, long bytes) {
+        if (bytes != 0 || given.fixedBits() != 0 || !session.access().rules().has(Rule.TOKEN_MAKES_IVS)) {
+            throw Fault.MECHANISM_PARAM_INVALID.because(
+                    "only a strict token announces a nonce, in a call without data and without fixed bits");
+        }
+        MessageParameters random =
+                new MessageParameters(given.nonce(), 0, Ckg.CKG_GENERATE_RANDOM, NOTHING, given.tagBits(), -1);
+        byte[] nonce = nonces.next(session, OperationFlow.key(session, process.mechanism(), process.key()), random);
+        process.announce(nonce);
+        return new MessageOutcome(Output.of(NOTHING), nonce, null);
+    }
+
+    private byte[] nextNonce(Session session, MessageOperation process, HsmObject key, MessageParameters parameters) {
+        byte[] announced = process.takeAnnounced();
+        if (announced == null) {
+            return nonces.next(session, key, parameters);
+        }
+        if (parameters.generator() != Ckg.CKG_GENERATE_RANDOM
+                || parameters.fixedBits() != 0
+                || parameters.nonce().length != announced.length) {
+            throw Fault.MECHANISM_PARAM_INVALID.because(
+                    "a nonce was announced: use CKG_GENERATE_RANDOM with its length, and no fixed bits");
+        }
+        return announced;
     }
 
     /** Begins a message in parts. */
@@ -169,7 +201,7 @@ public final class MessageService {
         return flow.admitted(session, kind, process, message, (key, lease) -> {
             lease.bindAssociated(CallBytes.associated(aad));
             UsedNonces.Pair brought = nonces.brought(session, key, message, kind.usage());
-            byte[] nonce = encrypting ? nonces.next(session, key, parameters) : parameters.nonce();
+            byte[] nonce = encrypting ? nextNonce(session, process, key, parameters) : parameters.nonce();
             MessageForm.Message form = new MessageForm.Message(nonce, aad, parameters.tagBits(), dataLength);
             MessageCipher cipher =
                     new MessageCipher(MessageCiphers.open(process.mechanism(), key, form, encrypting), nonce, lease);

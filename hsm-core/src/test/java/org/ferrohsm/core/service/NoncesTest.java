@@ -5,7 +5,9 @@ package org.ferrohsm.core.service;
 import static org.ferrohsm.core.fault.FaultAssertions.assertFault;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.ByteBuffer;
@@ -16,6 +18,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import java.util.function.BiFunction;
 import org.ferrohsm.core.attribute.Template;
 import org.ferrohsm.core.call.MechanismCall;
 import org.ferrohsm.core.call.MessageOutcome;
@@ -363,6 +366,31 @@ class NoncesTest {
         assertFault(
                 Fault.MECHANISM_PARAM_INVALID, () -> message(strict, encrypts, nonce(), 96, Ckg.CKG_GENERATE_COUNTER));
         assertEquals(12, made(strict, encrypts, 32, Ckg.CKG_GENERATE_COUNTER).length);
+    }
+
+    @Test
+    void an_announced_nonce_serves_the_next_message_and_no_other() {
+        Session strict = fixture.login(fixture.newToken("strict", Profile.STRICT));
+        long encrypts = fixture.aesKey(strict, 32, Template.builder().put(Cka.CKA_ENCRYPT, true));
+        MessageService messages = fixture.hsm.messages();
+        BiFunction<Long, byte[], MessageOutcome> send = (generator, data) -> messages.whole(
+                strict,
+                OperationKind.MESSAGE_ENCRYPT,
+                new MessageParameters(new byte[12], 0, generator, NONE, 128, -1),
+                NONE,
+                data,
+                Output.UNLIMITED);
+        messages.encryptInit(strict, MechanismCall.of(Ckm.CKM_AES_GCM), encrypts);
+        assertFault(Fault.MECHANISM_PARAM_INVALID, () -> send.apply(MessageParameters.ANNOUNCE, DATA));
+        MessageOutcome announced = send.apply(MessageParameters.ANNOUNCE, NONE);
+        assertNull(announced.tag());
+        assertArrayEquals(
+                announced.nonce(), send.apply(Ckg.CKG_GENERATE_RANDOM, DATA).nonce());
+        assertFalse(Arrays.equals(
+                announced.nonce(), send.apply(Ckg.CKG_GENERATE_RANDOM, DATA).nonce()));
+        assertFalse(Arrays.equals(
+                announced.nonce(), send.apply(MessageParameters.ANNOUNCE, NONE).nonce()));
+        assertFault(Fault.MECHANISM_PARAM_INVALID, () -> send.apply(Ckg.CKG_GENERATE_COUNTER, DATA));
     }
 
     @Test

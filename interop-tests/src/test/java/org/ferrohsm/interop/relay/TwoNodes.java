@@ -34,6 +34,7 @@ final class TwoNodes implements AutoCloseable {
         private volatile ServiceInThisJvm service;
         private volatile boolean cutOff;
         private final AtomicReference<Runnable> inNextCall = new AtomicReference<>();
+        private volatile String frameOfCall = "";
         private volatile Duration skipped = Duration.ZERO;
 
         Member(String name) throws IOException {
@@ -86,6 +87,13 @@ final class TwoNodes implements AutoCloseable {
 
         /** Runs this in the middle of a network client's next call, which waits for it. */
         void duringNextCall(Runnable work) {
+            frameOfCall = "$Hold";
+            inNextCall.set(work);
+        }
+
+        /** The same for the next use of a key by any program. */
+        void duringNextUse(Runnable work) {
+            frameOfCall = ".CryptoService";
             inNextCall.set(work);
         }
 
@@ -104,10 +112,10 @@ final class TwoNodes implements AutoCloseable {
                 }
             }
 
-            private static boolean isInCall() {
+            private boolean isInCall() {
                 return StackWalker.getInstance()
                         .walk(frames ->
-                                frames.anyMatch(frame -> frame.getClassName().endsWith("$Hold")));
+                                frames.anyMatch(frame -> frame.getClassName().endsWith(frameOfCall)));
             }
 
             @Override

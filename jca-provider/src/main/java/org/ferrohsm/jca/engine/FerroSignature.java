@@ -71,7 +71,7 @@ public final class FerroSignature extends SignatureSpi {
                     "the algorithm needs a key of type " + scheme.kind().algorithm());
         }
         reset();
-        key = PublicKeys.open(Faults.keyed(source::publicToken), publicKey);
+        key = PublicKeys.open(Faults.keyed(source::publicToken), publicKey, KeyUsage.VERIFY);
         verifyingKey = publicKey;
         verifying = true;
     }

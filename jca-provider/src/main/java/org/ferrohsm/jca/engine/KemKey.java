@@ -39,7 +39,7 @@ record KemKey(ObjectReference reference, int encapsulationSize) {
             throw new InvalidKeyException("a public key is required");
         }
         ParameterSet set = checked(key, fixed);
-        return new KemKey(PublicKeys.open(Faults.keyed(source::token), key), size(set));
+        return new KemKey(PublicKeys.open(Faults.keyed(source::token), key, KeyUsage.ENCAPSULATE), size(set));
     }
 
     /** The token's private key, of set {@code fixed} unless that is null. */

@@ -49,6 +49,7 @@ public final class RsaCipher extends OpaqueCipher {
     private final ByteArrayOutputStream data = new ByteArrayOutputStream();
     private RsaPadding padding;
     private @Nullable ObjectReference key;
+    private @Nullable PublicKey outer;
     private boolean outward;
     private boolean mayDecrypt;
     private int width;
@@ -69,7 +70,8 @@ public final class RsaCipher extends OpaqueCipher {
         RsaPadding next = given.with(parameters);
         outward = mode == Cipher.ENCRYPT_MODE || mode == Cipher.WRAP_MODE;
         if (outward && newKey instanceof PublicKey publicKey && KeyKind.of(publicKey) == KeyKind.RSA) {
-            key = PublicKeys.open(Faults.keyed(source::publicToken), publicKey);
+            key = PublicKeys.open(Faults.keyed(source::publicToken), publicKey, KeyUsage.ENCRYPT);
+            outer = publicKey;
         } else if (!outward && newKey instanceof RsaOpaqueKey opaque) {
             opaque.require(mode == Cipher.UNWRAP_MODE ? KeyUsage.UNWRAP : KeyUsage.DECRYPT);
             key = opaque.reference();
@@ -138,8 +140,15 @@ public final class RsaCipher extends OpaqueCipher {
     /** A key of the token is wrapped as such; a software key, which shows itself, is encrypted. */
     @Override
     protected byte[] engineWrap(Key wrapped) throws IllegalBlockSizeException, InvalidKeyException {
-        if (wrapped instanceof OpaqueKey) {
-            return super.engineWrap(wrapped);
+        if (wrapped instanceof OpaqueKey && outer != null) {
+            // On a strict token, the object that encrypts cannot wrap too.
+            ObjectReference encrypting = key();
+            key = PublicKeys.open(encrypting.token(), outer, KeyUsage.WRAP);
+            try {
+                return super.engineWrap(wrapped);
+            } finally {
+                key = encrypting;
+            }
         }
         byte[] encoded = wrapped.getEncoded();
         if (encoded == null) {

@@ -27,6 +27,7 @@ import org.ferrohsm.jca.key.Platform;
 import org.ferrohsm.jca.spec.KeyUsage;
 import org.ferrohsm.jca.token.Faults;
 import org.ferrohsm.jca.token.Token;
+import org.ferrohsm.jca.token.TokenProfile;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,6 +47,9 @@ public final class SecretKeyCipher extends OpaqueCipher {
     private @Nullable ObjectReference lastKey;
     private final ByteArrayOutputStream collected = new ByteArrayOutputStream();
     private @Nullable HeldSession stream;
+    /** Set where the token generates the IV. */
+    private @Nullable TokenIvMessage message;
+
     private int pending;
     /** Whether the two buffers may hold anything. Asking them takes a lock, which short messages would notice. */
     private boolean buffered;
@@ -74,8 +78,16 @@ public final class SecretKeyCipher extends OpaqueCipher {
             mode.checkTag(gcm.getTLen(), secret.reference().token());
         }
         reset();
-        byte[] nextIv = iv(encrypt, secret.reference().token(), spec);
-        if (mode.isAuthenticated() && encrypt) {
+        Token token = secret.reference().token();
+        boolean isStrict = mode.isAuthenticated() && encrypt && Faults.keyed(token::profile) == TokenProfile.STRICT;
+        boolean byToken = isStrict && spec == null;
+        byte[] nextIv = byToken ? NOTHING : iv(encrypt, token, spec);
+        // With the setting gcm.iv, zeros ask the token for an IV.
+        if (isStrict && !Arrays.equals(nextIv, new byte[nextIv.length])) {
+            throw new InvalidAlgorithmParameterException(
+                    "a strict token must generate the IV: initialise the cipher without parameters, and call getIV");
+        }
+        if (mode.isAuthenticated() && encrypt && !byToken) {
             if (secret.reference().equals(lastKey) && Arrays.equals(nextIv, iv)) {
                 throw new InvalidAlgorithmParameterException("the IV has been used with this key");
             }
@@ -85,6 +97,7 @@ public final class SecretKeyCipher extends OpaqueCipher {
         key = secret.reference();
         encrypting = encrypt;
         iv = nextIv;
+        message = byToken ? new TokenIvMessage(mode, secret.reference()) : null;
         used = false;
     }
 
@@ -124,7 +137,7 @@ public final class SecretKeyCipher extends OpaqueCipher {
     @Override
     byte @Nullable [] update(byte[] input, int offset, int length, int room) {
         ObjectReference current = key();
-        if (mode.isWhole()) {
+        if (mode.isWhole() || message != null) {
             requireFreshIv();
             buffered = true;
             collected.write(input, offset, length);
@@ -158,6 +171,9 @@ public final class SecretKeyCipher extends OpaqueCipher {
         try {
             if (held == null) {
                 requireFreshIv();
+                if (message != null) {
+                    return message.encrypt(buffered ? aad.toByteArray() : NOTHING, last);
+                }
                 return token.call(session -> {
                     start(current, session, last.length);
                     return whole(session, last);
@@ -238,13 +254,19 @@ public final class SecretKeyCipher extends OpaqueCipher {
 
     @Override
     protected byte @Nullable [] engineGetIV() {
-        return iv.length == 0 ? null : iv.clone();
+        byte[] current = currentIv();
+        return current.length == 0 ? null : current.clone();
     }
 
     @Override
     protected @Nullable AlgorithmParameters engineGetParameters() {
-        AlgorithmParameterSpec spec = iv.length == 0 ? null : mode.spec(iv, tagBits);
+        byte[] current = currentIv();
+        AlgorithmParameterSpec spec = current.length == 0 ? null : mode.spec(current, tagBits);
         return spec == null ? null : Platform.parameters(mode.parametersName(), spec);
+    }
+
+    private byte[] currentIv() {
+        return message == null ? iv : Faults.plain(message::iv);
     }
 
     @Override
@@ -300,6 +322,9 @@ public final class SecretKeyCipher extends OpaqueCipher {
         if (held != null) {
             held.abandon();
             stream = null;
+        }
+        if (message != null) {
+            message.release();
         }
         if (buffered) {
             aad.reset();

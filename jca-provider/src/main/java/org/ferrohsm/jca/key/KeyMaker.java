@@ -142,7 +142,12 @@ public final class KeyMaker {
                         () -> Fault.KEY_TYPE_INCONSISTENT.because("the provider does not support this type of key"));
         Template.Builder template =
                 parts(KeyReader.publicKey(session, privateKey)).put(Cka.CKA_PRIVATE, false);
-        Usages.put(template, Usages.OF_PUBLIC_KEYS, usages(kind));
+        Usages.put(
+                template,
+                Usages.OF_PUBLIC_KEYS,
+                hasOneRole()
+                        ? Usages.counterparts(ObjectAttributes.read(session, privateKey, Usages.attributes())::flag)
+                        : usages(kind));
         return template.build();
     }
 
@@ -177,6 +182,9 @@ public final class KeyMaker {
     private Set<KeyUsage> usages(KeyKind kind) {
         Set<KeyUsage> byDefault = EnumSet.copyOf(kind.usages());
         byDefault.addAll(moreUsages);
+        if (byDefault.contains(KeyUsage.SIGN) && hasOneRole()) {
+            byDefault.retainAll(Set.of(KeyUsage.SIGN, KeyUsage.VERIFY));
+        }
         return spec.usages().orElse(byDefault);
     }
 
@@ -186,7 +194,11 @@ public final class KeyMaker {
 
     /** Adds to the default usages, unless the token allows only one role for each key. */
     private KeyMaker alsoFor(KeyUsage... more) {
-        return Faults.plain(token::profile) == TokenProfile.STRICT ? this : new KeyMaker(token, spec, Set.of(more));
+        return hasOneRole() ? this : new KeyMaker(token, spec, Set.of(more));
+    }
+
+    private boolean hasOneRole() {
+        return Faults.plain(token::profile) == TokenProfile.STRICT;
     }
 
     private void putName(Template.Builder template, byte[] id) {

@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** The elliptic curves of the token, under the names of the JCA. */
+/** The strong elliptic curves that both the token and the platform know, under the names of the JCA. */
 @SuppressWarnings("ImmutableEnumChecker") // nothing changes or hands out its arrays and sets
 public enum NamedCurve {
     P256("secp256r1", 256, "06082a8648ce3d030107", Set.of("P-256", "prime256v1", "NIST P-256", "1.2.840.10045.3.1.7")),
@@ -27,6 +27,10 @@ public enum NamedCurve {
     P521("secp521r1", 521, "06052b81040023", Set.of("P-521", "NIST P-521", "1.3.132.0.35")),
     P224("secp224r1", 224, "06052b81040021", Set.of("P-224", "NIST P-224", "1.3.132.0.33")),
     SECP256K1("secp256k1", 256, "06052b8104000a", Set.of("1.3.132.0.10")),
+    SECP224K1("secp224k1", 224, "06052b81040020", Set.of("1.3.132.0.32")),
+    PRIME239V1("X9.62 prime239v1", 239, "06082a8648ce3d030104", Set.of("prime239v1", "1.2.840.10045.3.1.4")),
+    PRIME239V2("X9.62 prime239v2", 239, "06082a8648ce3d030105", Set.of("prime239v2", "1.2.840.10045.3.1.5")),
+    PRIME239V3("X9.62 prime239v3", 239, "06082a8648ce3d030106", Set.of("prime239v3", "1.2.840.10045.3.1.6")),
     BRAINPOOL224("brainpoolP224r1", 224, "06092b2403030208010105", Set.of("1.3.36.3.3.2.8.1.1.5")),
     BRAINPOOL256("brainpoolP256r1", 256, "06092b2403030208010107", Set.of("1.3.36.3.3.2.8.1.1.7")),
     BRAINPOOL320("brainpoolP320r1", 320, "06092b2403030208010109", Set.of("1.3.36.3.3.2.8.1.1.9")),

@@ -35,7 +35,10 @@ final class PrivateKeys {
             NamedCurve curve = NamedCurve.of(ec.getParams())
                     .orElseThrow(() -> new InvalidKeyException("the token does not support the key's curve"));
             template.put(Cka.CKA_EC_PARAMS, curve.ecParams())
-                    .put(Cka.CKA_VALUE, PublicKeys.fixed(ec.getS(), curve.width()));
+                    .put(
+                            Cka.CKA_VALUE,
+                            PublicKeys.fixed(
+                                    ec.getS(), (ec.getParams().getOrder().bitLength() + 7) / 8));
         } else if (FiniteFields.has(translated)) {
             FiniteFields.put(template, translated);
         } else if (OctetCurve.of(translated).isPresent()) {

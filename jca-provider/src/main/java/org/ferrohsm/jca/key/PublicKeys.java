@@ -12,11 +12,13 @@ import java.security.spec.RSAPublicKeySpec;
 import java.security.spec.X509EncodedKeySpec;
 import java.util.Arrays;
 import java.util.Optional;
+import java.util.Set;
 import javax.crypto.interfaces.DHPublicKey;
 import org.ferrohsm.core.attribute.Template;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.jca.spec.KeyUsage;
 import org.ferrohsm.jca.token.Faults;
 import org.ferrohsm.jca.token.Token;
 
@@ -44,9 +46,9 @@ public final class PublicKeys {
      *
      * @throws InvalidKeyException if the token has no such keys
      */
-    public static ObjectReference open(Token token, PublicKey key) throws InvalidKeyException {
+    public static ObjectReference open(Token token, PublicKey key, KeyUsage usage) throws InvalidKeyException {
         Template.Builder template = template(key);
-        Usages.put(template, Usages.OF_PUBLIC_KEYS, Usages.OF_PUBLIC_KEYS);
+        Usages.put(template, Usages.OF_PUBLIC_KEYS, Set.of(usage));
         template.put(Cka.CKA_TOKEN, false).put(Cka.CKA_PRIVATE, false);
         long handle = Faults.keyed(() -> token.call(session -> session.create(template.build())));
         return ObjectReference.ofSession(token, handle);

@@ -8,6 +8,7 @@ import java.util.EnumSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.LongPredicate;
+import java.util.stream.Collectors;
 import org.ferrohsm.core.attribute.Template;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.jca.spec.KeyUsage;
@@ -51,6 +52,19 @@ final class Usages {
             }
         });
         return Collections.unmodifiableSet(usages);
+    }
+
+    /** The usages of a public key whose private key has these attributes set. */
+    static Set<KeyUsage> counterparts(LongPredicate isSet) {
+        return from(isSet).stream()
+                .map(usage -> switch (usage) {
+                    case SIGN -> KeyUsage.VERIFY;
+                    case DECRYPT -> KeyUsage.ENCRYPT;
+                    case UNWRAP -> KeyUsage.WRAP;
+                    case DECAPSULATE -> KeyUsage.ENCAPSULATE;
+                    default -> usage;
+                })
+                .collect(Collectors.toUnmodifiableSet());
     }
 
     /** Says each of the possible usages, so that no default of the token adds one. */

@@ -6,6 +6,7 @@ import java.io.ByteArrayInputStream;
 import java.security.cert.CertificateEncodingException;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
+import java.util.Optional;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.jca.key.Platform;
 
@@ -13,11 +14,13 @@ import org.ferrohsm.jca.key.Platform;
 final class Certificates {
     private Certificates() {}
 
-    static X509Certificate parse(byte[] encoded) {
+    /** Empty if the platform cannot read it, for example because it does not know the key's curve. */
+    static Optional<X509Certificate> parse(byte[] encoded) {
         try {
-            return (X509Certificate) Platform.certificates().generateCertificate(new ByteArrayInputStream(encoded));
+            return Optional.of(
+                    (X509Certificate) Platform.certificates().generateCertificate(new ByteArrayInputStream(encoded)));
         } catch (CertificateException e) {
-            throw Fault.DATA_INVALID.because("the token's certificate cannot be read", e);
+            return Optional.empty();
         }
     }
 

@@ -14,6 +14,9 @@ interface Entry {
 
     boolean isPrivateKey(Token token);
 
+    /** Whether it is a key that the provider supports, and whose state lets it sign. */
+    boolean isInService(Token token);
+
     /** The key; null for a certificate, and for a key of a kind that the provider does not know. */
     @Nullable
     OpaqueKey key(Token token);

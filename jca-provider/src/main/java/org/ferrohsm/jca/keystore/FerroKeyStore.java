@@ -38,6 +38,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class FerroKeyStore extends KeyStoreSpi {
     private static final String PSS = "RSASSA-PSS";
+    private static final int KEYTOOL_FRAMES = 8;
 
     private final StoreLogin login;
     private volatile Contents contents;
@@ -71,6 +72,7 @@ public final class FerroKeyStore extends KeyStoreSpi {
     /** Carries out what is outstanding. A stream gets the configuration that the key store was loaded from. */
     @Override
     public void engineStore(@Nullable OutputStream stream, char @Nullable [] password) throws IOException {
+        login.refuseOther(password);
         try {
             contents.store();
         } catch (HsmException e) {
@@ -87,16 +89,32 @@ public final class FerroKeyStore extends KeyStoreSpi {
 
     @Override
     public void engineStore(KeyStore.@Nullable LoadStoreParameter parameter) throws IOException {
-        engineStore(null, null);
+        engineStore(
+                null,
+                parameter != null && parameter.getProtectionParameter() instanceof KeyStore.PasswordProtection given
+                        ? given.getPassword()
+                        : null);
     }
 
     @Override
     public @Nullable Key engineGetKey(String alias, char @Nullable [] password) throws UnrecoverableKeyException {
+        refuseKeyPasswd();
         try {
             OpaqueKey key = contents.read(alias, entry -> entry.key(login.token()));
             return key == null ? null : asCertified(alias, key);
         } catch (HsmException e) {
             throw Faults.as(UnrecoverableKeyException.class, UnrecoverableKeyException::new, e);
+        }
+    }
+
+    /** {@code keytool -keypasswd} makes the same calls as a program that stores a key again, so only its caller shows it. */
+    private static void refuseKeyPasswd() {
+        if (StackWalker.getInstance()
+                .walk(frames -> frames.limit(KEYTOOL_FRAMES)
+                        .anyMatch(frame -> frame.getMethodName().equals("doChangeKeyPasswd")
+                                && frame.getClassName().startsWith("sun.security.tools.keytool.")))) {
+            throw new UnsupportedOperationException(
+                    "keys in a token have no password of their own: change the PIN with `ferrohsm token set-pin`");
         }
     }
 
@@ -109,9 +127,13 @@ public final class FerroKeyStore extends KeyStoreSpi {
                 : key;
     }
 
+    /** None for a key that cannot sign, such as a retired one: key managers choose among the keys that have a chain. */
     @Override
     public Certificate @Nullable [] engineGetCertificateChain(String alias) {
-        List<X509Certificate> chain = plainly(alias, entry -> entry.chain(login.token()));
+        return array(plainly(alias, entry -> entry.isInService(login.token()) ? entry.chain(login.token()) : null));
+    }
+
+    private static Certificate @Nullable [] array(@Nullable List<X509Certificate> chain) {
         return chain == null || chain.isEmpty() ? null : chain.toArray(new Certificate[0]);
     }
 
@@ -230,8 +252,7 @@ public final class FerroKeyStore extends KeyStoreSpi {
 
     @Override
     public boolean engineIsCertificateEntry(String alias) {
-        Entry entry = entry(alias);
-        return entry != null && !entry.isKey();
+        return engineEntryInstanceOf(alias, KeyStore.TrustedCertificateEntry.class);
     }
 
     private @Nullable Entry entry(String alias) {
@@ -249,7 +270,7 @@ public final class FerroKeyStore extends KeyStoreSpi {
             throws UnrecoverableEntryException {
         Key key = engineGetKey(alias, null);
         if (key instanceof PrivateKey privateKey) {
-            Certificate[] chain = engineGetCertificateChain(alias);
+            Certificate[] chain = array(plainly(alias, entry -> entry.chain(login.token())));
             if (chain == null) {
                 throw new UnrecoverableEntryException("the private key has no certificate: use getKey");
             }
@@ -257,6 +278,9 @@ public final class FerroKeyStore extends KeyStoreSpi {
         }
         if (key instanceof SecretKey secretKey) {
             return new KeyStore.SecretKeyEntry(secretKey);
+        }
+        if (engineIsKeyEntry(alias)) {
+            throw new UnrecoverableEntryException("the provider does not support the type or the curve of this key");
         }
         Certificate certificate = engineGetCertificate(alias);
         return certificate == null ? null : new KeyStore.TrustedCertificateEntry(certificate);
@@ -266,7 +290,7 @@ public final class FerroKeyStore extends KeyStoreSpi {
     public boolean engineEntryInstanceOf(String alias, Class<? extends KeyStore.Entry> kind) {
         Class<?> actual = plainly(alias, entry -> {
             if (!entry.isKey()) {
-                return KeyStore.TrustedCertificateEntry.class;
+                return entry.certificate(login.token()) == null ? null : KeyStore.TrustedCertificateEntry.class;
             }
             return entry.isPrivateKey(login.token()) ? KeyStore.PrivateKeyEntry.class : KeyStore.SecretKeyEntry.class;
         });

@@ -25,6 +25,9 @@ record Item(UUID id, long handle, String label) {
     /** CKA_FERROHSM_HIDDEN, which archived and trashed keys have. */
     private static final long HIDDEN = Cka.CKA_VENDOR_DEFINED | 0x46484d04L;
 
+    /** CKA_FERROHSM_STATE. */
+    private static final long STATE = Cka.CKA_VENDOR_DEFINED | 0x46484d03L;
+
     static Item of(Version version) {
         return new Item(version.id(), version.handle(), version.label());
     }
@@ -46,6 +49,10 @@ record Item(UUID id, long handle, String label) {
     String hexId(Session session) {
         return HexFormat.of()
                 .formatHex(ObjectAttributes.read(session, handle, Cka.CKA_ID).bytes(Cka.CKA_ID));
+    }
+
+    boolean isActive(Session session) {
+        return ObjectAttributes.read(session, handle, STATE).text(STATE).equals("active");
     }
 
     /** False once the object has been destroyed, hidden or renamed, as a rotation does. */

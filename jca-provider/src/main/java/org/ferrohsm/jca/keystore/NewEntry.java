@@ -37,6 +37,11 @@ record NewEntry(@Nullable OpaqueKey newKey, List<X509Certificate> certificates) 
     }
 
     @Override
+    public boolean isInService(Token token) {
+        return newKey != null;
+    }
+
+    @Override
     public @Nullable OpaqueKey key(Token token) {
         return newKey;
     }

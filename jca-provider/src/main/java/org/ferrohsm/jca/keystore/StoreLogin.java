@@ -29,6 +29,9 @@ final class StoreLogin {
     private volatile @Nullable Token token;
     private boolean personal;
 
+    /** Of the password that the key store was loaded with; empty if there was none. */
+    private String passwordDigest = "";
+
     StoreLogin(TokenSource source) {
         this.source = source;
     }
@@ -50,6 +53,7 @@ final class StoreLogin {
             load(config, config != source.config() && config.pin().isPresent(), found -> byNobody(config, found));
         } else {
             load(config, true, found -> found.login(password.clone()));
+            passwordDigest = Logins.digest(password);
         }
         configuration = text;
     }
@@ -57,6 +61,21 @@ final class StoreLogin {
     /** Logs in to the provider's token whoever answers {@code handler}. */
     void load(CallbackHandler handler) throws IOException {
         load(source.config(), true, found -> found.login(handler));
+    }
+
+    /** In the JCA, storing with another password than that of the load changes it, as {@code keytool -storepasswd} does. */
+    void refuseOther(char @Nullable [] password) throws IOException {
+        if (password == null
+                || password.length == 0
+                || passwordDigest.isEmpty()
+                || passwordDigest.equals(Logins.digest(password))) {
+            return;
+        }
+        throw new IOException(
+                logins != null && logins.isRemote()
+                        ? "a network client has no PIN to change: store the key store without a password"
+                        : "a key store cannot change the token's PIN: use `ferrohsm token set-pin`. To store entries,"
+                                + " pass the PIN or no password");
     }
 
     /** The text that the key store was loaded from. */
@@ -100,6 +119,7 @@ final class StoreLogin {
             token = way.to(found);
             logins = found;
             personal = isPersonal;
+            passwordDigest = "";
         } catch (HsmException e) {
             throw failed(e);
         } catch (LoginException e) {

@@ -58,6 +58,11 @@ record StoredEntry(
     }
 
     @Override
+    public boolean isInService(Token token) {
+        return isKey && token.call(named::isActive) && key(token) != null;
+    }
+
+    @Override
     public @Nullable OpaqueKey key(Token token) {
         return isKey
                 ? token.call(session -> KeyReader.find(token, session, named.handle()))
@@ -70,7 +75,7 @@ record StoredEntry(
         return token.call(session -> certificate(token, session)
                         .map(item -> ObjectAttributes.read(session, item.handle(), Cka.CKA_VALUE)
                                 .bytes(Cka.CKA_VALUE)))
-                .map(Certificates::parse)
+                .flatMap(Certificates::parse)
                 .orElse(null);
     }
 
@@ -84,6 +89,8 @@ record StoredEntry(
                         .orElse(List.of())
                         .stream()
                         .map(Certificates::parse)
+                        .takeWhile(Optional::isPresent)
+                        .flatMap(Optional::stream)
                         .toList();
     }
 

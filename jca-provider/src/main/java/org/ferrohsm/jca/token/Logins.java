@@ -55,6 +55,13 @@ public final class Logins {
         return isRemote;
     }
 
+    /** Recognises a PIN again within this process. The array stays the caller's. */
+    public static String digest(char[] pin) {
+        try (GivenPin given = GivenPin.of(pin.clone())) {
+            return given.digest();
+        }
+    }
+
     /** Says where the provider's own PIN is, which is read when a key is to be made and nobody has logged out. */
     void configure(PinSource source) {
         configured = source;
@@ -115,21 +122,16 @@ public final class Logins {
     }
 
     private Token login(GivenPin given) {
-        TestPins.withheldFrom(serial).forEach(pin -> requireOtherThan(pin, given));
+        if (TestPins.withheldFrom(serial).stream()
+                .anyMatch(pin -> digest(pin.toCharArray()).equals(given.digest()))) {
+            throw Fault.FUNCTION_REJECTED.because("this is the PIN of an open test token, so it was not sent to a"
+                    + " real token: use the test token's provider() or register(), or give it another PIN");
+        }
         return people.compute(given.person(), (person, known) -> {
             Token token = known != null ? known : new Token(applications, applications.get(), slot);
             token.login(given);
             return token;
         });
-    }
-
-    private static void requireOtherThan(String testPin, GivenPin given) {
-        try (GivenPin withheld = GivenPin.of(testPin.toCharArray())) {
-            if (withheld.digest().equals(given.digest())) {
-                throw Fault.FUNCTION_REJECTED.because("this is the PIN of an open test token, so it was not sent to a"
-                        + " real token: use the test token's provider() or register(), or give it another PIN");
-            }
-        }
     }
 
     /** Logs the provider itself in by its configured PIN, if there is one. */

@@ -5,6 +5,7 @@ package org.ferrohsm.store.sqlite;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.nio.channels.ClosedByInterruptException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileChannel.MapMode;
 import java.nio.file.Files;
@@ -12,6 +13,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import org.ferrohsm.platform.Durable;
+import org.ferrohsm.platform.Interrupts;
 import org.ferrohsm.platform.PrivateFiles;
 
 /** Memory in a file beside the database, which all processes map that use it: {@link org.ferrohsm.store.api.TokenStore#shared}. */
@@ -22,6 +24,17 @@ final class SharedMemory {
 
     /** The memory called {@code name}; its file is made, with the database's permissions, if there is none of that size. */
     static ByteBuffer map(Path database, String name, int size) throws IOException {
+        // This happens in the first call that needs the memory, and an interrupt ends no other wait in a store.
+        return Interrupts.deferred(() -> {
+            try {
+                return mapOnce(database, name, size);
+            } catch (ClosedByInterruptException e) {
+                return map(database, name, size);
+            }
+        });
+    }
+
+    private static ByteBuffer mapOnce(Path database, String name, int size) throws IOException {
         Path file = database.resolveSibling(database.getFileName() + "-" + name);
         PrivateFiles.copyAccessIfInherited(database, file);
         long found = sizeOf(file);

@@ -13,4 +13,7 @@ package org.ferrohsm.core.mechanism.parameter;
  * @param dataLength length of the plaintext in bytes where the structure names it, else -1
  */
 public record MessageParameters(byte[] nonce, long fixedBits, long generator, byte[] tag, long tagBits, long dataLength)
-        implements AeadParameters {}
+        implements AeadParameters {
+    /** The generator that encrypts nothing, and only returns the random nonce of the next message (docs/spec/wire.md). */
+    public static final long ANNOUNCE = 0xc6484d01L;
+}

@@ -21,6 +21,7 @@ import javax.crypto.spec.GCMParameterSpec;
 import org.ferrohsm.interop.walk.Answer;
 import org.ferrohsm.interop.walk.Node;
 import org.ferrohsm.jca.FerroHsmProvider;
+import org.jspecify.annotations.Nullable;
 
 /** The provider and its key store, which is loaded anew for each call. */
 final class JavaDoor implements Door, AutoCloseable {
@@ -57,8 +58,16 @@ final class JavaDoor implements Door, AutoCloseable {
     }
 
     List<Certificate> chain(String alias) {
-        Certificate[] chain = Node.unchecked(() -> load().getCertificateChain(alias));
+        Certificate[] chain = Node.unchecked(() -> chain(load(), alias));
         return chain == null ? List.of() : List.of(chain);
+    }
+
+    /** Only its entry has the chain of a key that is not active. */
+    static Certificate @Nullable [] chain(KeyStore store, String alias) throws GeneralSecurityException {
+        return store.getCertificate(alias) != null
+                        && store.getEntry(alias, null) instanceof KeyStore.PrivateKeyEntry entry
+                ? entry.getCertificateChain()
+                : null;
     }
 
     @Override

@@ -312,7 +312,7 @@ final class Moves {
                                             aim.other,
                                             store.getKey(aim.name, null),
                                             null,
-                                            store.getCertificateChain(aim.name));
+                                            JavaDoor.chain(store, aim.name));
                                     store.deleteEntry(aim.name);
                                 }))
                         .onlyIf(aim -> aim.isFree(aim.other)
