@@ -8,13 +8,13 @@ inputs:
     description: The address of the HTTP service, or several with commas.
     required: true
   public-key:
-    description: A file with the public key or certificate in PEM, or with the armored OpenPGP certificate. Or that text itself.
+    description: A file with the public key or a certificate, that text itself, or an OpenPGP fingerprint. For OpenPGP, each further line adds a signer.
     required: true
   files:
     description: The files to sign, one pattern on each line, with *, ? and **. A line that begins with ! excludes files.
     required: true
   key:
-    description: The key's label.
+    description: The key's label, or a version such as release@1. Several keys each have a line.
     default: release
   format:
     description: bare (FILE.sig), openpgp (FILE.asc), openpgp-binary (FILE.sig) or openpgp-clear (FILE.asc).
@@ -40,7 +40,7 @@ outputs:
   signatures:
     description: The paths of the signatures, one on each line.
   request:
-    description: The id of the approval request, if there was one.
+    description: The id of the approval request, if there was one. Each further key adds a line.
 
 # Node.js 24 runs TypeScript as it is, so there is nothing to build or install.
 runs:

@@ -7,11 +7,11 @@ spec:
     url:
       description: The address of the HTTP service. It is also the audience of the job's JWT.
     public-key:
-      description: A file with the public key or certificate in PEM, or with the armored OpenPGP certificate. Or that text itself.
+      description: A file with the public key or a certificate, that text itself, or an OpenPGP fingerprint. For OpenPGP, each further line adds a signer.
     files:
       description: The files to sign, one pattern on each line, with *, ? and **. A line that begins with ! excludes files.
     key:
-      description: The key's label.
+      description: The key's label, or a version such as release@1. Several keys each have a line.
       default: release
     format:
       description: bare and openpgp-binary write FILE.sig, and the others FILE.asc.

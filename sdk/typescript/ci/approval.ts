@@ -26,20 +26,46 @@ export async function patiently<T>(call: () => Promise<T>, signal: AbortSignal):
   }
 }
 
-/** Returns the call's result. If the job ends in any other way than by a decision, the request is withdrawn. */
-export async function approved<T>(hsm: Client, pending: ApprovalRequired<T>, signal: AbortSignal): Promise<T> {
+/** Returns each call's result. It opens all requests before it waits, and withdraws those that are still open if the job fails. */
+export async function approved<T>(hsm: Client, calls: (() => Promise<T>)[], signal: AbortSignal): Promise<T[]> {
+  const open = new Set<string>(), answers: (T | ApprovalRequired<T>)[] = [], results: T[] = [];
   try {
-    runner.remember(pending.request);
-    runner.output("request", pending.request);
-    runner.report("notice", `Waiting for approval: ${pending.page}`);
+    for (const call of calls) answers.push(await ask(call, open));
+    if (open.size) runner.output("request", [...open].join("\n"));
+    for (const answer of answers) {
+      if (answer instanceof ApprovalRequired) runner.report("notice", `Waiting for approval: ${answer.page}`);
+    }
+    for (const answer of answers) results.push(answer instanceof ApprovalRequired ? await decided(answer, open, signal) : answer);
+    return results;
+  } finally {
+    await withdrawAll(hsm, open).catch((failure) => runner.report("error", describe(failure)));
+  }
+}
+
+async function ask<T>(call: () => Promise<T>, open: Set<string>): Promise<T | ApprovalRequired<T>> {
+  try {
+    return await call();
+  } catch (error) {
+    if (!(error instanceof ApprovalRequired)) throw error;
+    runner.remember([...open.add(error.request)].join(" "));
+    return error as ApprovalRequired<T>;
+  }
+}
+
+async function decided<T>(pending: ApprovalRequired<T>, open: Set<string>, signal: AbortSignal): Promise<T> {
+  try {
     const result = await wait(pending, signal);
-    runner.remember("");
+    forget(open, pending.request);
     return result;
   } catch (error) {
-    if (error instanceof Rejected) runner.remember("");
-    else await withdraw(hsm, pending.request).catch((failure) => runner.report("error", describe(failure)));
+    if (error instanceof Rejected) forget(open, pending.request);
     throw error;
   }
+}
+
+function forget(open: Set<string>, request: string): void {
+  open.delete(request);
+  runner.remember([...open].join(" "));
 }
 
 async function wait<T>(pending: ApprovalRequired<T>, signal: AbortSignal): Promise<T> {
@@ -69,13 +95,15 @@ async function progress(pending: ApprovalRequired, signal: AbortSignal): Promise
   }
 }
 
-export async function withdraw(hsm: Client, request: string): Promise<void> {
-  try {
-    await hsm.withdraw(request);
-    runner.report("info", `Withdrew the request ${request}.`);
-  } catch (cause) {
-    const isClosed = cause instanceof Conflict;
-    if (!isClosed) throw new Error(`the request ${request} could not be withdrawn: ask an approver to deny it`, { cause });
+export async function withdrawAll(hsm: Client, open: Set<string>): Promise<void> {
+  for (const request of open) {
+    try {
+      await hsm.withdraw(request);
+      runner.report("info", `Withdrew the request ${request}.`);
+    } catch (cause) {
+      const isClosed = cause instanceof Conflict;
+      if (!isClosed) throw new Error(`the request ${request} could not be withdrawn: ask an approver to deny it`, { cause });
+    }
+    forget(open, request);
   }
-  runner.remember("");
 }

@@ -5,9 +5,15 @@ import { constants, createHash, createPublicKey, createVerify, type KeyObject, v
 import { readFileSync } from "node:fs";
 import { buffer } from "node:stream/consumers";
 import type { FileFormat } from "../src/index.ts";
-import { canonical, dearmor, readCertificate, readClear, readSignature, type Signature } from "./openpgp.ts";
+import { canonical, type Certificate, certificatesIn, dearmor, type Member, readCertificate, readClear, readSignature, type Signature } from "./openpgp.ts";
 
-/** The key that the repository trusts. It has a fingerprint if it is from an OpenPGP certificate. */
+/** What the repository trusts: some keys, an OpenPGP fingerprint, or both. */
+export interface Pin {
+  keys: PinnedKey[];
+  fingerprint?: string;
+}
+
+/** A key that a signature must verify with. It has a fingerprint if it is from an OpenPGP certificate. */
 export interface PinnedKey {
   key: KeyObject;
   fingerprint?: string;
@@ -20,19 +26,60 @@ export interface Scheme {
   pss: boolean;
 }
 
+// The headers of a public or secret key's packet.
+const BINARY_STARTS = [0x94, 0x95, 0x98, 0x99, 0xc5, 0xc6];
+
 type Parts = AsyncIterable<Buffer> | Buffer[];
 
-/** Takes a file's path, or its text. */
-export function readPinned(input: string): PinnedKey {
-  const isText = input.includes("-----BEGIN ");
+/** Takes a path or a fingerprint on each line, or the text of a key or of several OpenPGP certificates. */
+export function readPins(input: string): Pin[] {
+  if (input.includes("-----BEGIN ")) return usable("this text", () => pinsIn(input));
+  return input.split("\n").map((line) => line.trim()).filter(Boolean).flatMap((line) => {
+    const fingerprint = /^(?:0x)?([0-9a-f]{40})$/i.exec(line.replaceAll(" ", ""))?.[1];
+    return fingerprint ? [{ keys: [], fingerprint: fingerprint.toUpperCase() }] : usable(line, () => [pinInFile(readFileSync(line))]);
+  });
+}
+
+function usable(name: string, read: () => Pin[]): Pin[] {
   try {
-    const text = isText ? input : readFileSync(input, "utf8");
-    if (text.includes("PRIVATE KEY")) throw new Error("it is a private key");
-    if (!text.includes("-----BEGIN ")) throw new Error("it is neither PEM nor an armored OpenPGP certificate");
-    return text.includes("-----BEGIN PGP ") ? readCertificate(text) : { key: createPublicKey(text) };
+    return read();
   } catch (cause) {
-    throw new Error(`public-key: cannot use ${isText ? "this text" : input}. Commit the output of \`ferrohsm key export\``, { cause });
+    throw new Error(`public-key: cannot use ${name}. Commit the output of \`ferrohsm key export\``, { cause });
   }
+}
+
+function pinInFile(content: Buffer): Pin {
+  if (BINARY_STARTS.includes(content[0] ?? 0)) return pinOf(content);
+  // What is read is ASCII, which UTF-16 only pads with zeros.
+  const [pin, second] = pinsIn(content.toString("latin1").replaceAll("\0", ""));
+  if (second) throw new Error("it has several certificates: give each in a file of its own");
+  return pin!;
+}
+
+function pinsIn(text: string): Pin[] {
+  if (text.includes("PRIVATE KEY")) throw new Error("it is a private key");
+  const certificates = certificatesIn(text), start = text.indexOf("-----BEGIN ");
+  if (start < 0) throw new Error("it is neither PEM nor an OpenPGP certificate");
+  return certificates.length ? certificates.map(pinOf) : [{ keys: [{ key: createPublicKey(text.slice(start)) }] }];
+}
+
+function pinOf(packets: Buffer): Pin {
+  const { fingerprint, members } = readCertificate(packets);
+  return { keys: members, fingerprint };
+}
+
+/** Whether a key is the certificate's primary key, or a subkey that the primary key has signed. */
+export async function belongs({ fingerprint, members: [primary] }: Certificate, { binding }: Member): Promise<boolean> {
+  if (!binding) return true;
+  if (primary?.fingerprint !== fingerprint) return false;
+  for (const packet of binding.packets) {
+    try {
+      if (await verifyOpenPgp({ key: primary.key }, [binding.signed], readSignature(packet))) return true;
+    } catch {
+      // An early binding can have SHA-1, and a later one a better hash.
+    }
+  }
+  return false;
 }
 
 /** Throws the reason unless `signed` is what a signature file for the content should hold. */

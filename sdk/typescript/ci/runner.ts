@@ -19,7 +19,7 @@ export interface Runner {
   deadline(): number;
   report(level: "info" | "notice" | "error", message: string): void;
   output(name: string, value: string): void;
-  /** Keeps the open request's id for the step that runs after this one was killed. An empty one forgets it. */
+  /** Keeps the open requests' ids for the step that runs after this one was killed. An empty text forgets them. */
   remember(request: string): void;
   remembered(): string;
 }

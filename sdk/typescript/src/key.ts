@@ -53,7 +53,9 @@ export class Key {
 
   private constructor(session: Session, info: KeyInfo, version: KeyVersion, publicHalf?: PublicHalf) {
     this.info = info;
-    ({ label: this.label, type: this.type } = info);
+    this.label = info.label;
+    // The service names only the type of the newest version.
+    this.type = (version.id !== info.versions.at(-1)?.id && typeOf(publicHalf?.key)) || info.type;
     ({ version: this.version, id: this.id, state: this.#state } = version);
     this.#session = session;
     this.#public = publicHalf;
@@ -332,6 +334,14 @@ export class Key {
 interface PublicHalf {
   pem: string;
   key?: KeyObject;
+}
+
+function typeOf(key?: KeyObject): string | undefined {
+  const { modulusLength, namedCurve = key?.asymmetricKeyType ?? "" } = key?.asymmetricKeyDetails ?? {};
+  const curves: Record<string, string> = {
+    prime256v1: "ec:P-256", secp384r1: "ec:P-384", secp521r1: "ec:P-521", secp256k1: "ec:secp256k1", ed25519: "ed25519",
+  };
+  return modulusLength ? `rsa:${modulusLength}` : curves[namedCurve];
 }
 
 function publicHalfOf(pem: string, type: string): PublicHalf {

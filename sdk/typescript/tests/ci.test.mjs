@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The action against a real service. `make releases` runs it with `setup`, restarts and the GitLab component.
 import assert from "node:assert/strict";
-import { execFileSync, spawn } from "node:child_process";
+import { execFileSync, spawn, spawnSync } from "node:child_process";
 import * as crypto from "node:crypto";
 import { once } from "node:events";
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
@@ -12,8 +12,9 @@ import { createInterface } from "node:readline";
 import test from "node:test";
 import { fileURLToPath } from "node:url";
 import { Client } from "@ferrohsm/sdk";
+import { certificatesIn } from "../target/ci/openpgp.js";
 import { select } from "../target/ci/patterns.js";
-import { check, readPinned } from "../target/ci/pinned.js";
+import { check, readPins } from "../target/ci/pinned.js";
 import { unfinishedHash } from "../target/src/sha2.js";
 import { approve, hsm, newLabel, scratchFolder } from "./service.mjs";
 
@@ -92,11 +93,29 @@ test("gpgv and node:crypto accept what the action writes with every kind of key"
   }
 });
 
+test("a step signs with each version that it pins, and a user needs only one of the keys", async (t) => {
+  const [old, next] = [await withOpenPgp("rsa:2048"), await withOpenPgp("ec:P-384")], rings = {};
+  for (const [name, { certificate }] of Object.entries({ old, next })) [rings[`${name}.gpg`]] = certificatesIn(certificate);
+  const pins = `KEYS\n${readPins(next.certificate)[0].fingerprint.toLowerCase()}`, key = `${old.key.label}@1\n${next.key.label}`;
+  for (const format of ["openpgp", "openpgp-binary", "openpgp-clear"]) {
+    const folder = folderWith(t, { Release: TEXT, KEYS: `Our key:\n${old.certificate}Thanks\n`, ...rings });
+    const { code, log } = await act(t, folder, { key, "public-key": pins, "files": "Release", format, "output": "out" });
+    assert.equal(code, 0, log);
+    for (const ring of Object.keys(rings)) {
+      const words = ["--homedir", ".", "--status-fd", "1", "--keyring", `./${ring}`, "out", ...format.endsWith("clear") ? [] : ["Release"]];
+      assert.match(spawnSync("gpgv", words, { cwd: folder, encoding: "utf8" }).stdout, /GOODSIG/);
+    }
+  }
+  const folder = folderWith(t, { Release: TEXT }), inputs = { key, "files": "Release", "format": "openpgp", "public-key": old.certificate };
+  assert.match((await act(t, folder, inputs)).log, /no line of public-key is the key/);
+  assert.match((await act(t, folder, { ...inputs, "format": "bare", "public-key": old.certificate + next.certificate })).log, /only OpenPGP/);
+});
+
 test("a signature is refused for another key, for other data, with additions, and if any byte that it covers is wrong", async () => {
   const [{ key, certificate }, other] = [await withOpenPgp("ec:P-256"), await withOpenPgp("ec:P-256")];
   for (const format of ["bare", "openpgp", "openpgp-binary", "openpgp-clear"]) {
     const [signature] = await key.signFiles([{ name: "Release", content: TEXT }], { format });
-    const verify = (pin, text, signed) => check(readPinned(pin), { format, hash: "sha256" }, [Buffer.from(text)], signed);
+    const verify = (pin, text, signed) => check(readPins(pin)[0].keys[0], { format, hash: "sha256" }, [Buffer.from(text)], signed);
     await verify(certificate, TEXT, signature);
     await verify(key.publicPem, TEXT, signature);
     await assert.rejects(verify(other.certificate, TEXT, signature), /another key|fingerprint/);
@@ -145,7 +164,7 @@ test("a mistake is named before anybody is asked to vote", async (t) => {
   const folder = folderWith(t, { "a.jar": "", "b.jar": "", "b.jar.sig": "" });
   const usual = { "key": "guarded", "public-key": (await hsm.key("guarded")).publicPem, "files": "a.jar" };
   for (const [inputs, cause] of [
-    [{ "public-key": (await hsm.key("ec")).publicPem }, /is not the key in public-key: that matches no version, so the key was replaced/],
+    [{ "public-key": (await hsm.key("ec")).publicPem }, /is the key in public-key: that matches no version, so the key was replaced/],
     [{ "public-key": "" }, /public-key is missing/],
     [{ files: "*.jar" }, /b\.jar\.sig already exists/],
     [{ files: "*.jar", output: "one" }, /matches 2 files/],
