@@ -140,7 +140,7 @@ class CertRevocationTest extends SharedStoreTest {
                     openssl x509 -req -in web.csr -CA old.pem -CAkey old.key -set_serial $n -sigopt rsa_padding_mode:pss -out old-$n.pem
                 done
                 ca='openssl ca -config old.cnf -name c'
-                $ca -revoke old-1.pem; $ca -gencrl -crldays 1 -out old.crl
+                $ca -revoke old-1.pem -crl_compromise 20240101000000Z; $ca -gencrl -crldays 1 -out old.crl
                 $ca -revoke old-3.pem -crl_hold holdInstructionReject; $ca -gencrl -crldays 1 -out held.crl
                 cat old.key old.pem > both.pem
                 """);
@@ -156,6 +156,8 @@ class CertRevocationTest extends SharedStoreTest {
         assertContains(verdict("old", "old.crl", "old-1.pem"), "certificate revoked");
         assertContains(verdict("old", "old.crl", "old-2.pem"), "certificate revoked");
         assertContains(verdict("old", "old.crl", "old-3.pem"), "OK");
+        user("cert crl old --out %later.crl");
+        assertContains(openssl("crl -noout -text -in later.crl").replaceAll("\\s+", " "), "Invalidity Date: Jan 1 00:00:00 2024");
     }
 
     @Test

@@ -31,6 +31,7 @@ final class CaRows {
     static final String SUMMARY = "ca/summary/";
     static final String LIST = "ca/list/";
     private static final String REVOKED = "ca/revoked/";
+    private static final String INVALID = "ca/invalid/";
     private static final String ISSUER = "ca/issuer/";
 
     private final Registry.Rows rows;
@@ -54,6 +55,37 @@ final class CaRows {
             revoked = rows.get(REVOKED + summary.id()).map(CaRows::decode).orElseGet(TreeMap::new);
         }
         return revoked;
+    }
+
+    /** The invalidity dates from imported lists. They have a row of their own, which release 1.0.0 does not read. */
+    SortedMap<BigInteger, Long> invalidSince() {
+        SortedMap<BigInteger, Long> times = new TreeMap<>();
+        rows.get(INVALID + summary.id())
+                .ifPresent(row -> RowFields.decode(row, all -> RowFields.list(all, 2, CaRows::invalidity))
+                        .forEach(entry -> times.put(entry.getKey(), entry.getValue())));
+        return times;
+    }
+
+    private static Map.Entry<BigInteger, Long> invalidity(RecordFields fields) {
+        return Map.entry(new BigInteger(fields.anyBytes(1)), fields.number(2));
+    }
+
+    /** Adds the dates of certificates that have none yet, and says whether there were any. */
+    boolean addInvalidSince(Map<BigInteger, Long> found) {
+        SortedMap<BigInteger, Long> times = invalidSince();
+        if (times.keySet().containsAll(found.keySet())) {
+            return false;
+        }
+        found.forEach((serial, time) -> times.putIfAbsent(serial, time));
+        RecordFields row = RowFields.begin();
+        RowFields.putList(row, 2, List.copyOf(times.entrySet()), entry -> {
+            RecordFields fields = new RecordFields();
+            fields.put(1, entry.getKey().toByteArray());
+            fields.put(2, entry.getValue());
+            return fields;
+        });
+        changed.put(INVALID + summary.id(), CborWriter.encode(row.dictionary()));
+        return true;
     }
 
     /** What the CA's lists must have. Release 1.0.0 records it only in the published list. */

@@ -2,6 +2,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.revocation;
 
+import org.bouncycastle.asn1.ASN1Encodable;
+import org.bouncycastle.asn1.DERGeneralizedTime;
+import org.bouncycastle.asn1.x509.Time;
+import java.util.Date;
+import java.time.Instant;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,13 +34,15 @@ import org.jspecify.annotations.Nullable;
  *
  * @param number 0 if it has none
  * @param nextUpdate 0 if it has none
+ * @param invalidSince the invalidity date of those entries that have one (section 5.3.2)
  */
 record ListContent(
         X500Name issuer,
         BigInteger number,
         long thisUpdate,
         long nextUpdate,
-        SortedMap<BigInteger, Revocation> entries) {
+        SortedMap<BigInteger, Revocation> entries,
+        SortedMap<BigInteger, Long> invalidSince) {
     /** So that a list in PEM stays below the 1 MiB that the command reads. */
     static final int MAX_ENTRIES = 10_000;
 
@@ -57,11 +64,16 @@ record ListContent(
     private static ListContent of(TBSCertList list) {
         requireOrdinary(list.getExtensions());
         SortedMap<BigInteger, Revocation> entries = new TreeMap<>();
+        SortedMap<BigInteger, Long> invalidSince = new TreeMap<>();
         for (TBSCertList.CRLEntry entry : list.getRevokedCertificates()) {
             requireOrdinary(entry.getExtensions());
             entries.put(
                     X509.serial(entry.getUserCertificate()),
                     new Revocation(X509.millis(entry.getRevocationDate()), reason(entry), true));
+            ASN1Encodable since = Extensions.getExtensionParsedValue(entry.getExtensions(), Extension.invalidityDate);
+            if (since != null) {
+                invalidSince.put(X509.serial(entry.getUserCertificate()), X509.millis(Time.getInstance(since)));
+            }
         }
         requireRoom(entries.size());
         CRLNumber number =
@@ -75,7 +87,8 @@ record ListContent(
                 number == null ? BigInteger.ZERO : number.getCRLNumber(),
                 X509.millis(list.getThisUpdate()),
                 list.getNextUpdate() == null ? 0 : X509.millis(list.getNextUpdate()),
-                entries);
+                entries,
+                invalidSince);
     }
 
     static void requireRoom(int entries) {
@@ -114,7 +127,10 @@ record ListContent(
         entries.forEach((serial, revocation) -> list.addCRLEntry(
                 new ASN1Integer(serial),
                 X509.time(revocation.time()),
-                revocation.reason().code()));
+                revocation.reason().code(),
+                invalidSince.containsKey(serial)
+                        ? new DERGeneralizedTime(Date.from(Instant.ofEpochMilli(invalidSince.get(serial))))
+                        : null));
         List<Extension> extensions = new ArrayList<>();
         if (keyIdentifier.length > 0) {
             extensions.add(new Extension(

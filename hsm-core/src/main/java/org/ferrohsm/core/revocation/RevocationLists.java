@@ -52,6 +52,7 @@ public record RevocationLists(Revocations revocations, CryptoService crypto) {
             boolean hasOtherIssuer,
             BigInteger number,
             SortedMap<BigInteger, Revocation> entries,
+            SortedMap<BigInteger, Long> invalidSince,
             List<String> fresh) {
         static State of(CertificateFacts own, CaRows rows) {
             return new State(
@@ -59,6 +60,7 @@ public record RevocationLists(Revocations revocations, CryptoService crypto) {
                     rows.otherIssuer(ListIssuer.ofAuthority(own)).isPresent(),
                     rows.summary().number(),
                     rows.revoked(),
+                    rows.invalidSince(),
                     rows.revoked().entrySet().stream()
                             .filter(entry -> !entry.getValue().listed())
                             .limit(MAX_NAMED)
@@ -113,7 +115,7 @@ public record RevocationLists(Revocations revocations, CryptoService crypto) {
         requireSignsLists(own);
         return revocations
                 .read(ca, rows -> State.of(own, rows))
-                .orElseGet(() -> new State(own, false, BigInteger.ZERO, Collections.emptySortedMap(), List.of()));
+                .orElseGet(() -> new State(own, false, BigInteger.ZERO, Collections.emptySortedMap(), Collections.emptySortedMap(), List.of()));
     }
 
     private void changeIssuer(CaKey ca, CertificateFacts own) {
@@ -161,7 +163,8 @@ public record RevocationLists(Revocations revocations, CryptoService crypto) {
                 state.number.add(BigInteger.ONE).max(BigInteger.valueOf(time)),
                 start,
                 start + Duration.ofDays(days).toMillis(),
-                state.entries);
+                state.entries,
+                state.invalidSince);
         ListSignature signature = ListSignature.of(ca, hash);
         return new Draft(
                 content.encode(signature.algorithm(), own.keyIdentifier()),
@@ -215,7 +218,8 @@ public record RevocationLists(Revocations revocations, CryptoService crypto) {
                             .filter(serial -> !revoked.containsKey(serial))
                             .count(),
                     publishes);
-            if (!isNewer && unlisted.isEmpty()) {
+            boolean addsDates = rows.addInvalidSince(list.invalidSince());
+            if (!isNewer && unlisted.isEmpty() && !addsDates) {
                 return new Planned<>(taken, Optional.empty());
             }
             for (BigInteger serial : unlisted) {
