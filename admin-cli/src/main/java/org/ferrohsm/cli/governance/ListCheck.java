@@ -208,12 +208,8 @@ final class ListCheck {
 
     /** Only a file that has nothing else counts, since anybody may have written a line of a longer text. */
     private void addChecksums(Path source, byte[] file) {
-        String text;
-        try {
-            text = SmallText.decode(file, "the file");
-        } catch (HsmException e) {
-            return;
-        }
+        // PowerShell writes UTF-16.
+        String text = SmallText.ascii(file);
         int digits = 2 * Sha2.named(list.hash()).hash().length();
         Map<String, Set<String>> found = new HashMap<>();
         for (String line : text.lines()

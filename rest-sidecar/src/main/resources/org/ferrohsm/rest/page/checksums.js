@@ -64,7 +64,9 @@ export function checksumsIn(list, text) {
  * @param {Uint8Array} bytes
  */
 function listedIn(list, bytes) {
-  const text = bytes.length <= LARGEST_LIST ? new TextDecoder().decode(bytes) : '';
+  // PowerShell writes UTF-16.
+  const encoding = bytes[0] === 0xfe || bytes[0] === 0 ? 'utf-16be' : bytes[0] === 0xff || bytes[1] === 0 ? 'utf-16le' : 'utf-8';
+  const text = bytes.length <= LARGEST_LIST ? new TextDecoder(encoding).decode(bytes) : '';
   return !text.includes('\ufffd') && linesOf(text).every(parsed) ? checksumsIn(list, text) : [];
 }
 
