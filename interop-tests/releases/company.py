@@ -18,7 +18,7 @@ class Company(Service):
             self.make_approver_key(name)
         for platform in "github", "gitlab":
             self.run("setup", "--name", "acme", "--url", self.url, "--approvers", ",".join(APPROVERS), "--public-keys", ".",
-                     "--ci", f"{platform}:acme/app", "--ci-owner", "dev", "--out", platform)
+                     "--ci", f"{platform}:acme/app", "--ci-owner", "dev", "--signs", "files,maven", "--out", platform)
         self.join_the_projects()
         self.env.update(FERROHSM_SOCKET=f"{self.folder}/daemon.sock")
         self.start_servers()

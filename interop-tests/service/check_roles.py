@@ -48,7 +48,7 @@ def invited(name, algorithm, punctuation):
 def set_up():
     for name in "ann", "olga":
         machine.sh(f"ferrohsm approver keygen {name}.key --passphrase env:PASSPHRASE")
-    machine.sh(f"ferrohsm setup --name demo --url {url} --approvers ann,bob --admins ann,olga --auditors ida"
+    machine.sh(f"ferrohsm setup --signs files --name demo --url {url} --approvers ann,bob --admins ann,olga --auditors ida"
                " --ci github:acme/app --ci-owner dev")
     file = json.loads(machine.read("ferrohsm.json"))
     token = file["tokens"]["demo"]

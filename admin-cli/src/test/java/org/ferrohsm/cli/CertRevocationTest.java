@@ -157,7 +157,9 @@ class CertRevocationTest extends SharedStoreTest {
         assertContains(verdict("old", "old.crl", "old-2.pem"), "certificate revoked");
         assertContains(verdict("old", "old.crl", "old-3.pem"), "OK");
         user("cert crl old --out %later.crl");
-        assertContains(openssl("crl -noout -text -in later.crl").replaceAll("\\s+", " "), "Invalidity Date: Jan 1 00:00:00 2024");
+        assertContains(
+                openssl("crl -noout -text -in later.crl").replaceAll("\\s+", " "),
+                "Invalidity Date: Jan 1 00:00:00 2024");
     }
 
     @Test

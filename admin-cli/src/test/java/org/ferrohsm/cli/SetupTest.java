@@ -57,11 +57,12 @@ class SetupTest extends CliTest {
     void it_asks_again_after_each_answer_that_will_not_do() throws IOException {
         operator.types("", "acme", "http://hsm.example.org", "HSM.example.org")
                 .types("ann", "Ann, Bob", "ann bob, eve", "")
+                .types("debs", "apt, Files")
                 .types("acme/app", "github:acme/app", "dev")
                 .types("Slack", "y", "shop", "hooks.example/T1", "https://hooks.example/T1", "");
         Operator.Outcome outcome = setup("");
         assertEquals(0, outcome.code(), outcome.err());
-        assertEquals(6, outcome.err().lines().count(), outcome.err());
+        assertEquals(7, outcome.err().lines().count(), outcome.err());
         assertEquals(
                 "[\"admins\",\"release\"]", token().at("/people/bob/groups").toString());
         assertEquals(
@@ -79,6 +80,26 @@ class SetupTest extends CliTest {
         assertEquals("https://0.0.0.0:8443", config.value(ConfigKey.SERVE_LISTEN));
         assertFalse(Files.exists(operator.database()));
         assertApplyAccepts();
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "--quorum 2|rsa:3072|rsa:3072",
+                "--signs files|ec:P-256|rsa:3072",
+                "--signs files,apt,git,pacman|ec:P-256|ed25519",
+                "--signs files,windows,apt|rsa:3072|ed25519",
+                "--signs apt,rpm|rsa:3072|rsa:3072",
+                "--signs git,maven|rsa:3072|rsa:3072",
+                "--signs git,terraform|rsa:3072|rsa:3072",
+                "--signs files,apt,anything|rsa:3072|rsa:3072"
+            })
+    void each_key_has_a_type_that_all_its_verifiers_take(String options, String bare, String openPgp)
+            throws IOException {
+        assertEquals(0, setup(USUAL + " " + options).code());
+        assertEquals(bare, token().at("/keys/release/type").asText());
+        assertEquals(openPgp, token().at("/keys/release-openpgp/type").asText());
     }
 
     @ParameterizedTest

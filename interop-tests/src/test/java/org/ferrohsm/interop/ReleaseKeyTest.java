@@ -101,7 +101,7 @@ class ReleaseKeyTest {
         run("key generate --type aes:256 --usage wrap --label carrier" + USER).succeeded();
         run("approver keygen @/ann.key --passphrase env:PIN").succeeded();
         run("approver keygen @/bob.key --passphrase env:PIN").succeeded();
-        run("setup --name acme --url https://hsm.example --approvers ann,bob --public-keys @/ --out @/")
+        run("setup --signs files --name acme --url https://hsm.example --approvers ann,bob --public-keys @/ --out @/")
                 .succeeded();
         String request = run("apply @/ferrohsm.json" + SO).text().replaceFirst("(?s).*Request (\\S{36}).*", "$1");
         for (String name : List.of("ann", "bob")) {

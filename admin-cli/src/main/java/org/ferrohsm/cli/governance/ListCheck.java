@@ -31,7 +31,6 @@ import org.ferrohsm.cli.output.ExitCode;
 import org.ferrohsm.cli.output.PlainText;
 import org.ferrohsm.core.admin.ClientKeyOperations.ListedFile;
 import org.ferrohsm.core.admin.ClientKeyOperations.RequestedFiles;
-import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.governance.content.FileEnds;
 import org.ferrohsm.core.openpgp.Sha2;
 import org.ferrohsm.core.text.SmallText;

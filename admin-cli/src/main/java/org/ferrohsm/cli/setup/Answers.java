@@ -75,6 +75,14 @@ final class Answers {
     Path keyFolder;
 
     @Option(
+            names = "--signs",
+            paramLabel = "LIST",
+            description = "what will be signed, which decides the keys' types: " + Product.NAMES + ", or "
+                    + Product.ANYTHING + " (default)")
+    @Nullable
+    String products;
+
+    @Option(
             names = "--ci",
             paramLabel = "JOB",
             description =
@@ -168,6 +176,12 @@ final class Answers {
                 admins,
                 readers,
                 publicKeys(Stream.of(release, admins, readers).flatMap(List::stream), folder),
+                questions.ask(
+                        "--signs",
+                        products,
+                        "What will be signed? Any of " + Product.NAMES,
+                        Product.ANYTHING,
+                        Product::read),
                 job(questions, release),
                 chat(questions, folder),
                 questions.agrees("--ca-key", authority, "Add a key for a certificate authority?", false),

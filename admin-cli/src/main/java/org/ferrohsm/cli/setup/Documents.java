@@ -59,9 +59,8 @@ final class Documents {
         ObjectMapper json = new ObjectMapper();
         ObjectNode file = json.createObjectNode().put("ferrohsm-apply", 1);
         ObjectNode token = file.putObject("tokens").putObject(plan.token()).put("policy", POLICY);
-        addKey(token, "release", "ec:P-256", "release");
-        // Neither rpm nor the Terraform Registry takes ECDSA.
-        addKey(token, OPENPGP_KEY, "rsa:3072", OPENPGP_KEY);
+        addKey(token, "release", Product.keyType(plan.products(), false), "release");
+        addKey(token, OPENPGP_KEY, Product.keyType(plan.products(), true), OPENPGP_KEY);
         if (plan.hasAuthority()) {
             addKey(token, "root", "ec:P-256", "ca");
         }

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The answers to {@code setup}'s questions.
@@ -22,6 +23,7 @@ record Plan(
         List<String> administrators,
         List<String> auditors,
         Map<String, String> publicKeys,
+        Set<Product> products,
         Optional<CiJob> ci,
         Optional<Chat> chat,
         boolean hasAuthority,

@@ -130,7 +130,11 @@ final class ComparisonCases {
                         two,
                         Map.of("dist/a/app.tar", "backdoor", "dist/notes", "text", "dist/c", "more")),
                 set("checksums", true, two, Map.of("SUMS", sums)),
-                set("checksums from PowerShell", true, two, Map.of("SUMS", hex("fffe") + sums.replaceAll("(?s).", "$0\0"))),
+                set(
+                        "checksums from PowerShell",
+                        true,
+                        two,
+                        Map.of("SUMS", hex("fffe") + sums.replaceAll("(?s).", "$0\0"))),
                 set("checksums and one of the files", true, two, Map.of("SUMS", sums, "notes", "text")),
                 set("checksums of two hashes", true, two, Map.of("SUMS", sums, "MD5", "0".repeat(32) + "  notes\n")),
                 set("checksums among other text", false, two, Map.of("SUMS", "A user writes:\n" + sums)),

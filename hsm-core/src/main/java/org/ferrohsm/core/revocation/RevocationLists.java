@@ -115,7 +115,13 @@ public record RevocationLists(Revocations revocations, CryptoService crypto) {
         requireSignsLists(own);
         return revocations
                 .read(ca, rows -> State.of(own, rows))
-                .orElseGet(() -> new State(own, false, BigInteger.ZERO, Collections.emptySortedMap(), Collections.emptySortedMap(), List.of()));
+                .orElseGet(() -> new State(
+                        own,
+                        false,
+                        BigInteger.ZERO,
+                        Collections.emptySortedMap(),
+                        Collections.emptySortedMap(),
+                        List.of()));
     }
 
     private void changeIssuer(CaKey ca, CertificateFacts own) {

@@ -55,7 +55,7 @@ class NameInsiderTest {
         service = new ServiceInThisJvm(node.environment(), Clock.systemUTC());
         Path files = folder.resolve("setup");
         node.run(
-                        "setup --name {} --url {} --approvers ann,bob,eve --out {}",
+                        "setup --signs files --name {} --url {} --approvers ann,bob,eve --out {}",
                         Company.TOKEN,
                         "http://localhost:8200",
                         files)

@@ -50,8 +50,9 @@ final class ReleaseServer implements AutoCloseable {
         server.git("init", "-q", "anchor");
         server.git("-C", "anchor", "config", "url.../server.git.insteadOf", "server:log");
         server.restart();
-        server.run("setup --name acme --url http://localhost:8080 --approvers ann,bob,eve --ci token --ci-owner dev"
-                + " --public-keys " + node.file("keys") + " --out " + node.file("files"));
+        server.run(
+                "setup --signs files --name acme --url http://localhost:8080 --approvers ann,bob,eve --ci token --ci-owner dev"
+                        + " --public-keys " + node.file("keys") + " --out " + node.file("files"));
         server.run("token init --label acme --profile " + profile + SO + USER);
         server.run("user add olga --so --new-pin env:SO_PIN" + SO);
         server.keepOnlyTheFirstKey();
