@@ -73,8 +73,12 @@ record VerifyView(
                     .forEach(gap -> lines.add(gap.sentence()));
         }
         if (report.anchored() == 0 && report.isOk()) {
+            boolean hasOtherLogs = report.anchors().stream().anyMatch(anchor -> anchor.ignored() > 0);
             lines.add(
-                    "The log was not compared with an anchor, so an older copy of the whole store would look the same. Give the anchor's checkpoints with --anchor.");
+                    "The log was not compared with an anchor, so an older copy of the whole store would look the same. "
+                            + (hasOtherLogs
+                                    ? "If you have restored the store, send the new log's first checkpoint with `ferrohsm audit anchor`."
+                                    : "Give the anchor's checkpoints with --anchor."));
         } else if (report.anchored() < report.count() && report.isOk()) {
             lines.add("No anchor covers " + records(report.anchored(), report.count()) + ".");
         }

@@ -35,6 +35,12 @@ public final class Contents {
             List<TokenCheck> all = store.check();
             findings.add(Finding.ok("store", store.location().store() + ", " + all.size() + " tokens"));
             all.forEach(token -> findings.add(contents(token)));
+            if (isTrialCopy()) {
+                findings.add(Finding.warning(
+                        "store",
+                        "this is a trial copy, which sends nothing to webhooks, anchors or backup.to",
+                        "to put a store into service, run `ferrohsm backup restore` without --trial"));
+            }
         } catch (HsmException e) {
             if (e.fault() != Fault.ACTION_PROHIBITED) {
                 throw e;
@@ -43,6 +49,11 @@ public final class Contents {
         }
         tokens.forEach(token -> findings.add(pins(token)));
         return findings;
+    }
+
+    private boolean isTrialCopy() {
+        return SealFindings.ifAvailable(() -> store.installation().database()).stream()
+                .anyMatch(fact -> fact.name().equals("trial copy"));
     }
 
     private static Finding engine(EngineStatus status) {

@@ -2,11 +2,17 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.cli.store;
 
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import org.ferrohsm.cli.command.Plural;
 import org.ferrohsm.core.backup.BackupContents;
 import org.ferrohsm.core.backup.Manifest;
+import org.ferrohsm.core.backup.restore.ChainCopy;
+import org.ferrohsm.core.backup.restore.LastRecord;
+import org.ferrohsm.core.backup.restore.PlaceReader;
+import org.ferrohsm.core.boot.HsmRestore;
 
 /** A backup in words, and for programs. */
 final class BackupText {
@@ -24,6 +30,41 @@ final class BackupText {
     /** Where and when it was made. */
     static String origin(Manifest backup) {
         return backup.madeAt() + " on " + backup.record().node();
+    }
+
+    /** What a place gave, and up to which record. */
+    static String contents(HsmRestore.FromPlace result) {
+        ChainCopy chain = result.chosen().copy();
+        return contents(result.contents()) + ", from the full backup of "
+                + chain.manifest().madeAt() + " and " + Plural.of(chain.increments(), "increment");
+    }
+
+    /** Where a chain ends, and what of the place was not used. */
+    static List<String> end(PlaceReader.Chosen chosen) {
+        LastRecord last = chosen.copy().last();
+        List<String> lines = new ArrayList<>();
+        lines.add("The last record is " + last.number() + " of " + last.time() + ", in the log "
+                + chosen.copy().manifest().record().log() + ". The tokens are as that log says.");
+        chosen.leftOut().forEach(why -> lines.add("Left out, with all later files of its chain: " + why + "."));
+        if (chosen.lastInPlace() > last.number()) {
+            lines.add("The place goes on to record " + chosen.lastInPlace() + ", which was not used.");
+        }
+        return lines;
+    }
+
+    static Map<String, Object> fields(HsmRestore.FromPlace result) {
+        ChainCopy chain = result.chosen().copy();
+        Map<String, Object> fields = fields(chain.manifest());
+        fields.put("tokens", result.contents().tokens());
+        fields.put("objects", result.contents().objects());
+        fields.put("records", result.contents().records());
+        fields.put("chain", chain.name());
+        fields.put("increments", chain.increments());
+        fields.put("lastRecord", chain.last().number());
+        fields.put("lastRecordTime", chain.last().time().toString());
+        fields.put("lastRecordInPlace", result.chosen().lastInPlace());
+        fields.put("leftOut", result.chosen().leftOut());
+        return fields;
     }
 
     static Map<String, Object> fields(Manifest backup) {

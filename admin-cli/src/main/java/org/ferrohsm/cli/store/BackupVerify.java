@@ -6,29 +6,39 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.ferrohsm.audit.tlog.NoteKey;
 import org.ferrohsm.audit.verify.AuditEvidence;
+import org.ferrohsm.cli.command.Hsm;
 import org.ferrohsm.cli.command.Invocation;
 import org.ferrohsm.cli.command.ProgressBar;
 import org.ferrohsm.cli.command.Verb;
+import org.ferrohsm.cli.output.CliException;
 import org.ferrohsm.cli.output.ExitCode;
+import org.ferrohsm.core.backup.place.Place;
+import org.ferrohsm.core.backup.restore.ChainCopy;
+import org.ferrohsm.core.boot.BackupTrial;
+import org.ferrohsm.core.boot.HsmRestore;
+import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.maintenance.BackupService;
 import org.ferrohsm.core.seal.SealKeySource;
 import org.ferrohsm.core.seal.provider.Ceremony;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
 /** {@code backup verify}. */
 @Command(
         name = "verify",
         description = {
-            "checks that a backup is intact and can be restored here; needs no store",
+            "checks that a backup or a place is intact and can be restored here; needs no store",
+            "A place is restored to a scratch store in the temporary folder, and every row is compared with the log."
+                    + " Nothing is sent or changed.",
             "Exits with 13 if no seal opens it. With --secret, only those secrets are tried, and all must be right."
         })
 public final class BackupVerify extends Verb {
-    @Parameters(paramLabel = "FILE", description = "the backup")
-    Path file = Path.of("");
+    @Mixin
+    PlaceOptions source = new PlaceOptions();
 
     @Option(
             names = "--checkpoint-keys",
@@ -49,7 +59,47 @@ public final class BackupVerify extends Verb {
 
     @Override
     protected ExitCode run() {
-        BackupService.Checked checked = check();
+        return source.place(invocation.config()).map(this::verify).orElseGet(() -> verify(source.file()));
+    }
+
+    private ExitCode verify(Place place) {
+        if (withoutSeal) {
+            throw new CliException(
+                    ExitCode.USAGE, "only a seal shows that increments are intact: leave out --without-seal");
+        }
+        List<NoteKey> signers = signers();
+        HsmRestore.FromPlace tried;
+        try (Ceremony ceremony = new Ceremony(invocation.config().seals(), System::nanoTime)) {
+            SealKeySource seals = ceremony.withEvery(invocation.secrets());
+            try (ProgressBar bar = new ProgressBar(invocation, "bytes")) {
+                tried = BackupTrial.run(
+                        place, source.selection(), seals, PlaceOptions.scratch(invocation.config()), bar);
+            }
+        } catch (HsmException e) {
+            throw Hsm.openFailure(e);
+        }
+        ChainCopy chain = tried.chosen().copy();
+        String unsigned = chain.manifest().unsigned(chain.name(), signers);
+        List<String> lines = new ArrayList<>();
+        lines.add("OK: " + place.name() + " can be restored: " + BackupText.contents(tried) + ".");
+        lines.addAll(BackupText.end(tried.chosen()));
+        if (unsigned != null) {
+            lines.add("Its origin was not checked: " + unsigned);
+        }
+        Map<String, Object> fields = BackupText.fields(tried);
+        fields.put("ok", true);
+        fields.put("signed", unsigned == null);
+        fields.put("opened", true);
+        invocation.output().statement(lines, fields);
+        return ExitCode.OK;
+    }
+
+    private List<NoteKey> signers() {
+        return keys == null ? List.of() : AuditEvidence.keys(keys);
+    }
+
+    private ExitCode verify(Path file) {
+        BackupService.Checked checked = check(file);
         boolean failed = !withoutSeal && checked.unopened() != null;
         String intact = file + " is intact, written at " + BackupText.origin(checked.manifest()) + ": "
                 + BackupText.contents(checked.manifest()) + ".";
@@ -75,11 +125,11 @@ public final class BackupVerify extends Verb {
         return failed ? ExitCode.DAMAGED : ExitCode.OK;
     }
 
-    private BackupService.Checked check() {
+    private BackupService.Checked check(Path file) {
         try (Ceremony ceremony = new Ceremony(invocation.config().seals(), System::nanoTime)) {
             SealKeySource seals = withoutSeal ? null : ceremony.withEvery(invocation.secrets());
             try (ProgressBar bar = new ProgressBar(invocation, "bytes")) {
-                return BackupService.check(file, keys == null ? List.of() : AuditEvidence.keys(keys), seals, bar);
+                return BackupService.check(file, signers(), seals, bar);
             }
         }
     }

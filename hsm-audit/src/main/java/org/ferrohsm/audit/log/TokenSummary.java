@@ -30,7 +30,7 @@ public record TokenSummary(byte[] stateRoot, long change, long changeSeq) {
     private static final String LAST_CHANGE_SEQ = "last-change-record";
 
     /** The summary after one more record about the token. */
-    TokenSummary after(AuditRecord record) {
+    public TokenSummary after(AuditRecord record) {
         AuditEvent event = record.event();
         if (event.is(AuditAction.TOKEN_DESTROY) && event.result().equals(AuditEvent.OK)) {
             return NONE;
@@ -46,7 +46,7 @@ public record TokenSummary(byte[] stateRoot, long change, long changeSeq) {
         return new TokenSummary(root, number.orElse(change), number.isPresent() ? record.seq() : changeSeq);
     }
 
-    boolean isEmpty() {
+    public boolean isEmpty() {
         return stateRoot.length == 0 && change == 0;
     }
 

@@ -116,7 +116,8 @@ public final class AnchorComparison {
                 listener.found(note, claimed);
                 return claimed;
             }
-            whyIgnored = "it belongs to another log";
+            whyIgnored = "it belongs to another log. A restore begins a new one: send its first checkpoint with"
+                    + " `ferrohsm audit anchor`, and give the old checkpoints only with the old log's --file";
         } catch (NoteException e) {
             whyIgnored = String.valueOf(e.getMessage());
             whyForged = whyIgnored;

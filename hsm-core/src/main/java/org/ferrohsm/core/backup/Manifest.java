@@ -15,6 +15,7 @@ import java.security.DigestInputStream;
 import java.security.MessageDigest;
 import java.time.Instant;
 import java.util.Arrays;
+import java.util.List;
 import java.util.UUID;
 import org.ferrohsm.audit.cbor.CborException;
 import org.ferrohsm.audit.log.Checkpoints;
@@ -24,6 +25,8 @@ import org.ferrohsm.audit.record.AuditRecord;
 import org.ferrohsm.audit.tlog.Checkpoint;
 import org.ferrohsm.audit.tlog.InclusionProof;
 import org.ferrohsm.audit.tlog.NoteException;
+import org.ferrohsm.audit.tlog.NoteKey;
+import org.ferrohsm.audit.verify.ProofService;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.crypto.primitive.HostJce;
@@ -98,6 +101,25 @@ public record Manifest(String proof, AuditRecord record) {
     private static HsmException changed(Path file, @Nullable Exception cause) {
         String what = "the backup " + file + " has been changed or damaged; use another backup";
         return cause == null ? Fault.DATA_INVALID.because(what) : Fault.DATA_INVALID.because(what, cause);
+    }
+
+    /**
+     * Checks who signed it.
+     *
+     * @param keys the log's public keys, empty if they are not there
+     * @return why that is not known, null if they did
+     * @throws HsmException DATA_INVALID if somebody else did
+     */
+    public @Nullable String unsigned(String name, List<NoteKey> keys) {
+        if (keys.isEmpty()) {
+            return "give the log's keys with --checkpoint-keys";
+        }
+        ProofService.Result signed = ProofService.check(proof, keys);
+        if (signed.verdict() != ProofService.Verdict.RIGHT) {
+            throw Fault.DATA_INVALID.because(
+                    "the backup " + name + " was not made by the store that these keys belong to: " + signed.detail());
+        }
+        return null;
     }
 
     /** The backup's identity. */

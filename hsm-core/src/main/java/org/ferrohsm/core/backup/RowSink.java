@@ -9,6 +9,18 @@ import org.ferrohsm.store.api.TokenRow;
 
 /** Takes the rows of a backup: each token before what belongs to it. */
 public interface RowSink {
+    /** For a reader who only wants the log, which comes after the rows. */
+    RowSink NONE = new RowSink() {
+        @Override
+        public void entry(UUID scope, String name, byte[] value) {}
+
+        @Override
+        public void token(TokenRow row) {}
+
+        @Override
+        public void object(ObjectRow row) {}
+    };
+
     void entry(UUID scope, String name, byte[] value);
 
     void token(TokenRow row);

@@ -54,6 +54,7 @@ public final class HsmConfig {
     private final @Nullable PinCost fixedPinCost;
     private final @Nullable Supplier<SecretBytes> secrets;
     private @Nullable SealProviders seals;
+    private boolean isTrial;
 
     private HsmConfig(ConfigValues values, @Nullable PinCost fixedPinCost, @Nullable Supplier<SecretBytes> secrets) {
         this.values = values;
@@ -169,6 +170,19 @@ public final class HsmConfig {
     /** The same, for a store that may need a passphrase or shares; see {@link SecretsUnsealer}. */
     public HsmConfig withSecrets(Supplier<SecretBytes> given) {
         return new HsmConfig(values, fixedPinCost, given);
+    }
+
+    /** For a {@link TrialCopy}. The seals stay the same instance. */
+    HsmConfig forTrial(Map<ConfigKey, String> changed) {
+        HsmConfig trial = new HsmConfig(values.with(changed), fixedPinCost, secrets);
+        trial.seals = seals();
+        trial.isTrial = true;
+        return trial;
+    }
+
+    /** Whether this is the configuration of an open store that {@code backup restore --trial} has made. */
+    public boolean isTrial() {
+        return isTrial;
     }
 
     boolean hasSecrets() {

@@ -3,11 +3,18 @@
 package org.ferrohsm.core.boot;
 
 import java.nio.file.Path;
+import java.util.Objects;
 import org.ferrohsm.audit.record.AuditEvent;
+import org.ferrohsm.core.backup.BackupContents;
 import org.ferrohsm.core.backup.BackupFile;
 import org.ferrohsm.core.backup.Manifest;
 import org.ferrohsm.core.backup.Progress;
 import org.ferrohsm.core.backup.RowSink;
+import org.ferrohsm.core.backup.place.Place;
+import org.ferrohsm.core.backup.restore.OpenChain;
+import org.ferrohsm.core.backup.restore.PlaceReader;
+import org.ferrohsm.core.backup.restore.ScratchFolder;
+import org.ferrohsm.core.backup.restore.Selection;
 import org.ferrohsm.core.seal.SealKeySource;
 import org.ferrohsm.core.token.BackupHistory;
 import org.ferrohsm.store.api.StoreWriter;
@@ -16,11 +23,22 @@ import org.ferrohsm.store.api.StoreWriter;
 public final class HsmRestore {
     private final HsmConfig config;
     private final String actor;
+    private final boolean isTrial;
 
     /** Into the store that {@code config} names; {@code actor} is what audit records call who does it. */
     public HsmRestore(HsmConfig config, String actor) {
+        this(config, actor, false);
+    }
+
+    private HsmRestore(HsmConfig config, String actor, boolean isTrial) {
         this.config = config;
         this.actor = actor;
+        this.isTrial = isTrial;
+    }
+
+    /** The same, but the result is a {@link TrialCopy}. */
+    public HsmRestore asTrial() {
+        return new HsmRestore(TrialCopy.withFilesBesideStore(config), actor, true);
     }
 
     /**
@@ -31,6 +49,9 @@ public final class HsmRestore {
      * @param newKey the file of the new log's verification key
      */
     public record Restored(Manifest manifest, Path oldLog, long firstLost, Path newKey) {}
+
+    /** What has been restored from a place. The files of {@code chosen} are gone. */
+    public record FromPlace(Restored restored, PlaceReader.Chosen chosen, BackupContents contents) {}
 
     /**
      * Restores a backup.
@@ -46,9 +67,32 @@ public final class HsmRestore {
     public Restored restore(Path file, SealKeySource seals, Progress progress) {
         Manifest manifest = Manifest.read(file, progress);
         try (BackupFile backup = BackupFile.open(file, seals)) {
-            NewLog.Begun begun = new NewLog(config, actor).begin(backup::keys, seals, new Backup(backup, manifest));
+            NewLog.Begun begun = newLog().begin(backup::keys, seals, new Backup(backup, manifest));
             return new Restored(manifest, begun.oldLog(), begun.oldRecords(), begun.newKey());
         }
+    }
+
+    /**
+     * Restores a chain of a place. The store is only opened when all files have been checked.
+     *
+     * @param scratch a folder for a copy of the chain
+     * @throws org.ferrohsm.core.fault.HsmException as {@link PlaceReader#fetch}; DATA_INVALID if the rows are not what the log says
+     */
+    public FromPlace restore(Place place, Selection selection, SealKeySource seals, Path scratch, Progress progress) {
+        try (ScratchFolder folder = new ScratchFolder(scratch)) {
+            PlaceReader.Chosen chosen = new PlaceReader(place, seals, folder.path(), progress).fetch(selection);
+            try (OpenChain chain = new OpenChain(chosen.copy(), seals)) {
+                ChainSource source = new ChainSource(chosen.copy(), chain);
+                NewLog.Begun begun = newLog().begin(chain::keys, seals, source);
+                Restored restored =
+                        new Restored(chosen.copy().manifest(), begun.oldLog(), begun.oldRecords(), begun.newKey());
+                return new FromPlace(restored, chosen, source.contents());
+            }
+        }
+    }
+
+    private NewLog newLog() {
+        return new NewLog(config, actor, isTrial);
     }
 
     private record Backup(BackupFile file, Manifest manifest) implements NewLog.Source {
@@ -71,11 +115,7 @@ public final class HsmRestore {
 
         @Override
         public byte[] digest() {
-            byte[] digest = manifest.record().event().requestHash();
-            if (digest == null) {
-                throw new IllegalStateException("the manifest has no digest");
-            }
-            return digest;
+            return Objects.requireNonNull(manifest.record().event().requestHash());
         }
 
         @Override

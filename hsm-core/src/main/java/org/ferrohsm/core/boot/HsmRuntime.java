@@ -124,7 +124,9 @@ public final class HsmRuntime implements AutoCloseable {
             EngineParts computing = EngineParts.of(config, failures);
             LayeredStore unsealed = StoreOpener.unseal(config, store, seals, nanos);
             store = unsealed;
-            HsmRuntime runtime = new HsmRuntime(config, computing, unsealed, clock, nanos, policies);
+            HsmConfig effective =
+                    TrialCopy.configOf(unsealed, config, computing.engines().random());
+            HsmRuntime runtime = new HsmRuntime(effective, computing, unsealed, clock, nanos, policies);
             opened = true;
             failures.recordIn(runtime.auditLog());
             seals.enteredSeal().ifPresent(seal -> StoreOpener.recordUnsealing(runtime, Machine.actor("cli"), seal));

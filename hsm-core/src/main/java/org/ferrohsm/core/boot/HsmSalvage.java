@@ -98,9 +98,11 @@ public final class HsmSalvage {
         }
 
         @Override
-        public void examine(StoreWriter tx, TokenRow token, Coverage coverage) {
-            coverage.salvage(tx, token.id(), log.lastChange(token.id()), log.of(token.id()))
-                    .forEach(part -> differences.add("In the token in slot " + token.slot() + ", " + part + "."));
+        public void examine(StoreWriter tx, Coverage coverage) {
+            for (TokenRow token : tx.tokens()) {
+                coverage.salvage(tx, token.id(), log.lastChange(token.id()), log.of(token.id()))
+                        .forEach(part -> differences.add("In the token in slot " + token.slot() + ", " + part + "."));
+            }
         }
 
         @Override

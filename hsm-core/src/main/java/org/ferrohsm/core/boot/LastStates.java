@@ -20,8 +20,10 @@ final class LastStates implements AuditSource {
     private final AuditSource log;
     private final Map<UUID, byte[]> states = new HashMap<>();
     private final Map<UUID, Long> changes = new HashMap<>();
+    private final Map<UUID, TokenSummary> summaries = new HashMap<>();
     private byte[] last = new byte[TreeHash.LENGTH];
     private long count;
+    private long read;
 
     LastStates(AuditSource log) {
         this.log = log;
@@ -34,6 +36,16 @@ final class LastStates implements AuditSource {
     /** The number of the last change to a token's governance that a readable record has; 0 if none has. */
     long lastChange(UUID token) {
         return changes.getOrDefault(token, 0L);
+    }
+
+    /** What an undamaged log says of each token that has not been deleted. */
+    Map<UUID, TokenSummary> summaries() {
+        return Map.copyOf(summaries);
+    }
+
+    /** The records that have been read, which are fewer than {@link #count} if the log has been pruned. */
+    long read() {
+        return read;
     }
 
     long count() {
@@ -59,10 +71,12 @@ final class LastStates implements AuditSource {
     public @Nullable AuditRow next() {
         AuditRow row = log.next();
         if (row != null) {
+            read++;
             count = row.seq() + 1;
             last = TreeHash.leaf(row.record());
             try {
-                AuditEvent event = AuditRecord.parse(row.record()).event();
+                AuditRecord record = AuditRecord.parse(row.record());
+                AuditEvent event = record.event();
                 if (event.token() != null && event.stateRoot() != null) {
                     states.put(event.token(), event.stateRoot());
                 }
@@ -70,6 +84,10 @@ final class LastStates implements AuditSource {
                     long change = event.number(TokenSummary.CHANGE)
                             .orElse(event.number(TokenSummary.LAST_CHANGE).orElse(0));
                     changes.merge(event.token(), change, Math::max);
+                    summaries.compute(event.token(), (token, before) -> {
+                        TokenSummary after = (before == null ? TokenSummary.NONE : before).after(record);
+                        return after.isEmpty() ? null : after;
+                    });
                 }
             } catch (CborException e) {
                 // Kept as it is: whoever verifies the old log is told of it.

@@ -56,8 +56,8 @@ final class NewLog {
         /** Writes the rows, and returns the log that recorded them. */
         LastStates copy(StoreWriter tx);
 
-        /** Is called for each token before the new log records it. */
-        default void examine(StoreWriter tx, TokenRow token, Coverage coverage) {}
+        /** Is called when the old log has been read, and before the new one records the tokens. */
+        default void examine(StoreWriter tx, Coverage coverage) {}
 
         /** Adds what names the source to a record. */
         AuditEvent.Builder name(AuditEvent.Builder event);
@@ -79,11 +79,18 @@ final class NewLog {
     private final LongSupplier nanos = System::nanoTime;
     private final HsmConfig config;
     private final Actor actor;
+    private final boolean isTrial;
     private final Clock clock = Machine.clock();
     private final List<Path> written = new ArrayList<>();
 
     /** For one use, in the store that {@code config} names. */
     NewLog(HsmConfig config, String actor) {
+        this(config, actor, false);
+    }
+
+    /** The same for what may be a {@link TrialCopy}. */
+    NewLog(HsmConfig config, String actor, boolean isTrial) {
+        this.isTrial = isTrial;
         this.config = config;
         this.actor = Machine.actor(actor);
     }
@@ -117,6 +124,9 @@ final class NewLog {
         RootKey root = store.innerKey();
         try (AuditLog audit = AuditLog.begin(tx, store, config.auditSettings(root, clock, nanos, random), written)) {
             record(tx, root, audit, source, states);
+            if (isTrial) {
+                TrialCopy.mark(tx, root, random);
+            }
             return new Begun(
                     oldLog, states.count(), config.auditKeyFolder().resolve(VerificationKey.fileName(audit.id())));
         }
@@ -160,8 +170,8 @@ final class NewLog {
         StateRoot stateRoot = new StateRoot(root, random);
         Coverage coverage = new Coverage(ledger, root, random);
         Requester requester = new Requester(actor, config.purpose(), null);
+        source.examine(tx, coverage);
         for (TokenRow token : tx.tokens()) {
-            source.examine(tx, token, coverage);
             AuditEvent.Builder event = event(source).stateRoot(stateRoot.current(tx, token.id()));
             states.of(token.id())
                     .ifPresent(state ->
@@ -179,7 +189,8 @@ final class NewLog {
     }
 
     private AuditEvent.Builder event(Source source) {
-        return source.name(AuditEvent.of(AuditAction.RESTORE).actor(actor));
+        AuditEvent.Builder event = AuditEvent.of(AuditAction.RESTORE).actor(actor);
+        return source.name(isTrial ? event.detail("trial", 1) : event);
     }
 
     private static void remove(Path file) {

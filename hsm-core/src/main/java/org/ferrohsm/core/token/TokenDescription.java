@@ -67,7 +67,7 @@ public record TokenDescription(UUID id, int slot, String label, Initialisation i
      *
      * @throws org.ferrohsm.core.fault.HsmException DEVICE_ERROR if the row is not as it was sealed
      */
-    static TokenDescription open(TokenRow row, SecretBytes key) {
+    public static TokenDescription open(TokenRow row, SecretBytes key) {
         byte[] plain = Envelope.open(key, associated(row.id(), row.slot()), row.sealed(), "token " + row.id());
         if (plain.length < SECOND_HEADER || plain[0] != SECOND_FORMAT) {
             String label = new String(plain, StandardCharsets.UTF_8);

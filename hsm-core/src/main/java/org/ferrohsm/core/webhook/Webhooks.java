@@ -35,12 +35,21 @@ public final class Webhooks {
     private final LogEntries entries;
     private final EventLog events;
     private final Clock clock;
+    private final boolean isTrial;
     private final Map<String, Feed> feeds = new ConcurrentHashMap<>();
 
     private record Holder(TokenDescription token, WebhookRow row) {}
 
+    /** {@code isTrial} is true for a copy that was restored for a rehearsal: its webhooks lead to the real channels. */
     public Webhooks(
-            Registry registry, Slots slots, TokenStore store, LogEntries entries, EventLog events, Clock clock) {
+            Registry registry,
+            Slots slots,
+            TokenStore store,
+            LogEntries entries,
+            EventLog events,
+            Clock clock,
+            boolean isTrial) {
+        this.isTrial = isTrial;
         this.registry = registry;
         this.slots = slots;
         this.store = new Transactions(store);
@@ -84,6 +93,9 @@ public final class Webhooks {
         if (!holder.row.webhook().equals(webhook)) {
             throw Fault.ACTION_PROHIBITED.because(
                     "its URL or format is not the one that the token has: change them with `ferrohsm apply` or `ferrohsm webhook add`");
+        }
+        if (isTrial) {
+            return Optional.empty();
         }
         return feed(holder.token.id(), holder.row).take(holder.token.label(), clock.millis());
     }

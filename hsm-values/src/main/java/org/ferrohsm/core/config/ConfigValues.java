@@ -124,6 +124,14 @@ public final class ConfigValues {
                 dropIn);
     }
 
+    /** The same with these values, which are taken as they are. An empty one puts the default back. */
+    public ConfigValues with(Map<ConfigKey, String> changed) {
+        Map<ConfigKey, String> all = new EnumMap<>(ConfigKey.class);
+        all.putAll(values);
+        changed.forEach((key, value) -> all.compute(key, (same, old) -> value.isEmpty() ? null : value));
+        return new ConfigValues(folders, file, all, environment, dropIn);
+    }
+
     /** Present if the store is that of the drop-in for SoftHSM2. No file, option or other variable has then been read. */
     public Optional<DropInStore> dropIn() {
         return Optional.ofNullable(dropIn);

@@ -60,6 +60,9 @@ final class LocalInstallation {
         if (runtime.config().isStoreRemote()) {
             facts.add(new Fact("verifies", Boolean.toString(!url.matches(".*[?&]sslmode=(?!verify-).*"))));
         }
+        if (runtime.config().isTrial()) {
+            facts.add(new Fact("trial copy", "true"));
+        }
         long beside = anchorsInFolder(runtime.config());
         if (beside > 0) {
             facts.add(new Fact(StoreOperations.ANCHORS_IN_FOLDER, Long.toString(beside)));

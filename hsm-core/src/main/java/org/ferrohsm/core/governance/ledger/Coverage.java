@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.UUID;
+import org.ferrohsm.audit.log.TokenSummary;
 import org.ferrohsm.audit.record.AuditAction;
 import org.ferrohsm.audit.record.AuditEvent;
 import org.ferrohsm.core.fault.Fault;
@@ -95,6 +96,34 @@ public final class Coverage implements TokenStates {
     }
 
     /**
+     * Reads every row of a token that is being restored, before a new log records it.
+     *
+     * @param logged what the old log said last
+     * @return the part that is not as recorded
+     * @throws HsmException DEVICE_ERROR if a row is damaged
+     */
+    public Optional<String> compare(StoreReader tx, TokenRow row, TokenSummary logged) {
+        UUID token = TokenDescription.open(row, root.key(RootLabel.STATE)).id();
+        stateRoot.verify(tx, token);
+        if (!Arrays.equals(logged.stateRoot(), stateRoot.current(tx, token))) {
+            return Optional.of("objects");
+        }
+        Optional<GovernanceState> book = ledger.unconfirmed(tx, token);
+        if (book.map(GovernanceState::changes).orElse(0L) != logged.change()) {
+            return Optional.of("governance");
+        }
+        book.ifPresent(state -> state.forEach((name, hint) -> state.row(tx, name)));
+        return book.filter(state -> hasOtherEntries(tx, token, state)).map(state -> "PINs, logins or key records");
+    }
+
+    private boolean hasOtherEntries(StoreReader tx, UUID token, GovernanceState book) {
+        return book.hint(Ledger.ENTRIES)
+                .filter(digest ->
+                        !Arrays.equals(digest, entries.digestOf(EntryTree.items(tx, token, tx.entryNames(token)))))
+                .isPresent();
+    }
+
+    /**
      * Takes a token's rows as they are, before a new log records them, and says what was not as recorded.
      *
      * @param change the last change to its governance that is left in the old log
@@ -118,9 +147,8 @@ public final class Coverage implements TokenStates {
         if (stateRoot.acceptRows(tx, token) || !Arrays.equals(logged.orElse(state), state)) {
             parts.add("the objects were not as recorded");
         }
-        book.flatMap(each -> each.hint(Ledger.ENTRIES))
-                .filter(digest -> !Arrays.equals(digest, entries.digestOf(EntryTree.items(tx, token, names))))
-                .ifPresent(digest -> parts.add("the PINs, logins or key records were not as recorded"));
+        book.filter(each -> hasOtherEntries(tx, token, each))
+                .ifPresent(each -> parts.add("the PINs, logins or key records were not as recorded"));
         return parts;
     }
 

@@ -72,8 +72,9 @@ public final class Unsealer implements SealKeySource {
                 .toList()) {
             if (slot.type().isManual()) {
                 reasons.add(slot.name() + " " + SealProviders.needs(slot));
-                advice =
-                        "Add --secret to the command. If a daemon is waiting to be unsealed, run `ferrohsm seal unseal`";
+                advice = isStore(location)
+                        ? "Add --secret to the command. If a daemon is waiting to be unsealed, run `ferrohsm seal unseal`"
+                        : "Add --secret to the command, once for each share or passphrase";
                 continue;
             }
             try {
@@ -83,6 +84,11 @@ public final class Unsealer implements SealKeySource {
             }
         }
         throw sealed(entry, location + " is sealed (" + String.join("; ", reasons) + "). " + advice);
+    }
+
+    /** A backup's location is a path or a bucket. Unsealing a daemon does not open it. */
+    private static boolean isStore(String location) {
+        return location.matches("(?s)(sqlite:|postgres|memory).*");
     }
 
     private RootKey open(SealSlot slot) {

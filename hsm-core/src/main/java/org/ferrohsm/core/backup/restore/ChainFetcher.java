@@ -1,0 +1,216 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.core.backup.restore;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.ferrohsm.core.backup.BackupFile;
+import org.ferrohsm.core.backup.Increment;
+import org.ferrohsm.core.backup.Manifest;
+import org.ferrohsm.core.backup.Progress;
+import org.ferrohsm.core.backup.RowSink;
+import org.ferrohsm.core.backup.place.PlaceException;
+import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.core.seal.RootKey;
+import org.ferrohsm.core.seal.RootKeys;
+import org.ferrohsm.core.seal.SealKeySource;
+import org.ferrohsm.crypto.primitive.HostJce;
+import org.ferrohsm.store.api.AuditRow;
+import org.jspecify.annotations.Nullable;
+
+/** Copies one chain to a folder, where its files cannot change any more, and checks that each follows the one before. */
+final class ChainFetcher {
+    private final ListedChain chain;
+    private final Path folder;
+    private final Progress progress;
+    private final long total;
+    private long done;
+    private @Nullable Manifest manifest;
+    private byte[] previous = new byte[0];
+
+    ChainFetcher(ListedChain chain, Path scratch, Progress progress) {
+        this.chain = chain;
+        this.folder = scratch.resolve(chain.first().chain());
+        this.progress = progress;
+        this.total = chain.sizes().values().stream().mapToLong(Long::longValue).sum();
+    }
+
+    /** Fetches the full backup, once, and checks it as far as that needs no key. */
+    Manifest manifest() throws IOException, DamagedChainException {
+        if (manifest == null) {
+            Path file = ChainCopy.file(folder, 0);
+            byte[] digest = download(file);
+            Manifest read;
+            try {
+                read = naming(() -> Manifest.read(file, (at, of) -> {}));
+            } catch (HsmException e) {
+                throw new DamagedChainException(String.valueOf(e.getMessage()).replace("; use another backup", ""), e);
+            }
+            if (!read.record().log().equals(chain.first().log())) {
+                throw new DamagedChainException(
+                        "the backup " + chain.describe(0) + " belongs to another log, "
+                                + read.record().log(),
+                        null);
+            }
+            manifest = read;
+            previous = digest;
+        }
+        return manifest;
+    }
+
+    private byte[] download(Path file) throws IOException, DamagedChainException {
+        MessageDigest digest = HostJce.sha256();
+        byte[] buffer = new byte[1 << 16];
+        try (InputStream in = chain.place().read(chain.first().name());
+                OutputStream out = create(file)) {
+            for (int count = in.read(buffer); count >= 0; count = in.read(buffer)) {
+                digest.update(buffer, 0, count);
+                write(out, buffer, count);
+            }
+            return digest.digest();
+        } catch (PlaceException e) {
+            throw missing(e, "the full backup " + chain.describe(0) + " is missing");
+        }
+    }
+
+    /**
+     * Fetches the chain as far as {@code until} admits, or up to its first damaged increment. To be called once.
+     *
+     * @return empty if even the full backup is too late
+     */
+    Optional<ChainCopy> fetch(Until until, SealKeySource seals) throws IOException, DamagedChainException {
+        Manifest full = manifest();
+        try (BackupFile backup = naming(() -> BackupFile.open(ChainCopy.file(folder, 0), seals));
+                RootKeys keys = backup.keys()) {
+            ChainCopy copy = ChainCopy.of(chain.name(), folder, full, lastRecord(backup, full));
+            return until.admits(copy.last()) ? Optional.of(extend(copy, until, keys.current())) : Optional.empty();
+        }
+    }
+
+    private LastRecord lastRecord(BackupFile backup, Manifest full) throws DamagedChainException {
+        AuditRow last = null;
+        try {
+            backup.rows(RowSink.NONE);
+            for (AuditRow row = backup.log().next();
+                    row != null;
+                    row = backup.log().next()) {
+                last = row;
+            }
+        } catch (HsmException e) {
+            throw new DamagedChainException(chain.describe(0) + " cannot be read: " + e.getMessage(), e);
+        }
+        return last == null ? new LastRecord(-1, full.madeAt()) : LastRecord.of(last, full.madeAt());
+    }
+
+    private ChainCopy extend(ChainCopy full, Until until, RootKey root) throws IOException {
+        ChainCopy copy = full;
+        while (copy.increments() < chain.lastNumber() && copy.last().number() < until.record()) {
+            long number = copy.increments() + 1;
+            byte[] file;
+            Increment next;
+            try {
+                file = read(number);
+                next = open(file, copy, root);
+            } catch (DamagedChainException e) {
+                return copy.endingBefore(String.valueOf(e.getMessage()));
+            }
+            Instant written = Instant.ofEpochMilli(next.header().millis());
+            List<AuditRow> records = next.records();
+            LastRecord last = records.isEmpty() ? copy.last() : LastRecord.of(records.get(records.size() - 1), written);
+            if (!until.admits(last) || (records.isEmpty() && written.isAfter(until.time()))) {
+                break;
+            }
+            try (OutputStream out = create(ChainCopy.file(folder, number))) {
+                write(out, file, file.length);
+            }
+            previous = HostJce.sha256().digest(file);
+            copy = copy.with(next, last);
+        }
+        return copy;
+    }
+
+    private byte[] read(long number) throws IOException, DamagedChainException {
+        try {
+            return chain.increment(number);
+        } catch (HsmException e) {
+            throw new DamagedChainException(String.valueOf(e.getMessage()), e);
+        } catch (PlaceException e) {
+            throw missing(e, "the increment " + chain.describe(number) + " is missing, but later ones are there");
+        }
+    }
+
+    private Increment open(byte[] file, ChainCopy before, RootKey root) throws DamagedChainException {
+        long number = before.increments() + 1;
+        Increment next;
+        try {
+            next = Increment.open(file, chain.describe(number), root);
+        } catch (HsmException e) {
+            throw new DamagedChainException(String.valueOf(e.getMessage()), e);
+        }
+        Increment.Header header = next.header();
+        String wrong;
+        if (!header.log().equals(chain.first().log())) {
+            wrong = "belongs to another log, " + header.log();
+        } else if (!header.backup().equals(before.manifest().id())) {
+            wrong = "belongs to another full backup than " + chain.describe(0);
+        } else if (header.number() != number) {
+            wrong = "is really increment " + header.number() + ": files have been swapped or copied";
+        } else if (!Arrays.equals(header.previous(), previous)) {
+            wrong = "does not follow the file before it: one of the two has been replaced";
+        } else if (header.firstRecord() != before.last().number() + 1) {
+            wrong = "begins with record " + header.firstRecord() + ", but the file before it ends with record "
+                    + before.last().number();
+        } else {
+            return next;
+        }
+        throw new DamagedChainException("the increment " + chain.describe(number) + " " + wrong, null);
+    }
+
+    /** A place that cannot be reached says nothing about its files. */
+    private static DamagedChainException missing(PlaceException failure, String message) throws PlaceException {
+        if (failure.kind() != PlaceException.Kind.NO_SUCH_FILE) {
+            throw failure;
+        }
+        return new DamagedChainException(message, failure);
+    }
+
+    private OutputStream create(Path file) {
+        try {
+            Files.createDirectories(folder);
+            return Files.newOutputStream(file);
+        } catch (IOException e) {
+            throw ScratchFolder.cannotWrite(folder, e);
+        }
+    }
+
+    private void write(OutputStream out, byte[] bytes, int count) {
+        try {
+            out.write(bytes, 0, count);
+        } catch (IOException e) {
+            throw ScratchFolder.cannotWrite(folder, e);
+        }
+        done += count;
+        progress.at(Math.min(done, total), total);
+    }
+
+    /** Messages have to name the file in the place, not its copy. */
+    private <T> T naming(Supplier<T> work) {
+        try {
+            return work.get();
+        } catch (HsmException e) {
+            String message = Objects.toString(e.getMessage(), "")
+                    .replace(ChainCopy.file(folder, 0).toString(), chain.describe(0));
+            throw e.fault().because(message, e);
+        }
+    }
+}

@@ -1,0 +1,268 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.core.backup.restore;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import org.ferrohsm.audit.log.AuditHead;
+import org.ferrohsm.audit.log.AuditSource;
+import org.ferrohsm.audit.record.AuditRecord;
+import org.ferrohsm.audit.tlog.TreeHash;
+import org.ferrohsm.core.backup.Increment;
+import org.ferrohsm.core.backup.Progress;
+import org.ferrohsm.core.backup.place.Place;
+import org.ferrohsm.core.backup.place.PlaceException;
+import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.core.seal.RootKey;
+import org.ferrohsm.core.seal.RootKeys;
+import org.ferrohsm.core.seal.SealKeySource;
+import org.ferrohsm.store.api.AuditRow;
+
+/**
+ * Finds the chain of a place that goes furthest. That is not always the newest one, because increments go on in the old chain while a
+ * full backup is written. Names and headers only say which chains are worth fetching; what has been authenticated decides.
+ */
+public final class PlaceReader {
+    /**
+     * What is to be restored.
+     *
+     * @param leftOut what is wrong with the files that {@link Selection#lastGood} has left out
+     * @param lastInPlace the last record that the place claims to have
+     */
+    public record Chosen(ChainCopy copy, List<String> leftOut, long lastInPlace) {}
+
+    /** A record that another chain has. */
+    private record Witness(ListedChain chain, long number, byte[] leaf) {}
+
+    private final Place place;
+    private final SealKeySource seals;
+    private final Path scratch;
+    private final Progress progress;
+    private final Map<String, ChainFetcher> fetchers = new HashMap<>();
+
+    /** The copies are written to {@code scratch}, which the caller deletes. */
+    public PlaceReader(Place place, SealKeySource seals, Path scratch, Progress progress) {
+        this.place = place;
+        this.seals = seals;
+        this.scratch = scratch;
+        this.progress = progress;
+    }
+
+    /**
+     * Fetches what is selected.
+     *
+     * @throws HsmException DATA_INVALID if a file is missing or damaged; ARGUMENTS_BAD if the selection is ambiguous or matches
+     *     nothing; GENERAL_ERROR if no seal opens it; DEVICE_ERROR if the place cannot be read
+     */
+    public Chosen fetch(Selection selection) {
+        try {
+            List<ListedChain> chains = chains(selection.log());
+            List<String> leftOut = new ArrayList<>();
+            ChainCopy best = furthest(chains, selection, leftOut);
+            requireOneHistory(chains, best);
+            return new Chosen(best, leftOut, Math.max(best.last().number(), lastClaimed(chains)));
+        } catch (PlaceException e) {
+            Fault fault = e.kind() == PlaceException.Kind.NOT_SET_UP ? Fault.ARGUMENTS_BAD : Fault.DEVICE_ERROR;
+            throw fault.because(String.valueOf(e.getMessage()), e);
+        } catch (IOException e) {
+            throw Fault.DEVICE_ERROR.because("cannot read the place " + place.name() + ": " + e.getMessage(), e);
+        }
+    }
+
+    /** The last record of a log that a place's increments claim to have; -1 if it has none. */
+    public static long lastClaimed(Place place, UUID log) throws IOException {
+        return lastClaimed(ListedChain.all(place, log + "/"));
+    }
+
+    private static long lastClaimed(List<ListedChain> chains) throws IOException {
+        long end = 0;
+        for (ListedChain chain : chains) {
+            end = Math.max(
+                    end,
+                    chain.header(chain.lastNumber())
+                            .map(Increment.Header::endRecord)
+                            .orElse(0L));
+        }
+        return end - 1;
+    }
+
+    private List<ListedChain> chains(String named) throws IOException {
+        List<ListedChain> all = ListedChain.all(place, "");
+        if (all.isEmpty()) {
+            throw Fault.ARGUMENTS_BAD.because("the place " + place.name() + " has no backup");
+        }
+        List<ListedChain> chains = all.stream()
+                .filter(chain ->
+                        chain.first().prefix().toLowerCase(Locale.ROOT).startsWith(named.toLowerCase(Locale.ROOT)))
+                .toList();
+        if (chains.isEmpty()) {
+            throw Fault.ARGUMENTS_BAD.because(
+                    "the place " + place.name() + " has no backup of " + named + ", only of " + logs(all));
+        }
+        if (chains.stream().map(chain -> chain.first().log()).distinct().count() > 1) {
+            throw Fault.ARGUMENTS_BAD.because("the place " + place.name()
+                    + " has backups of several logs, from other stores or from before a restore: choose one with --log. They are "
+                    + logs(chains));
+        }
+        return chains;
+    }
+
+    private static String logs(List<ListedChain> chains) throws IOException {
+        Map<UUID, ListedChain> newest = new LinkedHashMap<>();
+        chains.forEach(chain -> newest.put(chain.first().log(), chain));
+        List<String> words = new ArrayList<>();
+        for (ListedChain chain : newest.values()) {
+            words.add(chain.first().log() + " (" + chain.lastWritten() + ")");
+        }
+        return String.join(", ", words);
+    }
+
+    private ChainCopy furthest(List<ListedChain> chains, Selection selection, List<String> leftOut) throws IOException {
+        ChainCopy best = null;
+        for (int i = chains.size() - 1; i >= 0; i--) {
+            ListedChain chain = chains.get(i);
+            if (beginsAfter(chain, selection.until()) || (best != null && !mayPass(chain, best, selection.until()))) {
+                continue;
+            }
+            try {
+                Optional<ChainCopy> copy = fetcher(chain).fetch(selection.until(), seals);
+                copy.map(ChainCopy::damage).ifPresent(damage -> leaveOut(damage, copy.get(), selection, leftOut));
+                if (copy.isPresent()
+                        && (best == null
+                                || copy.get().last().number() > best.last().number())) {
+                    best = copy.get();
+                }
+            } catch (DamagedChainException e) {
+                if (!selection.lastGood()) {
+                    String other = chains.size() > 1 ? ". To restore another chain, add --last-good" : "";
+                    throw Fault.DATA_INVALID.because(e.getMessage() + other, e);
+                }
+                leftOut.add(String.valueOf(e.getMessage()));
+            }
+        }
+        if (best != null) {
+            return best;
+        }
+        throw leftOut.isEmpty()
+                ? Fault.ARGUMENTS_BAD.because("the place " + place.name() + " does not go back to " + selection.until()
+                        + ": its oldest full backup is " + chains.get(0).describe(0))
+                : Fault.DATA_INVALID.because("nothing can be restored: " + String.join("; ", leftOut));
+    }
+
+    private static void leaveOut(String damage, ChainCopy copy, Selection selection, List<String> leftOut) {
+        if (!selection.lastGood()) {
+            throw Fault.DATA_INVALID.because(damage + ". Put the right file back, or use another place. With"
+                    + " --last-good, this chain is restored up to record "
+                    + copy.last().number() + " of " + copy.last().time() + ", and all that came later is lost");
+        }
+        leftOut.add(damage);
+    }
+
+    private ChainFetcher fetcher(ListedChain chain) {
+        return fetchers.computeIfAbsent(chain.name(), name -> new ChainFetcher(chain, scratch, progress));
+    }
+
+    private static boolean beginsAfter(ListedChain chain, Until until) throws IOException {
+        return chain.began().isAfter(until.time())
+                || (until.record() < Long.MAX_VALUE
+                        && chain.header(1)
+                                .filter(first -> first.firstRecord() - 1 > until.record())
+                                .isPresent());
+    }
+
+    /** A chain that reaches {@code best} with its last but one file is fetched too: its last header may be the damaged one. */
+    private boolean mayPass(ListedChain chain, ChainCopy best, Until until) throws IOException {
+        long reached = best.last().number();
+        if (reached >= until.record()) {
+            return false;
+        }
+        Optional<Increment.Header> last = chain.header(chain.lastNumber());
+        Optional<Increment.Header> before = chain.header(chain.lastNumber() - 1);
+        if (last.isEmpty() && before.isEmpty()) {
+            return recordOfBackup(chain)
+                    .filter(record -> record.seq() > reached)
+                    .isPresent();
+        }
+        return last.filter(header -> header.endRecord() - 1 > reached).isPresent()
+                || before.filter(header -> header.endRecord() > reached).isPresent();
+    }
+
+    /** It comes after all records that the full backup has. */
+    private Optional<AuditRecord> recordOfBackup(ListedChain chain) throws IOException {
+        try {
+            return Optional.of(fetcher(chain).manifest().record());
+        } catch (DamagedChainException e) {
+            return Optional.empty();
+        }
+    }
+
+    /** A store that was cloned or rewound goes on with the same log, and then neither of its chains has all keys. */
+    private void requireOneHistory(List<ListedChain> chains, ChainCopy best) throws IOException {
+        if (chains.size() == 1) {
+            return;
+        }
+        try (OpenChain open = new OpenChain(best, seals);
+                RootKeys keys = open.keys()) {
+            List<Witness> witnesses = new ArrayList<>();
+            for (ListedChain chain : chains) {
+                if (!chain.name().equals(best.name())) {
+                    witnesses.addAll(
+                            witnesses(chain, keys.current(), best.last().number()));
+                }
+            }
+            Map<Long, List<Witness>> byNumber = witnesses.stream().collect(Collectors.groupingBy(Witness::number));
+            AuditSource log = open.log();
+            for (AuditRow row = log.next(); row != null; row = log.next()) {
+                for (Witness witness : byNumber.getOrDefault(row.seq(), List.of())) {
+                    if (!Arrays.equals(witness.leaf, TreeHash.leaf(row.record()))) {
+                        throw forked(best, witness);
+                    }
+                }
+            }
+        }
+    }
+
+    /** The latest record of a chain that is not after {@code reached}, as far as these keys can tell. */
+    private List<Witness> witnesses(ListedChain chain, RootKey root, long reached) throws IOException {
+        if (chain.lastNumber() == 0) {
+            return recordOfBackup(chain).stream()
+                    .map(record -> new Witness(chain, record.seq(), TreeHash.leaf(record.encode())))
+                    .toList();
+        }
+        long number = chain.lastBeginningBy(reached);
+        if (number == 0) {
+            return List.of();
+        }
+        try {
+            Increment increment = Increment.open(chain.increment(number), chain.describe(number), root);
+            AuditHead head = AuditHead.parse(increment.head());
+            List<Witness> found = new ArrayList<>(List.of(new Witness(chain, head.count() - 1, head.last())));
+            increment.records().stream()
+                    .filter(row -> row.seq() == reached)
+                    .forEach(row -> found.add(new Witness(chain, reached, TreeHash.leaf(row.record()))));
+            return found;
+        } catch (HsmException e) {
+            // It is under another root key, or is damaged. Nothing of it is restored.
+            return List.of();
+        }
+    }
+
+    private HsmException forked(ChainCopy best, Witness other) throws IOException {
+        return Fault.ARGUMENTS_BAD.because("the place " + place.name()
+                + " has two histories of one log, which differ in record " + other.number
+                + ": the store was copied or put back, and each may have keys that the other lacks. Choose with --log "
+                + best.name() + " (up to " + best.last().time() + ") or --log " + other.chain.name() + " ("
+                + other.chain.lastWritten() + ")");
+    }
+}
