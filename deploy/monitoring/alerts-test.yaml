@@ -166,6 +166,23 @@ tests:
         eval_time: 60m
         exp_samples:
           - {labels: 'ALERTS{alertname="FerroHsmCrlExpiring",alertstate="firing",list="a",severity="warning"}', value: 1}
+  - interval: 1m
+    input_series:
+      - {series: 'ferrohsm_unsaved_keys', values: 0x25 1x35}
+      - {series: 'ferrohsm_backup_place_up{place="1"}', values: 1x40 0x20}
+      - {series: 'ferrohsm_backup_place_beside_store{place="2"}', values: 0x40 1x20}
+      - {series: 'ferrohsm_kmip_unknown_ids_total{instance="running"}', values: 0x40 1x20}
+      - {series: 'ferrohsm_kmip_unknown_ids_total{instance="restored"}', values: _x40 1x20}
+    promql_expr_test:
+      - {expr: ALERTS, eval_time: 30m, exp_samples: []}
+      - expr: ALERTS
+        eval_time: 60m
+        exp_samples:
+          - {labels: 'ALERTS{alertname="FerroHsmKeysInNoBackup",alertstate="firing",severity="warning"}', value: 1}
+          - {labels: 'ALERTS{alertname="FerroHsmBackupPlaceDown",alertstate="firing",place="1",severity="critical"}', value: 1}
+          - {labels: 'ALERTS{alertname="FerroHsmBackupPlaceBesideStore",alertstate="firing",place="2",severity="warning"}', value: 1}
+          - {labels: 'ALERTS{alertname="FerroHsmKmipKeyMissing",alertstate="firing",instance="running",severity="critical"}', value: 1}
+          - {labels: 'ALERTS{alertname="FerroHsmKmipKeyMissing",alertstate="firing",instance="restored",severity="critical"}', value: 1}
   # A token for 40 minutes, which is replaced three times and then no more.
   - interval: 1m
     input_series:

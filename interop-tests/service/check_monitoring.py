@@ -37,9 +37,10 @@ with Machine("audit.anchors = file:{home}/anchor") as machine:
     traffic()
     metrics = machine.http(token).get(service.url + "/metrics").text
     subprocess.run(["promtool", "check", "metrics"], input=metrics, text=True, check=True)
-    # A key file does not expire, and this token has neither co-signers nor a quorum.
+    # A key file does not expire, backup.to is not set, and this token has neither co-signers nor a quorum.
     absent = set(re.findall(r"ferrohsm_\w+", rules)) - set(re.findall(r"ferrohsm_\w+", metrics))
-    assert absent == {"ferrohsm_seal_credential_expiry_seconds", "ferrohsm_cosigner_up", "ferrohsm_protection_gap"}, absent
+    assert absent == {"ferrohsm_seal_credential_expiry_seconds", "ferrohsm_cosigner_up", "ferrohsm_protection_gap",
+                      "ferrohsm_backup_place_up", "ferrohsm_backup_place_beside_store"}, absent
 
     (machine.home / "prometheus.yaml").write_text(json.dumps({"scrape_configs": [{
         "job_name": "ferrohsm", "scrape_interval": "1s", "scheme": "https", "tls_config": {"ca_file": machine.certificate},

@@ -67,6 +67,32 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: A co-signer does not answer, so its shared keys have one spare member fewer. Run `ferrohsm key show` for one of them.
+      - alert: FerroHsmKeysInNoBackup
+        expr: ferrohsm_unsaved_keys > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: Keys are in no backup, and would be lost with the store. Run `ferrohsm doctor`, and set backup.to.
+      - alert: FerroHsmBackupPlaceDown
+        expr: ferrohsm_backup_place_up == 0
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: A place of backup.to cannot be written to. If no other works, no key can be made. Run `ferrohsm doctor`.
+      - alert: FerroHsmBackupPlaceBesideStore
+        expr: ferrohsm_backup_place_beside_store == 1
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: A place of backup.to is on the store's own file system, so one failure would take both. Name another.
+      # The second half is for a client that asks before the first scrape, as after a restore.
+      - alert: FerroHsmKmipKeyMissing
+        expr: >-
+          increase(ferrohsm_kmip_unknown_ids_total[1h]) > 0
+          or (ferrohsm_kmip_unknown_ids_total > 0 unless ferrohsm_kmip_unknown_ids_total offset 1h)
+        labels: {severity: critical}
+        annotations:
+          summary: A KMIP client has asked for a key that the store lacks. Do not restart it. The service's log has the id, for `ferrohsm key recover`.
       - alert: FerroHsmSealFailed
         expr: ferrohsm_seal_ok == 0
         for: 5m

@@ -13,6 +13,7 @@ import org.ferrohsm.cli.command.PinOption;
 import org.ferrohsm.cli.command.TokenOption;
 import org.ferrohsm.cli.command.Verb;
 import org.ferrohsm.cli.doctor.AuditFindings;
+import org.ferrohsm.cli.doctor.BackupFindings;
 import org.ferrohsm.cli.doctor.Contents;
 import org.ferrohsm.cli.doctor.DropInFindings;
 import org.ferrohsm.cli.doctor.Finding;
@@ -137,6 +138,7 @@ public final class Doctor extends Verb {
     private void examineContents(Hsm hsm, List<Finding> findings) {
         findings.addAll(SealFindings.of(hsm.admin().seals()));
         findings.addAll(new Contents(hsm.admin().store()).tokens(hsm.tokens()));
+        findings.addAll(BackupFindings.of(hsm.admin().store()));
         hsm.tokens().forEach(token -> findings.addAll(NameFindings.policy(hsm, token)));
         hsm.tokens().forEach(token -> findings.addAll(CosignerFindings.of(hsm, token)));
         hsm.tokens().forEach(token -> findings.addAll(IdentityFindings.of(hsm, token)));

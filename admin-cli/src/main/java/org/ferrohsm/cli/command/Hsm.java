@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.ferrohsm.cli.input.Token;
 import org.ferrohsm.cli.output.CliException;
@@ -29,6 +30,7 @@ public final class Hsm implements AutoCloseable {
     private final Cryptoki cryptoki;
     private final Administration admin;
     private final UnaryOperator<Session> sessions;
+    private Consumer<Hsm> last = hsm -> {};
 
     Hsm(Cryptoki cryptoki) {
         this(cryptoki, cryptoki.administration(), UnaryOperator.identity());
@@ -48,6 +50,12 @@ public final class Hsm implements AutoCloseable {
                         WaitingCalls.around(admin, approvals),
                         session -> WaitingCalls.around(session, approvals))
                 : this;
+    }
+
+    /** Has {@code step} run just before the tokens are closed. */
+    Hsm endingWith(Consumer<Hsm> step) {
+        last = step;
+        return this;
     }
 
     /** Opens the store in this process. */
@@ -183,6 +191,8 @@ public final class Hsm implements AutoCloseable {
 
     @Override
     public void close() {
-        cryptoki.close();
+        try (cryptoki) {
+            last.accept(this);
+        }
     }
 }

@@ -31,6 +31,7 @@ public final class Invocation implements AutoCloseable {
     private final Terminal terminal;
     private final LineRunner runner;
     private final GlobalOptions options = new GlobalOptions();
+    private final UnsavedStop unsaved = new UnsavedStop();
     private final @Nullable Invocation shell;
     private @Nullable ApprovalWait approvals;
     private boolean checkedSettings;
@@ -196,7 +197,14 @@ public final class Invocation implements AutoCloseable {
             holder.checkedSettings = true;
             ineffectiveSettings(config.values(), other).forEach(setting -> remark("The setting " + setting + "."));
         }
-        return own.or(() -> other).orElseGet(() -> Hsm.open(config)).waiting(approvals());
+        return own.or(() -> other)
+                .orElseGet(() -> Hsm.open(config))
+                .waiting(approvals())
+                .endingWith(unsaved::check);
+    }
+
+    UnsavedStop unsaved() {
+        return unsaved;
     }
 
     /** The settings that have no effect, with the tokens in that daemon or else in this process. */

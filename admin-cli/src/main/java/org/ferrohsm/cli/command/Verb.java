@@ -32,9 +32,16 @@ public abstract class Verb implements Callable<Integer> {
         if (out != null && out.getValue() instanceof Path file) {
             invocation.writesResultTo(file);
         }
+        invocation.unsaved().expect(spec == null ? "" : spec.name());
         while (true) {
             try {
-                return run().code();
+                ExitCode exit = run();
+                invocation
+                        .unsaved()
+                        .warning()
+                        .filter(text -> exit == ExitCode.OK)
+                        .ifPresent(text -> invocation.remark("Warning: " + text + "."));
+                return exit.code();
             } catch (Rerun e) {
                 invocation.remark("The daemon is back. Logging in again.");
             }

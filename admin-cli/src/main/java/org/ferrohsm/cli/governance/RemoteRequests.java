@@ -129,10 +129,10 @@ final class RemoteRequests implements AutoCloseable {
         Vote vote = Vote.cast(
                 shown.request().digest(), verdict, key, Machine.clock().millis(), comment);
         byte[] file = Armour.VOTE.write(id.toString(), vote.encode()).getBytes(StandardCharsets.US_ASCII);
-        String state = send(Call.post("/api/v1/requests/" + id + "/votes", "text/plain", file))
-                .json()
-                .path("state")
-                .asText();
+        Answer answer = send(Call.post("/api/v1/requests/" + id + "/votes", "text/plain", file));
+        answer.header("FerroHSM-Warning")
+                .ifPresent(text -> invocation.remark("Warning: " + PlainText.line(text) + "."));
+        String state = answer.json().path("state").asText();
         String missing = state.equals("pending") ? missing(id) : "";
         invocation.remark(
                 "Request " + id + " is " + PlainText.line(state) + (missing.isEmpty() ? "." : ": " + missing + "."));

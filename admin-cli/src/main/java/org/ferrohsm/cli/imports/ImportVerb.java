@@ -26,6 +26,8 @@ import org.ferrohsm.core.boot.Machine;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.ck.Cku;
+import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.profile.Profile;
 import org.ferrohsm.core.secret.SecretBytes;
 import org.jspecify.annotations.Nullable;
@@ -101,14 +103,28 @@ abstract class ImportVerb extends Verb {
         if (dryRun || blocked) {
             named.ifPresent(NamedImports::describe);
         } else {
-            store(plain, hsm.admin().keys(), destination.existing.orElseGet(destination.create));
-            named.ifPresent(NamedImports::apply);
+            KeyOperations keys = hsm.admin().keys();
+            Session target = destination.existing.orElseGet(destination.create);
+            store(plain, keys, target);
+            named.ifPresent(changes -> changes.apply(keys));
+            awaitSaved(keys, target);
         }
         if (objects.stream()
                 .anyMatch(object -> !new Restrictions(object.tried()).tags().isEmpty())) {
             destination.existing.ifPresent(target -> UnknownNames.checkTags(invocation, hsm, target));
         }
         return report(objects, blocked, destination);
+    }
+
+    /** Also for the keys that an earlier run has stored, because the report says that the source can go. */
+    private static void awaitSaved(KeyOperations keys, Session target) {
+        try {
+            keys.awaitSaved(target.handle());
+        } catch (HsmException e) {
+            if (e.fault() != Fault.FUNCTION_NOT_SUPPORTED) {
+                throw e.withPrefix("keep the source: ");
+            }
+        }
     }
 
     /** Returns how many keys can do less than their attributes allow. */

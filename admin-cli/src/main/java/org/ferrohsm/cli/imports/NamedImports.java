@@ -18,6 +18,7 @@ import org.ferrohsm.cli.pki.CertificateChains;
 import org.ferrohsm.cli.pki.X509Text;
 import org.ferrohsm.cli.source.SourceObject.Result;
 import org.ferrohsm.client.Session;
+import org.ferrohsm.core.admin.KeyOperations;
 import org.ferrohsm.core.admin.NamedChange;
 import org.ferrohsm.core.admin.NamedChange.Target;
 import org.ferrohsm.core.admin.NamedKeyOperations;
@@ -30,6 +31,7 @@ import org.ferrohsm.core.admin.NamedKeyOperations.Version;
 import org.ferrohsm.core.attribute.AttributeValue;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Cko;
+import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 
 /**
@@ -104,16 +106,28 @@ final class NamedImports {
                 .forEach(each -> each.objects.get(0).note("this would " + each.text));
     }
 
-    void apply() {
+    void apply(KeyOperations keys) {
         for (Change each : changes) {
             attempt(each.objects, () -> {
-                Plan done = named.apply(token.handle(), each.change, "").plan();
+                Plan done = store(keys, each.change);
                 Result result = done.has(Action.PRESENT) ? Result.PRESENT : Result.IMPORTED;
                 each.objects.forEach(object -> object.mark(result));
                 if (!each.text.isEmpty()) {
                     each.objects.get(0).note("done: " + done.text());
                 }
             });
+        }
+    }
+
+    private Plan store(KeyOperations keys, NamedChange change) {
+        try {
+            return keys.importNamed(token.handle(), change);
+        } catch (HsmException e) {
+            if (e.fault() != Fault.FUNCTION_NOT_SUPPORTED) {
+                throw e;
+            }
+            // The daemon is of an older release.
+            return named.apply(token.handle(), change, "").plan();
         }
     }
 

@@ -47,6 +47,7 @@ record MaintenanceParts(
                 random,
                 auditing.checkpoints(),
                 StorePolicyEnforcer.toBackup(governance, erased, audit),
+                tokens.saving,
                 clock);
         return new MaintenanceParts(
                 new SealService(

@@ -61,8 +61,7 @@ record KmipView(ClientCall caller, NamedKeys named) {
     HsmObject withTrash(UUID id) {
         HsmObject key = access().load(id);
         if (key == null || !(owns(key) || isShared(key))) {
-            throw Fault.KEY_HANDLE_INVALID.because(
-                    "the client " + caller.client().name() + " has no key with that id");
+            throw UnknownIds.refuse(caller, named, id);
         }
         if (!caller.sees(NamedKey.nameOf(key))) {
             throw caller.refuse("has created the key, but its label " + GovernedAction.quoted(key)

@@ -37,6 +37,7 @@ import org.ferrohsm.core.seal.SealKeySource;
 import org.ferrohsm.core.service.Gate;
 import org.ferrohsm.core.session.Application;
 import org.ferrohsm.core.token.BackupHistory;
+import org.ferrohsm.core.token.KeySaving;
 import org.ferrohsm.core.token.StateRoot;
 import org.ferrohsm.core.token.Transactions;
 import org.ferrohsm.platform.Durable;
@@ -60,6 +61,7 @@ public final class BackupService {
     private final SecureRandom random;
     private final Checkpoints checkpoints;
     private final StorePolicyEnforcer enforcer;
+    private final KeySaving saving;
     private final Clock clock;
 
     public BackupService(
@@ -70,6 +72,7 @@ public final class BackupService {
             SecureRandom random,
             Checkpoints checkpoints,
             StorePolicyEnforcer enforcer,
+            KeySaving saving,
             Clock clock) {
         this.store = store;
         this.root = root;
@@ -79,7 +82,13 @@ public final class BackupService {
         this.random = random;
         this.checkpoints = checkpoints;
         this.enforcer = enforcer;
+        this.saving = saving;
         this.clock = clock;
+    }
+
+    /** What knows the keys that are in no backup. */
+    public KeySaving saving() {
+        return saving;
     }
 
     /**
@@ -125,7 +134,10 @@ public final class BackupService {
     void write(Requester requester, FileChannel channel, Progress progress) throws IOException {
         enforcer.require(requester);
         OutputStream out = Channels.newOutputStream(channel);
-        BackupFile.Written written = new Transactions(store).read(tx -> snapshot(tx, out, progress));
+        record Snapshot(long lastRecord, BackupFile.Written written) {}
+        Snapshot snapshot =
+                new Transactions(store).read(tx -> new Snapshot(tx.lastAudit().orElse(0), snapshot(tx, out, progress)));
+        BackupFile.Written written = snapshot.written;
         long seq = enforcer.record(
                 requester,
                 event -> Manifest.event(event, written),
@@ -139,6 +151,7 @@ public final class BackupService {
         while (manifest.hasRemaining()) {
             channel.write(manifest);
         }
+        saving.backedUp(snapshot.lastRecord);
     }
 
     private BackupFile.Written snapshot(StoreReader tx, OutputStream out, Progress progress) {

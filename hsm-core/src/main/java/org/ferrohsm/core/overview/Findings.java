@@ -3,12 +3,15 @@
 package org.ferrohsm.core.overview;
 
 import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.ferrohsm.core.admin.ClientOperations.ClientInfo;
 import org.ferrohsm.core.admin.ClientOperations.Right;
@@ -20,19 +23,22 @@ import org.ferrohsm.core.admin.SealOperations;
 import org.ferrohsm.core.admin.ServiceOperations.LogStatus;
 import org.ferrohsm.core.admin.ServiceOperations.SealState;
 import org.ferrohsm.core.admin.SignInFile;
+import org.ferrohsm.core.admin.StoreOperations;
 import org.ferrohsm.core.admin.WebhookOperations.WebhookStatus;
 import org.ferrohsm.core.ck.Ckf;
+import org.ferrohsm.core.governance.GovernedAction;
 import org.ferrohsm.core.governance.approval.RequestRecord;
 import org.ferrohsm.core.governance.approval.RequestState;
 import org.ferrohsm.core.governance.people.People;
 import org.ferrohsm.core.governance.policy.GovernedOperation;
 import org.ferrohsm.core.governance.policy.PolicyDocument;
 
-/** Collects what an operator should mend. No finding names a file or a key, because a caller who only monitors sees them. */
+/** Collects what an operator should mend. No finding names a file. A caller who only monitors is told of no key or client. */
 public final class Findings {
     private static final Duration OLD_BACKUP = Duration.ofDays(30);
     private static final Duration EXPIRES_SOON = Duration.ofDays(14);
     private static final Duration UNSENT = Duration.ofMinutes(2);
+    private static final int MOST_NAMED = 5;
 
     private final long now;
     private final List<Finding> all = new ArrayList<>();
@@ -55,6 +61,45 @@ public final class Findings {
                     "ferrohsm backup create FILE");
         }
         return this;
+    }
+
+    /** A place is known by its position, because its name is a path. */
+    public Findings unsaved(StoreOperations.Unsaved unsaved) {
+        if (unsaved.keys() > 0) {
+            warn(
+                    "no backup has " + unsaved.keys() + (unsaved.keys() == 1 ? " key" : " keys")
+                            + unsaved.since()
+                                    .filter(time -> time > 0)
+                                    .map(time -> " made since " + moment(time))
+                                    .orElse("")
+                            + (unsaved.ofKmipClients() == 0 ? "" : "; KMIP clients made " + unsaved.ofKmipClients())
+                            + (unsaved.named().isEmpty()
+                                    ? ""
+                                    : unsaved.named().stream()
+                                            .limit(MOST_NAMED)
+                                            .map(key -> GovernedAction.quoted(key.label()))
+                                            .collect(Collectors.joining(", ", ", among them ", ""))),
+                    unsaved.places().isEmpty() ? "ferrohsm backup create FILE" : "ferrohsm doctor");
+        }
+        for (int i = 0; i < unsaved.places().size(); i++) {
+            StoreOperations.BackupPlace place = unsaved.places().get(i);
+            String name = "place " + (i + 1) + " of backup.to";
+            if (place.problem().isPresent()) {
+                fail(
+                        name + " has been failing"
+                                + place.failingSince()
+                                        .map(time -> " since " + moment(time))
+                                        .orElse(""),
+                        "ferrohsm doctor");
+            } else if (place.isBesideStore()) {
+                warn(name + " is on the store's own file system, so one failure would take both", "ferrohsm doctor");
+            }
+        }
+        return this;
+    }
+
+    private static Instant moment(long millis) {
+        return Instant.ofEpochMilli(millis).truncatedTo(ChronoUnit.SECONDS);
     }
 
     /** The {@code warnings} about single seals name files, so they are only counted. */

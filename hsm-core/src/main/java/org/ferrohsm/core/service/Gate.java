@@ -364,6 +364,11 @@ public final class Gate {
         return refusal;
     }
 
+    /** Records a refusal that is about no stored key. */
+    public void refused(AuditEvent.Builder event) {
+        audit.refusals().record(event.build());
+    }
+
     /** An event of a session. */
     public AuditEvent.Builder event(Session session, AuditAction action) {
         return AuditEvent.of(action)

@@ -100,10 +100,13 @@ public final class KeySaving {
     }
 
     /** Notes a backup that somebody has asked for. It may be on the store's own disk, so it frees no key that waits for a place. */
-    public void backedUp(StoreWriter tx, long seq) {
-        if (!waits() || UnsavedKeys.of(tx).held() == 0) {
-            UnsavedKeys.saved(tx, seq);
-        }
+    public void backedUp(long seq) {
+        store.write(tx -> {
+            if (!waits() || UnsavedKeys.of(tx).held() == 0) {
+                UnsavedKeys.saved(tx, seq);
+            }
+            return true;
+        });
     }
 
     /** Whether new keys wait, and no place is known to work. */

@@ -82,6 +82,12 @@ public interface KeyOperations {
     /** C_CreateObject for stored objects, all or none, in one transaction. Each gets its own audit record. */
     void importObjects(long session, List<Template> objects);
 
+    /** Imports one of many named keys. It does not wait for a place of {@code backup.to}, so {@link #awaitSaved} must follow the last. */
+    NamedKeyOperations.Plan importNamed(long session, NamedChange change);
+
+    /** Waits until a place of {@code backup.to} has all new keys of the token, and fails after {@code backup.wait}. */
+    void awaitSaved(long session);
+
     /** Replaces a key's policy tags. */
     void tag(long session, long key, String tags);
 

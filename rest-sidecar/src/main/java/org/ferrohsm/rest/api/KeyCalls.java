@@ -27,7 +27,6 @@ import org.ferrohsm.rest.http.Waits;
 public record KeyCalls(ServiceOperations service, ClientKeyOperations keys, String url, Waits waits) {
     private static final Pattern WAIT = Pattern.compile("\\bwait=([0-9]{1,9})");
     private static final int LONGEST_WAIT = 60;
-    private static final int LONGEST_EFFECTS = 2048;
     private static final String JSON = "application/json";
 
     /** {@code id} is that of the version that the caller means. */
@@ -68,16 +67,9 @@ public record KeyCalls(ServiceOperations service, ClientKeyOperations keys, Stri
         return result;
     }
 
-    /** A change has no body to say what it has done. Labels can have any characters, so all but printable ASCII is escaped. */
+    /** A change has no body to say what it has done. */
     public static Reply withEffects(Reply reply, CallResult change) {
-        StringBuilder text = new StringBuilder();
-        for (byte each : change.data()) {
-            text.append(
-                    each >= ' ' && each <= '~' && each != '%' ? Character.toString(each) : "%%%02X".formatted(each));
-        }
-        return text.isEmpty()
-                ? reply
-                : reply.header("FerroHSM-Effects", text.substring(0, Math.min(text.length(), LONGEST_EFFECTS)));
+        return reply.words("FerroHSM-Effects", change.data());
     }
 
     /** Unless the caller says otherwise, an answer has the type of its request. */

@@ -16,6 +16,7 @@ import org.ferrohsm.rest.watch.Health;
 import org.ferrohsm.rest.watch.Log;
 import org.ferrohsm.rest.watch.Metrics;
 import org.ferrohsm.rest.watch.Traces;
+import org.ferrohsm.rest.watch.UnsavedChanges;
 
 /** Takes a request through routing and authentication, turns failures into replies, and counts it. */
 record Dispatcher(
@@ -24,6 +25,7 @@ record Dispatcher(
         Metrics metrics,
         Health health,
         Optional<Traces> traces,
+        UnsavedChanges unsaved,
         String url,
         Log log,
         LongSupplier nanos) {
@@ -35,7 +37,7 @@ record Dispatcher(
             route = router.find(exchange);
             reply = route.isPublic()
                     ? route.handler().apply(exchange)
-                    : authenticator.authenticated(exchange, traced(route));
+                    : unsaved.addTo(authenticator.authenticated(exchange, traced(route)), route);
         } catch (RuntimeException e) {
             reply = failed(exchange, e);
         }

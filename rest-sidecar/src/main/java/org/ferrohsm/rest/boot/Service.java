@@ -86,6 +86,7 @@ import org.ferrohsm.rest.watch.Metrics;
 import org.ferrohsm.rest.watch.OperationMetrics;
 import org.ferrohsm.rest.watch.SpanExporter;
 import org.ferrohsm.rest.watch.Traces;
+import org.ferrohsm.rest.watch.UnsavedChanges;
 import org.ferrohsm.rest.webhook.WebhookSender;
 import org.jspecify.annotations.Nullable;
 
@@ -161,12 +162,14 @@ final class Service implements AutoCloseable {
         AuthorityOperations authorities = calls.watch(AuthorityOperations.class, hsm.authorities());
         new RevocationRoutes(authorities).addTo(router);
         ProtectionOperations protection = calls.watch(ProtectionOperations.class, hsm.protection());
-        metrics =
-                new Metrics(service, cosigners, authorities, protection, operations, health, certificate::inUse, clock);
-        addRoutes(issuers);
+        StoreOperations store = calls.watch(StoreOperations.class, hsm.store());
+        UnsavedChanges unsaved = new UnsavedChanges(store, log);
+        metrics = new Metrics(
+                service, cosigners, authorities, protection, store, operations, health, certificate::inUse, clock);
+        addRoutes(issuers, unsaved);
         addOverview(calls.watch(OverviewOperations.class, hsm.overview()), protection);
         new PeopleRoutes(calls.watch(PeopleOperations.class, hsm.people()), url).addTo(router);
-        new BackupRoutes(calls.watch(StoreOperations.class, hsm.store()), hsm.store(), url).addTo(router);
+        new BackupRoutes(store, hsm.store(), url).addTo(router);
         WebhookOperations feeds = calls.watch(WebhookOperations.class, hsm.webhooks());
         webhooks = new WebhookSender(settings.clientsFolder(), feeds, url, settings.proxies(), log, clock);
         new WebhookRoutes(feeds).addTo(router);
@@ -185,6 +188,7 @@ final class Service implements AutoCloseable {
                 metrics,
                 health,
                 traces,
+                unsaved,
                 url,
                 log,
                 nanos);
@@ -194,6 +198,7 @@ final class Service implements AutoCloseable {
                 new KmipClients(settings.clientsFolder())::credential,
                 url,
                 settings.kmipForwardSecrecy(),
+                unsaved,
                 health,
                 metrics,
                 log,
@@ -211,7 +216,7 @@ final class Service implements AutoCloseable {
                 TICK_MILLIS);
     }
 
-    private void addRoutes(IssuerOperations issuers) {
+    private void addRoutes(IssuerOperations issuers, UnsavedChanges unsaved) {
         KeyCalls calls = new KeyCalls(service, clientKeys, url, waits);
         new ChangeRoutes(calls).addTo(router);
         new ReleaseRoutes(calls.keys()).addTo(router);
@@ -229,7 +234,7 @@ final class Service implements AutoCloseable {
         new EventRoutes(service).addTo(router);
         new RequestEvents(service, waits).addTo(router);
         new TransitKeys(service, calls).addTo(router);
-        new TransitSettings(service, calls).addTo(router);
+        new TransitSettings(service, calls, unsaved::warning).addTo(router);
         new TransitPublicKeys(service, calls).addTo(router);
         new TransitTools(service, new SecureRandom()).addTo(router);
         new LoginRoutes(service, jwts, clients, clock).addTo(router);

@@ -59,6 +59,8 @@ public final class Problem extends RuntimeException {
             problem = new Problem(422, "unsuitable", detail);
         } else if (reason == Reason.COSIGNERS_UNAVAILABLE) {
             problem = new Problem(503, "cosigners-unavailable", detail);
+        } else if (reason == Reason.NOT_SAVED) {
+            problem = new Problem(503, "not-saved", detail);
         } else {
             problem = of(known.fault(), detail);
         }

@@ -38,6 +38,7 @@ public final class Reply {
         void writeTo(Sink out) throws IOException;
     }
 
+    private static final int LONGEST_WORDS = 2048;
     private static final HttpField NO_STORE = new PreEncodedHttpField(HttpHeader.CACHE_CONTROL, "no-store");
     private static final HttpField NO_SNIFFING = new PreEncodedHttpField("X-Content-Type-Options", "nosniff");
     private static final HttpField JSON_TYPE = new PreEncodedHttpField(HttpHeader.CONTENT_TYPE, "application/json");
@@ -97,6 +98,20 @@ public final class Reply {
     public Reply header(String name, String value) {
         headers.put(name, value);
         return this;
+    }
+
+    /** A header for people. It can have any characters, so all but printable ASCII is escaped. */
+    public Reply words(String name, byte[] utf8) {
+        StringBuilder text = new StringBuilder();
+        for (byte each : utf8) {
+            text.append(
+                    each >= ' ' && each <= '~' && each != '%' ? Character.toString(each) : "%%%02X".formatted(each));
+        }
+        return text.isEmpty() ? this : header(name, text.substring(0, Math.min(text.length(), LONGEST_WORDS)));
+    }
+
+    public Reply warning(String text) {
+        return words("FerroHSM-Warning", text.getBytes(StandardCharsets.UTF_8));
     }
 
     public Reply trailers(Map<String, String> fields) {

@@ -31,6 +31,11 @@ final class Batch {
         KmipException explain(RuntimeException failure);
 
         void count(String operation, String result);
+
+        /** What the client is told besides an operation's success. */
+        default Optional<String> warning(Operation operation) {
+            return Optional.empty();
+        }
     }
 
     private final Server server;
@@ -56,10 +61,12 @@ final class Batch {
     }
 
     /** The object that a payload names, or else the ID Placeholder. */
+    Optional<String> findId(Item payload) {
+        return payload.find(Tag.UNIQUE_IDENTIFIER).map(Item::asText).or(() -> placeholder);
+    }
+
     String idIn(Item payload) {
-        return payload.find(Tag.UNIQUE_IDENTIFIER)
-                .map(Item::asText)
-                .or(() -> placeholder)
+        return findId(payload)
                 .orElseThrow(
                         () -> ResultReason.MISSING_DATA.because(
                                 "there is no Unique Identifier, and no earlier item of the batch has made or found exactly one object"));
@@ -163,7 +170,13 @@ final class Batch {
                 throw ResultReason.RESPONSE_TOO_LARGE.because(
                         "the operation was run, but its result does not fit into the Maximum Response Size, or into 256 KiB");
             }
-            room -= Ttlv.size(result.with(status).with(payload));
+            result.with(status);
+            operation
+                    .flatMap(server::warning)
+                    .map(Batch::message)
+                    .filter(message -> Ttlv.size(result) + Ttlv.size(message) + Ttlv.size(payload) <= room)
+                    .ifPresent(result::with);
+            room -= Ttlv.size(result.with(payload));
             server.count(name, "success");
             return true;
         } catch (RuntimeException e) {
@@ -188,10 +201,14 @@ final class Batch {
 
     /** There is always a message, because Percona's library crashes without one. */
     private static Item failed(Item result, KmipException failure) {
-        String why = String.valueOf(failure.getMessage());
+
         return result.with(Item.enumeration(Tag.RESULT_STATUS, OPERATION_FAILED))
                 .with(Item.enumeration(Tag.RESULT_REASON, failure.reason.code))
-                .with(Item.text(Tag.RESULT_MESSAGE, why.substring(0, Math.min(why.length(), LONGEST_RESULT_MESSAGE))));
+                .with(message(String.valueOf(failure.getMessage())));
+    }
+
+    private static Item message(String text) {
+        return Item.text(Tag.RESULT_MESSAGE, text.substring(0, Math.min(text.length(), LONGEST_RESULT_MESSAGE)));
     }
 
     private Item envelope() {

@@ -18,6 +18,7 @@ import javax.net.ssl.SSLHandshakeException;
 import org.ferrohsm.core.admin.KmipOperations;
 import org.ferrohsm.core.admin.ServiceOperations;
 import org.ferrohsm.core.admin.ServiceOperations.Identity;
+import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.rest.http.Problem;
 import org.ferrohsm.rest.relay.Connection;
@@ -25,17 +26,21 @@ import org.ferrohsm.rest.relay.TlsListener;
 import org.ferrohsm.rest.watch.Health;
 import org.ferrohsm.rest.watch.Log;
 import org.ferrohsm.rest.watch.Metrics;
+import org.ferrohsm.rest.watch.UnsavedChanges;
 
 /** Turns KMIP's operations into calls to the daemon, which checks the credential, the rights and the policy. */
 public final class KmipServer implements TlsListener.Protocol {
     /** How many messages of one client are in memory at once. With its response, each can take a few MiB. */
     private static final int TURNS = 8;
 
+    private static final int LONGEST_ID = 64;
+
     private final KmipOperations daemon;
     private final ServiceOperations service;
     private final Function<X509Certificate, String> credentials;
     private final String url;
     private final boolean forwardSecrecy;
+    private final UnsavedChanges unsaved;
     private final Health health;
     private final Metrics metrics;
     private final Log log;
@@ -53,6 +58,7 @@ public final class KmipServer implements TlsListener.Protocol {
             Function<X509Certificate, String> credentials,
             String url,
             boolean forwardSecrecy,
+            UnsavedChanges unsaved,
             Health health,
             Metrics metrics,
             Log log,
@@ -62,6 +68,7 @@ public final class KmipServer implements TlsListener.Protocol {
         this.credentials = credentials;
         this.url = url;
         this.forwardSecrecy = forwardSecrecy;
+        this.unsaved = unsaved;
         this.health = health;
         this.metrics = metrics;
         this.log = log;
@@ -124,7 +131,21 @@ public final class KmipServer implements TlsListener.Protocol {
                             // A test of the connection must fail if the daemon is away, or the credential revoked.
                             service.identify(credential.get());
                         }
-                        return new Call(daemon, credential.get(), payload, batch, clock).perform(operation);
+                        try {
+                            return new Call(daemon, credential.get(), payload, batch, clock).perform(operation);
+                        } catch (HsmException e) {
+                            if (e.fault() == Fault.KEY_HANDLE_INVALID && operation != Operation.LOCATE) {
+                                batch.findId(payload).ifPresent(id -> reportUnknown(operation, id, e));
+                            }
+                            throw e;
+                        }
+                    }
+
+                    @Override
+                    public Optional<String> warning(Operation operation) {
+                        return operation == Operation.REVOKE || operation == Operation.DESTROY
+                                ? unsaved.warning()
+                                : Optional.empty();
                     }
 
                     @Override
@@ -138,6 +159,13 @@ public final class KmipServer implements TlsListener.Protocol {
                     }
                 },
                 clock);
+    }
+
+    /** The daemon's message names the client. */
+    private void reportUnknown(Operation operation, String id, HsmException failure) {
+        metrics.unknownKmipId();
+        log.sayRarely("KMIP " + operation + " of the id " + id.substring(0, Math.min(id.length(), LONGEST_ID))
+                + " failed: " + failure.getMessage() + ". If the key is lost, see `ferrohsm key recover`");
     }
 
     private KmipException translate(RuntimeException failure) {

@@ -3,6 +3,7 @@
 package org.ferrohsm.rest.transit;
 
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.ferrohsm.core.admin.ClientOperations.Right;
 import org.ferrohsm.core.admin.KeyAction;
 import org.ferrohsm.core.admin.KeyAction.Configure;
@@ -18,7 +19,7 @@ import org.ferrohsm.rest.http.Reply;
 import org.ferrohsm.rest.http.Router;
 
 /** Configuring, trimming and deleting keys. */
-public record TransitSettings(ServiceOperations service, KeyCalls calls) {
+public record TransitSettings(ServiceOperations service, KeyCalls calls, Supplier<Optional<String>> unsaved) {
     private static final long UNCHANGED = -1;
 
     public void addTo(Router router) {
@@ -69,6 +70,7 @@ public record TransitSettings(ServiceOperations service, KeyCalls calls) {
         if (changesDeletion) {
             service.allowDeletion(call.credential(), call.name(), deletion);
         }
+        effects.flatMap(result -> unsaved.get()).ifPresent(call.warnings()::add);
         Reply reply = KeyView.read(service, call).answer(call);
         return effects.map(result -> KeyCalls.withEffects(reply, result)).orElse(reply);
     }

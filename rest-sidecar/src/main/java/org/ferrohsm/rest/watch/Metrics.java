@@ -33,6 +33,7 @@ import org.ferrohsm.core.admin.ServiceOperations.AnchorState;
 import org.ferrohsm.core.admin.ServiceOperations.CheckResult;
 import org.ferrohsm.core.admin.ServiceOperations.SealState;
 import org.ferrohsm.core.admin.ServiceOperations.TokenStatus;
+import org.ferrohsm.core.admin.StoreOperations;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.rest.http.Exchange;
@@ -52,11 +53,14 @@ public final class Metrics {
     private final ListenerMetrics kmip = new ListenerMetrics("kmip", "KMIP clients");
     private final Counter kmipOperations =
             counter("kmip_operations", "KMIP operations that were answered.", "operation", "result");
+    private final Counter unknownIds =
+            counter("kmip_unknown_ids", "KMIP operations with the id of a key that the client does not have.");
     private final OperationMetrics operations;
     private final ServiceOperations service;
     private final CosignerMetrics cosigners;
     private final RevocationMetrics lists;
     private final ProtectionMetrics protection;
+    private final BackupMetrics backups;
     private final Health health;
     private final Supplier<Optional<X509Certificate>> certificate;
     private final Clock clock;
@@ -66,6 +70,7 @@ public final class Metrics {
             CosignerOperations cosigners,
             AuthorityOperations authorities,
             ProtectionOperations protection,
+            StoreOperations store,
             OperationMetrics operations,
             Health health,
             Supplier<Optional<X509Certificate>> certificate,
@@ -74,6 +79,7 @@ public final class Metrics {
         this.cosigners = new CosignerMetrics(cosigners);
         this.lists = new RevocationMetrics(authorities, clock);
         this.protection = new ProtectionMetrics(protection);
+        this.backups = new BackupMetrics(store, clock);
         this.health = health;
         this.operations = operations;
         refused.initLabelValues("credential");
@@ -96,6 +102,10 @@ public final class Metrics {
 
     public void answeredKmip(String operation, String result) {
         kmipOperations.labelValues(operation, result).inc();
+    }
+
+    public void unknownKmipId() {
+        unknownIds.inc();
     }
 
     /** Counts a request; {@code route} is null if none matched. */
@@ -167,6 +177,8 @@ public final class Metrics {
         all.addAll(relay.collect());
         all.addAll(kmip.collect());
         all.add(kmipOperations.collect());
+        all.add(unknownIds.collect());
+        all.addAll(backups.collect(call.credential()));
         all.addAll(cosigners.collect(call.credential()));
         all.addAll(lists.collect(call.credential()));
         all.addAll(protection.collect(call.credential()));

@@ -21,11 +21,21 @@ export async function apiAs(credential, path, method = 'GET', body = undefined, 
     throw Object.assign(new Error(`The service did not answer.${method === 'GET' ? '' : ' Reload the page to see whether anything changed.'}`), { status: 0 });
   });
   const content = await (response.headers.get('Content-Type')?.match(/json($|;)/) ? response.json() : response.text());
+  if (response.ok && method !== 'GET') warn(response.headers.get('FerroHSM-Warning'));
   if (response.ok) return content;
   if (response.status === 401) forget(credential);
   const detail = content.detail ?? `the service answered ${response.status}`;
   const effect = method !== 'GET' && content.effect === 'none' ? ' Nothing was changed.' : '';
   throw Object.assign(new Error(`${detail[0].toUpperCase()}${detail.slice(1)}.${effect}`), { status: response.status, id: response.status >= 500 && content.instance?.slice('urn:uuid:'.length) });
+}
+
+/**
+ * Shows that a change is in no backup yet, until the next change.
+ * @param {string | null} text
+ */
+function warn(text) {
+  const note = document.querySelector('#unsaved');
+  if (note) note.textContent = text ? `${text[0].toUpperCase()}${text.slice(1)}.` : '';
 }
 
 /** Why the service cannot use keys, if it can say. */

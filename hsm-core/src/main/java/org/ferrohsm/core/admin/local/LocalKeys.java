@@ -6,6 +6,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.ferrohsm.core.admin.KeyOperations;
+import org.ferrohsm.core.admin.NamedChange;
+import org.ferrohsm.core.admin.NamedKeyOperations;
 import org.ferrohsm.core.attribute.AttributeSet;
 import org.ferrohsm.core.attribute.AttributeValue;
 import org.ferrohsm.core.attribute.Template;
@@ -29,6 +31,20 @@ record LocalKeys(LocalAdministration hsm) implements KeyOperations {
         // Session objects, and halves with names of their own, are created as PKCS#11 would.
         long secret = hsm.runtime().objects().create(hsm.session(session), halves.privateKey());
         return new KeyPairHandles(hsm.runtime().objects().create(hsm.session(session), halves.publicKey()), secret);
+    }
+
+    @Override
+    public NamedKeyOperations.Plan importNamed(long session, NamedChange change) {
+        return hsm.runtime()
+                .lifecycle()
+                .named()
+                .applyInBulk(hsm.session(session), change)
+                .plan();
+    }
+
+    @Override
+    public void awaitSaved(long session) {
+        hsm.session(session).access().saving().requireAllSaved(hsm.token(session));
     }
 
     @Override

@@ -110,6 +110,8 @@ record LocalOverview(LocalAdministration hsm) implements OverviewOperations {
         Optional<Long> backup = hsm.asViewer(credential, caller -> {
             caller.require(Right.MONITOR);
             examineToken(caller, findings);
+            findings.unsaved(
+                    UnsavedViews.of(hsm.runtime(), token -> token.equals(caller.token()) && caller.has(Right.REVIEW)));
             return caller.store().read(BackupHistory::newest);
         });
         // A seal's key service may have to be asked, and nothing of the caller's is held meanwhile.

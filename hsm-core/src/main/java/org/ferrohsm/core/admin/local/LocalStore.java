@@ -67,6 +67,25 @@ record LocalStore(LocalAdministration hsm) implements StoreOperations {
     }
 
     @Override
+    public Unsaved unsaved() {
+        return UnsavedViews.of(
+                hsm.runtime(), token -> hsm.application().caller().isOfficer());
+    }
+
+    @Override
+    public Unsaved monitorUnsaved(String credential) {
+        return hsm.asViewer(credential, caller -> {
+            caller.require(ClientOperations.Right.MONITOR);
+            return UnsavedViews.of(hsm.runtime(), token -> false);
+        });
+    }
+
+    @Override
+    public Optional<String> saveChanges() {
+        return hsm.runtime().backups().saving().warning();
+    }
+
+    @Override
     public long createBackup() {
         return hsm.asOfficer("create a backup").stagedBackups().create(hsm.application());
     }

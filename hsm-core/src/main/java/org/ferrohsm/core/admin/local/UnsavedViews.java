@@ -1,0 +1,59 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.core.admin.local;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Predicate;
+import org.ferrohsm.core.admin.StoreOperations.BackupPlace;
+import org.ferrohsm.core.admin.StoreOperations.Unsaved;
+import org.ferrohsm.core.admin.StoreOperations.UnsavedKey;
+import org.ferrohsm.core.boot.HsmRuntime;
+import org.ferrohsm.core.token.KeySaving;
+
+/** Says what is in no backup, and how the places of {@code backup.to} are. */
+final class UnsavedViews {
+    private UnsavedViews() {}
+
+    /** Names only the keys of the tokens that the caller may see. */
+    static Unsaved of(HsmRuntime runtime, Predicate<UUID> sees) {
+        KeySaving saving = runtime.backups().saving();
+        KeySaving.Count count = saving.count();
+        Optional<Path> store = runtime.config().storeFile();
+        return new Unsaved(
+                count.keys(),
+                count.since(),
+                count.ofClients(),
+                count.named().stream()
+                        .filter(note -> sees.test(note.token()))
+                        .map(note -> new UnsavedKey(note.id(), note.client(), note.label()))
+                        .toList(),
+                saving.waits(),
+                saving.places().states().stream()
+                        .map(place -> new BackupPlace(
+                                place.name(),
+                                // A mount that is away could hold this call up.
+                                place.problem().isEmpty()
+                                        && place.folder()
+                                                .flatMap(folder -> store.map(file -> shareFileSystem(folder, file)))
+                                                .orElse(false),
+                                place.problem(),
+                                place.since()))
+                        .toList());
+    }
+
+    /** Two mounts of one file system are different file stores to Java, so the device decides where there is one. */
+    private static boolean shareFileSystem(Path one, Path other) {
+        try {
+            return one.getFileSystem().supportedFileAttributeViews().contains("unix")
+                    ? Files.getAttribute(one, "unix:dev").equals(Files.getAttribute(other, "unix:dev"))
+                    : Files.getFileStore(one).equals(Files.getFileStore(other));
+        } catch (IOException e) {
+            // The sender reports a place that cannot be read.
+            return false;
+        }
+    }
+}
