@@ -65,6 +65,9 @@ final class Draft implements AutoCloseable {
     /** Whether the version that is added is an older one that comes back, and so replaces nothing. */
     boolean addsOlder;
 
+    /** Whether it brings lost keys back. The detail of each addition is then its whole clause. */
+    boolean recovers;
+
     /** What approvers must know of a key that is renamed to a protected name. */
     String remark = "";
 

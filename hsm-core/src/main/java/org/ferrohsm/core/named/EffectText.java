@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.ferrohsm.core.admin.NamedKeyOperations.Action;
 import org.ferrohsm.core.governance.GovernedAction;
 import org.ferrohsm.crypto.object.HsmObject;
@@ -38,10 +39,15 @@ final class EffectText {
 
     static String of(Draft draft) {
         EffectText text = new EffectText(draft);
+        // No recovered key may be among those that are only counted.
+        List<Step> recovered = draft.recovers ? draft.steps(Action.ADD) : List.of();
         Map<List<Object>, List<Step>> groups = draft.steps.stream()
+                .filter(step -> !recovered.contains(step))
                 .collect(Collectors.groupingBy(EffectText::group, LinkedHashMap::new, Collectors.toList()));
-        String clauses =
-                groups.values().stream().limit(MOST_CLAUSES).map(text::clause).collect(Collectors.joining("; "));
+        String clauses = Stream.concat(
+                        recovered.stream().map(step -> step.detail),
+                        groups.values().stream().limit(MOST_CLAUSES).map(text::clause))
+                .collect(Collectors.joining("; "));
         boolean exempts = draft.steps(Action.RENAME, Action.RETAG).stream()
                 .anyMatch(step -> Edits.exempts(draft, step.object(), draft.change.after(step.object())));
         return clauses
@@ -53,6 +59,7 @@ final class EffectText {
     /** A KMIP client remembers one version, so a change to another may not have the effect that the operator expects. */
     private String keptByClient() {
         if (!draft.has(Action.ADD, Action.RETIRE, Action.COMPROMISE, Action.RESTORE)
+                || draft.recovers
                 || draft.authority == Authority.KMIP) {
             return "";
         }
@@ -98,7 +105,11 @@ final class EffectText {
             case RETAG -> "give " + what + " " + first.detail + holder(first.object());
             case CERTIFY -> first.object().isKey() ? "give " + what + " a new certificate" : "store " + what;
             case SCHEDULE -> "rotate the key " + quoted(first.name()) + " " + first.detail;
-            case ANNOTATE -> "change the KMIP attributes of " + what;
+            case ANNOTATE ->
+                first.detail.isEmpty()
+                        ? "change the KMIP attributes of " + what
+                        : "take the KMIP Name " + quoted(first.detail) + " from " + what
+                                + ", because another key has it now";
             case UNCERTIFY -> "remove the certificate of " + what;
             default -> first.action.name().toLowerCase(Locale.ROOT) + " " + what;
         };

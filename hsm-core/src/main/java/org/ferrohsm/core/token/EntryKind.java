@@ -56,6 +56,7 @@ public record EntryKind(String pattern, Use use) {
             new EntryKind("login/*", DECIDES),
             new EntryKind("key/*", DECIDES),
             new EntryKind("kept/*", DECIDES),
+            new EntryKind("destroyed/*", DECIDES),
             new EntryKind("lifecycle/*", DECIDES),
             new EntryKind("openpgp/*", DECIDES),
             new EntryKind("deletable/*", DECIDES),

@@ -34,6 +34,10 @@ public final class ObjectSealer {
         this.random = random;
     }
 
+    SecureRandom random() {
+        return random;
+    }
+
     /**
      * The object's row.
      *

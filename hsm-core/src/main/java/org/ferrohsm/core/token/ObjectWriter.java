@@ -15,6 +15,7 @@ import org.ferrohsm.core.attribute.AttributeSet;
 import org.ferrohsm.core.attribute.AttributeValue;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.quota.Quota;
 import org.ferrohsm.crypto.object.HsmObject;
 import org.ferrohsm.store.api.ObjectRow;
@@ -199,7 +200,21 @@ public final class ObjectWriter {
         ObjectRow before = row(tx, keys, object.id());
         first.accept(tx);
         BackupHistory.addOldest(tx, object.id(), event);
+        remember(tx, keys, before);
         return delete(tx, event, before);
+    }
+
+    private void remember(StoreWriter tx, TokenKeys keys, ObjectRow row) {
+        try (HsmObject object = sealer.open(row, keys)) {
+            if (object.holdsSecret()) {
+                DestroyedKeys.note(tx, keys, object, sealer.random());
+            }
+        } catch (HsmException e) {
+            // A damaged object can be destroyed too.
+            if (!Transactions.isDamagedRow(e)) {
+                throw e;
+            }
+        }
     }
 
     private AuditEvent.Builder delete(StoreWriter tx, AuditEvent.Builder event, ObjectRow row) {

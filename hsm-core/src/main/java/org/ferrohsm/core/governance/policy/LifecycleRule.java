@@ -23,13 +23,15 @@ import org.ferrohsm.crypto.object.PolicyTags;
  *
  * @param tags the keys with one of these tags, or all keys if it is empty. Not labels, which anybody can change
  * @param hold why the keys must not be destroyed
+ * @param forbidsRecovery whether no backup brings one of the keys back into the running store
  */
-public record LifecycleRule(Set<String> tags, Map<Term, Duration> terms, Optional<String> hold) {
+public record LifecycleRule(
+        Set<String> tags, Map<Term, Duration> terms, Optional<String> hold, boolean forbidsRecovery) {
     /** Applies where no rule does. */
-    public static final LifecycleRule NONE = new LifecycleRule(Set.of(), Map.of(), Optional.empty());
+    public static final LifecycleRule NONE = new LifecycleRule(Set.of(), Map.of(), Optional.empty(), false);
 
     private static final LifecycleRule KMIP_TRASH =
-            new LifecycleRule(Set.of(), Map.of(Term.TRASH, Duration.ofDays(30)), Optional.empty());
+            new LifecycleRule(Set.of(), Map.of(Term.TRASH, Duration.ofDays(30)), Optional.empty(), false);
 
     /** The durations that a rule can have. */
     public enum Term {
@@ -72,7 +74,7 @@ public record LifecycleRule(Set<String> tags, Map<Term, Duration> terms, Optiona
     private LifecycleRule onlyForTrash() {
         Map<Term, Duration> kept = new HashMap<>(terms);
         kept.keySet().retainAll(Set.of(Term.TRASH, Term.PURGE_AFTER));
-        return new LifecycleRule(tags, kept, hold);
+        return new LifecycleRule(tags, kept, hold, forbidsRecovery);
     }
 
     boolean covers(Set<String> keyTags) {
@@ -88,7 +90,7 @@ public record LifecycleRule(Set<String> tags, Map<Term, Duration> terms, Optiona
                 term == Term.ROTATE_AFTER
                         ? BinaryOperator.minBy(Duration::compareTo)
                         : BinaryOperator.maxBy(Duration::compareTo)));
-        return new LifecycleRule(Set.of(), both, hold.or(other::hold));
+        return new LifecycleRule(Set.of(), both, hold.or(other::hold), forbidsRecovery || other.forbidsRecovery);
     }
 
     public Optional<Duration> term(Term term) {

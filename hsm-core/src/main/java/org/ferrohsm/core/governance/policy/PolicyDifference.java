@@ -134,6 +134,9 @@ public record PolicyDifference(String change, String what, int line, List<String
             terms.add(Term.of(term.toString(), rule.term(term).map(Durations::text), NONE));
         }
         terms.add(Term.of("hold", rule.hold().map(PolicyDifference::quoted), NONE));
+        if (rule.forbidsRecovery()) {
+            terms.add(new Term("recover", "deny", false));
+        }
         return inWords(terms);
     }
 

@@ -135,11 +135,15 @@ public final class PolicyReader {
                 terms.put(term, duration(fields, text));
             }
         }
-        LifecycleRule rule =
-                new LifecycleRule(names(fields, "tags"), terms, Optional.ofNullable(fields.optionalText("hold")));
+        String recover = fields.optionalText("recover");
+        if (recover != null && !recover.equals("deny")) {
+            throw fields.wrong("recover", "\"recover\" can only be \"deny\"");
+        }
+        LifecycleRule rule = new LifecycleRule(
+                names(fields, "tags"), terms, Optional.ofNullable(fields.optionalText("hold")), recover != null);
         fields.requireNoMore();
-        if (terms.isEmpty() && rule.hold().isEmpty()) {
-            throw fields.wrong("a lifecycle rule needs a duration or \"hold\"");
+        if (terms.isEmpty() && rule.hold().isEmpty() && !rule.forbidsRecovery()) {
+            throw fields.wrong("a lifecycle rule needs a duration or \"hold\" or \"recover\"");
         }
         Duration least = rule.term(LifecycleRule.Term.TRASH).orElse(Duration.ZERO);
         if (rule.term(LifecycleRule.Term.PURGE_AFTER).orElse(least).compareTo(least) < 0) {

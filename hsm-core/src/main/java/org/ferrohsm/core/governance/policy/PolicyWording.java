@@ -206,7 +206,12 @@ public final class PolicyWording {
                 rule.hold()
                         .map(why -> keys + " are on hold, and cannot be destroyed: " + quoted(why) + ".")
                         .orElse(keys + " follow this schedule."),
-                terms);
+                rule.forbidsRecovery()
+                        ? Stream.concat(
+                                        terms.stream(),
+                                        Stream.of("Once they are gone, `key recover` does not bring them back."))
+                                .toList()
+                        : terms);
     }
 
     private static String term(LifecycleRule.Term term, String time) {
