@@ -34,6 +34,7 @@ softhsm    admin-cli/src/test/fuzz/softhsm       org.ferrohsm.cli.softhsm.SoftHs
 nss        admin-cli/src/test/fuzz/nss           org.ferrohsm.cli.nss.NssFuzzTest
 pkcs12     admin-cli/src/test/fuzz/pkcs12        org.ferrohsm.cli.pki.KeyStoreFuzzTest
 files      admin-cli/src/test/fuzz/files         org.ferrohsm.cli.pki.FilesFuzzTest
+secretkey  admin-cli/src/test/fuzz/openpgp-key   org.ferrohsm.cli.pki.OpenPgpKeyFuzzTest
 object     hsm-core/src/test/fuzz/object         org.ferrohsm.core.token.ObjectFuzzTest
 record     hsm-audit/src/test/fuzz/record        org.ferrohsm.audit.record.RecordFuzzTest
 config     hsm-core/src/test/fuzz/config         org.ferrohsm.core.boot.ConfigFuzzTest

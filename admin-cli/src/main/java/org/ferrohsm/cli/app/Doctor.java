@@ -128,6 +128,9 @@ public final class Doctor extends Verb {
                 AuditFindings.verificationKey(hsm.admin().audit()).ifPresent(findings::add);
             }
             findings.addAll(verdicts);
+            hsm.tokens()
+                    .forEach(token -> findings.addAll(
+                            OpenPgpFindings.of(hsm, token, Machine.clock().instant())));
         } catch (HsmException e) {
             if (!findings.contains(problem("store", e))) {
                 findings.add(problem("store", e));

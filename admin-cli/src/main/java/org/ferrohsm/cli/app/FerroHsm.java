@@ -26,6 +26,7 @@ import org.ferrohsm.cli.key.CosignerCommand;
 import org.ferrohsm.cli.key.JobCommand;
 import org.ferrohsm.cli.key.KeyCommand;
 import org.ferrohsm.cli.kubernetes.KubernetesCommand;
+import org.ferrohsm.cli.openpgp.OpenPgpCommand;
 import org.ferrohsm.cli.output.ExitCode;
 import org.ferrohsm.cli.setup.Setup;
 import org.ferrohsm.cli.store.BackupCommand;
@@ -54,6 +55,7 @@ public final class FerroHsm {
             new KeyCommand(),
             new JobCommand(),
             new CertCommand(),
+            new OpenPgpCommand(),
             new CosignerCommand(),
             new ApproverCommand(),
             new PolicyCommand(),

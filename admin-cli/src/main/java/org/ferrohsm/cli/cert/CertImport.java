@@ -2,25 +2,30 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.cli.cert;
 
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
 import java.nio.file.Path;
-import java.util.Comparator;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.ferrohsm.cli.command.Hsm;
 import org.ferrohsm.cli.command.Invocation;
 import org.ferrohsm.cli.command.PinOption;
 import org.ferrohsm.cli.command.TextFile;
 import org.ferrohsm.cli.command.TokenOption;
 import org.ferrohsm.cli.command.Verb;
+import org.ferrohsm.cli.openpgp.OpenPgpNotes;
+import org.ferrohsm.cli.openpgp.OpenPgpShow;
 import org.ferrohsm.cli.output.CliException;
 import org.ferrohsm.cli.output.ExitCode;
 import org.ferrohsm.cli.output.PlainText;
 import org.ferrohsm.cli.pki.PemText;
 import org.ferrohsm.client.Session;
-import org.ferrohsm.core.admin.NamedKeyOperations;
 import org.ferrohsm.core.admin.NamedKeyOperations.Found;
-import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.openpgp.OpenPgpCertificate;
+import org.ferrohsm.core.openpgp.OpenPgpKey;
 import org.ferrohsm.core.openpgp.Packets;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -83,24 +88,45 @@ public final class CertImport extends Verb {
     private void importOpenPgp(OpenPgpCertificate certificate) {
         try (Hsm hsm = invocation.open()) {
             Session session = pin.login(invocation, hsm, choice.in(hsm));
-            NamedKeyOperations named = hsm.admin().named();
-            // Copies of a key share its certificate.
-            Found key = named.withPublicKey(session.handle(), certificate.key().publicKeyInfo()).stream()
-                    .filter(each -> each.objectClass() == Cko.CKO_PRIVATE_KEY)
-                    .filter(each -> label == null || label.equals(each.name()) || label.equals(each.label()))
-                    .min(Comparator.comparing(each -> !each.state().equals("active")))
-                    .orElseThrow(() -> new CliException(
-                            ExitCode.NOT_FOUND,
-                            (label == null ? "the token does not have" : PlainText.quoted(label) + " is not")
-                                    + " the primary key of " + file + "; subkeys are not supported"));
-            named.certifyOpenPgp(session.handle(), key.id(), "", certificate.encoded(), true);
+            // Copies of a key share its certificate. The subkeys come first, since they limit their primary key.
+            Map<OpenPgpKey, Found> keys = new LinkedHashMap<>();
+            Stream.concat(
+                            certificate.subkeys().stream().filter(certificate::isForSigning),
+                            Stream.of(certificate.key()))
+                    .forEach(member -> OpenPgpShow.inToken(hsm, session, member).stream()
+                            .filter(each -> label == null || label.equals(each.name()) || label.equals(each.label()))
+                            .findFirst()
+                            .ifPresent(found -> keys.put(member, found)));
+            if (keys.isEmpty()) {
+                throw new CliException(
+                        ExitCode.NOT_FOUND,
+                        (label == null ? "the token does not have" : PlainText.quoted(label) + " is not")
+                                + " the primary key of " + file + ", nor a subkey of it for signing");
+            }
+            if (keys.values().stream().anyMatch(key -> key.state().equals("active"))) {
+                keys.values().removeIf(key -> !key.state().equals("active"));
+            }
             String fingerprint = certificate.key().fingerprint();
-            invocation
-                    .output()
-                    .statement(
-                            "The key " + PlainText.quoted(key.label()) + " has the OpenPGP certificate " + fingerprint
-                                    + ".",
-                            Map.of("certificates", 1, "fingerprint", fingerprint));
+            List<String> lines = new ArrayList<>();
+            String stored = "";
+            for (Found key : keys.values()) {
+                stored = hsm.admin()
+                        .named()
+                        .certifyOpenPgp(
+                                session.handle(),
+                                key.id(),
+                                "",
+                                certificate.selfSigned().encoded(),
+                                true);
+                lines.add("The key " + PlainText.quoted(key.label()) + " has the OpenPGP certificate " + fingerprint
+                        + ".");
+            }
+            lines.addAll(
+                    OpenPgpNotes.of(OpenPgpCertificate.read(stored.getBytes(US_ASCII)), List.copyOf(keys.keySet())));
+            if (certificate.certifications() > 0) {
+                lines.add("Not imported: certifications by other keys (" + certificate.certifications() + ").");
+            }
+            invocation.output().statement(lines, Map.of("certificates", 1, "fingerprint", fingerprint));
         }
     }
 }

@@ -68,7 +68,7 @@ public final class KeyExport extends Verb {
     @Nullable
     String userId;
 
-    @Option(names = "--replace", description = "replace a certificate that has another user ID; the fingerprint stays")
+    @Option(names = "--replace", description = "revoke all other user IDs, and end the expiry; the fingerprint stays")
     boolean replace;
 
     @Mixin

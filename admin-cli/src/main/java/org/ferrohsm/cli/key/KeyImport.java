@@ -32,6 +32,7 @@ import org.ferrohsm.cli.output.ExitCode;
 import org.ferrohsm.cli.output.PlainText;
 import org.ferrohsm.cli.pki.CertificateChains;
 import org.ferrohsm.cli.pki.KeyFile;
+import org.ferrohsm.cli.pki.OpenPgpKeyFile;
 import org.ferrohsm.client.Session;
 import org.ferrohsm.core.admin.KeyType;
 import org.ferrohsm.core.admin.KeyUsage;
@@ -47,6 +48,8 @@ import org.ferrohsm.core.attribute.Template;
 import org.ferrohsm.core.boot.Machine;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Cko;
+import org.ferrohsm.core.openpgp.Packets;
+import org.ferrohsm.core.secret.SecretBytes;
 import org.ferrohsm.core.service.KeyImport.Halves;
 import org.ferrohsm.crypto.object.PolicyTags;
 import org.jspecify.annotations.Nullable;
@@ -59,7 +62,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "import",
         description =
-                "imports a private key and its certificates, or a public key, from a PEM, DER, OpenSSH or PKCS#12 file")
+                "imports a private key and its certificates, or a public key, from a PEM, DER, OpenSSH, PKCS#12 or OpenPGP file")
 public final class KeyImport extends Verb {
     @Mixin
     TokenOption choice = new TokenOption();
@@ -104,6 +107,14 @@ public final class KeyImport extends Verb {
     @Nullable
     String entry;
 
+    @Option(
+            names = "--primary",
+            paramLabel = "LABEL",
+            description =
+                    "also import the primary key of an OpenPGP subkey, with this name (default: it stays offline)")
+    @Nullable
+    String primary;
+
     KeyImport(Invocation invocation) {
         super(invocation);
     }
@@ -121,17 +132,49 @@ public final class KeyImport extends Verb {
             asked.put(PolicyTags.ATTRIBUTE, tags);
         }
         byte[] content = TextFile.bytes(file);
+        Template open = asked.build();
+        Template secret = open.toBuilder()
+                .put(Cka.CKA_SENSITIVE, true)
+                .put(Cka.CKA_EXTRACTABLE, false)
+                .build();
+        if (Packets.isOpenPgp(content)) {
+            importOpenPgp(content, name, uses, secret);
+            return ExitCode.OK;
+        }
+        if (primary != null) {
+            throw new CliException(ExitCode.USAGE, "--primary is only for OpenPGP keys, and " + file + " has none");
+        }
         KeyFile.publicKeyAlone(content, file.toString())
                 .ifPresentOrElse(
-                        publicKey -> importPublic(publicKey, name, uses, asked.build()),
-                        () -> importPrivate(
-                                content,
-                                name,
-                                uses,
-                                asked.put(Cka.CKA_SENSITIVE, true)
-                                        .put(Cka.CKA_EXTRACTABLE, false)
-                                        .build()));
+                        publicKey -> importPublic(publicKey, name, uses, open),
+                        () -> importPrivate(content, name, uses, secret));
         return ExitCode.OK;
+    }
+
+    private void importOpenPgp(byte[] content, String name, Set<KeyUsage> uses, Template secret) {
+        if (!Packets.hasSecretKey(content)) {
+            throw new CliException(
+                    ExitCode.INVALID,
+                    file + " has no OpenPGP secret key: export one with `gpg --export-secret-keys`, or store a"
+                            + " certificate with `ferrohsm cert import`");
+        }
+        if (!Set.of(KeyUsage.SIGN).containsAll(uses)) {
+            throw new CliException(ExitCode.USAGE, "an OpenPGP key can only be imported to sign: leave out --usage");
+        }
+        if (primary != null) {
+            Unreadable.refuse(primary, "--primary");
+        }
+        try (OpenPgpKeyFile found = new OpenPgpKeyFile(content, file.toString(), this::passphrase, entry)) {
+            OpenPgpImport work = new OpenPgpImport(invocation, found, name, primary, secret);
+            try (Hsm hsm = invocation.open()) {
+                Token token = choice.in(hsm);
+                work.store(hsm, token, login(hsm, token), confirmation);
+            }
+        }
+    }
+
+    private SecretBytes passphrase() {
+        return invocation.pins().current(passphrase, "passphrase of " + file, "--passphrase");
     }
 
     private Session login(Hsm hsm, Token token) {
@@ -154,11 +197,7 @@ public final class KeyImport extends Verb {
     }
 
     private void importPrivate(byte[] content, String name, Set<KeyUsage> uses, Template secret) {
-        try (KeyFile found = KeyFile.read(
-                        content,
-                        file.toString(),
-                        () -> invocation.pins().current(passphrase, "passphrase of " + file, "--passphrase"),
-                        entry);
+        try (KeyFile found = KeyFile.read(content, file.toString(), this::passphrase, entry);
                 Hsm hsm = invocation.open()) {
             Halves halves = found.halves(uses, secret);
             List<byte[]> inFile = found.certificatesFor(halves.publicKeyInfo());

@@ -33,6 +33,7 @@ import org.ferrohsm.core.ck.Ckk;
 import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.core.openpgp.Packets;
 import org.ferrohsm.core.secret.SecretBytes;
 import org.ferrohsm.core.service.KeyImport;
 import org.ferrohsm.core.text.PemBlock;
@@ -71,6 +72,10 @@ public final class FileObjects {
 
     public void addPem(byte[] content, String file, String label, Supplier<SecretBytes> passphrase) {
         addAll(file, label, "this is not a PEM file", () -> {
+            if (Packets.isOpenPgp(content)) {
+                throw Fault.DATA_INVALID.because(
+                        "this is an OpenPGP file; use `ferrohsm key import` for a secret key, and `ferrohsm cert import` for a certificate");
+            }
             if (PemBlock.isDer(content) || KeyStoreFile.isJks(content)) {
                 throw Fault.DATA_INVALID.because(
                         "this is not a PEM file; use `ferrohsm import pkcs12` for a key store, and `ferrohsm key import` or `ferrohsm cert import` for DER");

@@ -200,7 +200,7 @@ final class ServiceParts {
         cosigners = CosignerParts.of(lifecycle.named(), resolver, directory, links, audit, engines, nanos);
         crypto = new CryptoService(engines, gate, nonces, signing);
         BatchSigning batches = new BatchSigning(gate, signing, governed);
-        files = new FileSigner(batches, new OpenPgpCertificates(batches, clock, random), clock);
+        files = new FileSigner(batches, new OpenPgpCertificates(batches, lifecycle.named()), clock);
         states = new OperationStateService(random);
         messages = new MessageService(gate, nonces);
         messageSigning = new MessageSigningService(gate, signing);

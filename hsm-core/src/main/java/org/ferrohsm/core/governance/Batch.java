@@ -14,6 +14,12 @@ import java.util.Map;
  * @param data the digest that approvers agree to
  * @param text what is kept beside the request for approvers; empty if the description says it all
  * @param details for the record of each signature
+ * @param isAdministered whether the policy's administration must approve as well as its rules
  */
 public record Batch(
-        String description, byte[] parameters, byte[] data, byte[] text, List<Map<String, String>> details) {}
+        String description,
+        byte[] parameters,
+        byte[] data,
+        byte[] text,
+        List<Map<String, String>> details,
+        boolean isAdministered) {}

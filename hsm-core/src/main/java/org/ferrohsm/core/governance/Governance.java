@@ -111,6 +111,12 @@ public final class Governance {
             return decision.and(
                     activePolicy.policy().administration(), "the policy's own quorum decides on splitting a key");
         }
+        Batch batch = action.batch();
+        if (batch != null && batch.isAdministered()) {
+            return decision.and(
+                    activePolicy.policy().administration(),
+                    "the policy's own quorum decides on the certificate of a protected key");
+        }
         if (action.isReplacement()) {
             return decision.and(
                     activePolicy.policy().administration(),

@@ -112,6 +112,11 @@ public final class GovernedUse implements Lease {
         }
     }
 
+    /** Makes the rules for these keys apply as well. */
+    public void alsoWith(List<HsmObject> keys) {
+        action = action.alsoTo(keys);
+    }
+
     /** Runs {@code check} before the approval is spent, which may be long after the use began. {@code current} gives a key as it is then. */
     public GovernedUse guardedBy(UnaryOperator<HsmObject> current, Runnable check) {
         newest = current;

@@ -175,6 +175,13 @@ public record KeyLookup(NamedKeys named, Session session) {
         return seen(named.index().withPublicKey(session.access(), PublicKeyBits.of(publicKeyInfo)));
     }
 
+    /** The private keys with this SubjectPublicKeyInfo, even those that the session cannot use. */
+    public List<HsmObject> privateKeys(byte[] publicKeyInfo) {
+        return named.index().withPublicKey(session.access(), PublicKeyBits.of(publicKeyInfo)).stream()
+                .filter(each -> each.objectClass() == Cko.CKO_PRIVATE_KEY)
+                .toList();
+    }
+
     private List<HsmObject> seen(List<HsmObject> objects) {
         return objects.stream().filter(session.access().confinement()::sees).toList();
     }

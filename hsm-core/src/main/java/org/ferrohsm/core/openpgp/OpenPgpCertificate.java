@@ -2,178 +2,236 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.openpgp;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-import static org.bouncycastle.util.Arrays.concatenate;
+import static org.ferrohsm.core.openpgp.CertificateReader.invalid;
 
-import java.io.ByteArrayInputStream;
-import java.io.IOException;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Objects;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import org.bouncycastle.bcpg.BCPGInputStream;
+import java.util.stream.Stream;
 import org.bouncycastle.bcpg.ContainedPacket;
-import org.bouncycastle.bcpg.PacketTags;
-import org.bouncycastle.bcpg.PublicKeyPacket;
-import org.bouncycastle.bcpg.SignaturePacket;
-import org.bouncycastle.bcpg.SignatureSubpacketTags;
-import org.bouncycastle.bcpg.UserIDPacket;
-import org.bouncycastle.bcpg.sig.KeyFlags;
-import org.bouncycastle.openpgp.PGPException;
-import org.bouncycastle.openpgp.PGPSignature;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
-import org.jspecify.annotations.Nullable;
 
 /**
- * One primary key with its user IDs and subkeys. Everything in it is signed by that key: whoever imports it trusts all of it, and some
- * versions of rpm take a subkey without checking its signature.
+ * One primary key with its user IDs and subkeys. Each of them is signed by that key: whoever imports it trusts all of it, and some
+ * versions of rpm take a subkey without checking its signature. Where verifiers judge differently, this follows the strictest.
  */
 public final class OpenPgpCertificate {
-    public static final int MAX_BYTES = 32 * 1024;
-
-    private static final String MINIMAL =
-            "export it with `gpg --export --export-options export-minimal,no-export-attributes`";
+    /** Each has to be verified. A key that is renewed every year gets a few for each. */
+    static final int MAX_SELF_SIGNATURES = 500;
 
     private final OpenPgpKey key;
-    private final List<ContainedPacket> packets = new ArrayList<>();
-    private final List<String> userIds = new ArrayList<>();
 
-    /** The newest signature on a user ID, which says what the key may do, and until when. */
-    private @Nullable PGPSignature newest;
+    /** The primary key, then the user IDs, then the subkeys. */
+    private final List<Component> components;
 
-    private OpenPgpCertificate(OpenPgpKey key) {
-        this.key = key;
-        packets.add(key.packet());
-    }
-
-    /** {@code signature} is the packet from {@link OpenPgpKey#certifying}. */
-    public static OpenPgpCertificate of(OpenPgpKey key, String userId, byte[] signature) {
-        return read(concatenate(Packets.encode(List.of(key.packet(), new UserIDPacket(userId))), signature));
+    /** The primary key comes first. Equal components become one. */
+    OpenPgpCertificate(List<Component> all) {
+        Map<String, Component> distinct = new LinkedHashMap<>();
+        all.forEach(each -> distinct.put(
+                each.identity(),
+                distinct.getOrDefault(each.identity(), Component.of(each.packet()))
+                        .merged(each)));
+        Component primary = distinct.values().iterator().next();
+        key = primary.key();
+        components = Stream.concat(
+                        Stream.of(primary),
+                        distinct.values().stream().skip(1).sorted(Comparator.comparing(each -> !each.isUserId())))
+                .toList();
+        if (selfSignatures() > MAX_SELF_SIGNATURES) {
+            throw invalid("has more than " + MAX_SELF_SIGNATURES + " self-signatures");
+        }
     }
 
     /**
-     * Reads and verifies one, with or without armor.
+     * Reads and verifies one, with or without armor. It may be expired or revoked.
      *
      * @throws HsmException DATA_INVALID
      */
     public static OpenPgpCertificate read(byte[] file) {
-        if (file.length > MAX_BYTES) {
-            throw invalid("has more than 32 KiB: " + MINIMAL);
-        }
+        return of(Packets.parse(file, "PUBLIC KEY", "the OpenPGP certificate"));
+    }
+
+    /** The same from its packets. */
+    public static OpenPgpCertificate of(List<ContainedPacket> packets) {
         try {
-            BCPGInputStream in = Packets.read(file);
-            if (in.nextPacketTag() != PacketTags.PUBLIC_KEY) {
-                throw invalid("does not begin with a public key: " + MINIMAL);
+            OpenPgpCertificate certificate = new OpenPgpCertificate(CertificateReader.components(packets));
+            certificate.components.forEach(each -> CertificateReader.verify(certificate.key, each));
+            if (certificate.users().allMatch(each -> each.binding().isEmpty())) {
+                throw invalid("has no user ID, which gpg needs");
             }
-            PublicKeyPacket primary = (PublicKeyPacket) in.readPacket();
-            if (primary.getVersion() != PublicKeyPacket.VERSION_4) {
-                throw invalid("has version " + primary.getVersion() + ", and only version 4 is supported");
-            }
-            OpenPgpCertificate certificate = new OpenPgpCertificate(new OpenPgpKey(primary));
-            certificate.readSignatures(in, new byte[0], Set.of(PGPSignature.DIRECT_KEY));
-            while (in.nextPacketTag() >= 0) {
-                certificate.readPart(in);
-            }
-            certificate.requireSigningKey();
             return certificate;
         } catch (HsmException e) {
             throw e;
-        } catch (IOException | PGPException | RuntimeException e) {
-            throw Fault.DATA_INVALID.because("the OpenPGP certificate is damaged, or the file has more than one", e);
+        } catch (RuntimeException e) {
+            throw Fault.DATA_INVALID.because("the OpenPGP certificate is damaged", e);
         }
     }
 
-    private void readPart(BCPGInputStream in) throws IOException, PGPException {
-        int tag = in.nextPacketTag();
-        if (tag != PacketTags.USER_ID && tag != PacketTags.PUBLIC_SUBKEY) {
-            throw invalid(
-                    tag == PacketTags.PUBLIC_KEY
-                            ? "is followed by another: export only one key"
-                            : "has more than keys and user IDs: " + MINIMAL);
-        }
-        ContainedPacket part = (ContainedPacket) in.readPacket();
-        packets.add(part);
-        List<PGPSignature> signatures = readSignatures(
-                in,
-                OpenPgpKey.hashed(part),
-                tag == PacketTags.USER_ID
-                        ? Set.of(
-                                PGPSignature.DEFAULT_CERTIFICATION,
-                                PGPSignature.NO_CERTIFICATION,
-                                PGPSignature.CASUAL_CERTIFICATION,
-                                PGPSignature.POSITIVE_CERTIFICATION,
-                                PGPSignature.CERTIFICATION_REVOCATION)
-                        : Set.of(PGPSignature.SUBKEY_BINDING, PGPSignature.SUBKEY_REVOCATION));
-        PGPSignature last = signatures.stream()
-                .max(Comparator.comparing(OpenPgpCertificate::time))
-                .orElseThrow(() -> invalid("has a user ID or a subkey that its key has not signed"));
-        if (part instanceof UserIDPacket user && last.isCertification()) {
-            userIds.add(new String(user.getRawID(), UTF_8));
-            newest = newest == null || time(last).isAfter(time(newest)) ? last : newest;
-        }
+    /** One that was verified before it was stored. */
+    public static OpenPgpCertificate stored(byte[] encoded) {
+        return new OpenPgpCertificate(
+                CertificateReader.components(Packets.parse(encoded, "PUBLIC KEY", "the stored OpenPGP certificate")));
     }
 
-    private List<PGPSignature> readSignatures(BCPGInputStream in, byte[] part, Set<Integer> types)
-            throws IOException, PGPException {
-        List<PGPSignature> signatures = new ArrayList<>();
-        byte[] signed = concatenate(OpenPgpKey.hashed(key.packet()), part);
-        while (in.nextPacketTag() == PacketTags.SIGNATURE) {
-            SignaturePacket packet = (SignaturePacket) in.readPacket();
-            PGPSignature signature = new PGPSignature(Packets.read(Packets.encode(List.of(packet))));
-            if (packet.getSignatureType() == PGPSignature.KEY_REVOCATION) {
-                throw invalid("is revoked");
-            }
-            if (!types.contains(packet.getSignatureType())
-                    || !key.verifies(signature, new ByteArrayInputStream(signed))) {
-                throw invalid("has a signature that is not its key's own: " + MINIMAL);
-            }
-            packets.add(packet);
-            signatures.add(signature);
-        }
-        return signatures;
-    }
-
-    private void requireSigningKey() {
-        if (newest == null) {
-            throw invalid("has no valid user ID");
-        }
-        if (newest.getHashedSubPackets().hasSubpacket(SignatureSubpacketTags.KEY_FLAGS)
-                && (newest.getHashedSubPackets().getKeyFlags() & KeyFlags.SIGN_DATA) == 0) {
-            throw invalid("does not let its primary key sign files, and subkeys are not supported");
-        }
-    }
-
-    private static Instant time(PGPSignature signature) {
-        return signature.getCreationTime().toInstant();
-    }
-
-    private static HsmException invalid(String why) {
-        return Fault.DATA_INVALID.because("the OpenPGP certificate " + why);
-    }
-
+    /** The primary key. */
     public OpenPgpKey key() {
         return key;
     }
 
-    /** Those that are not revoked; there is at least one. */
-    public List<String> userIds() {
-        return List.copyOf(userIds);
+    /** The primary key, then all subkeys. */
+    public List<OpenPgpKey> keys() {
+        return components.stream()
+                .filter(each -> !each.isUserId())
+                .map(Component::key)
+                .toList();
     }
 
+    public List<OpenPgpKey> subkeys() {
+        return keys().stream().skip(1).toList();
+    }
+
+    /** The keys that are meant to sign files, and have not been revoked themselves. They may have expired. */
+    public List<OpenPgpKey> signingKeys() {
+        return keys().stream()
+                .filter(each -> isForSigning(each) && !isRevoked(each))
+                .toList();
+    }
+
+    public Optional<OpenPgpKey> keyFor(byte[] publicKeyInfo) {
+        return keys().stream().filter(each -> each.is(publicKeyInfo)).findFirst();
+    }
+
+    /** Those that are not revoked. */
+    public List<String> userIds() {
+        return users().filter(each -> !each.isRevoked()).map(Component::userId).toList();
+    }
+
+    public List<String> revokedUserIds() {
+        return users().filter(Component::isRevoked).map(Component::userId).toList();
+    }
+
+    /** When the primary key expires. gpg takes the date from any user ID that has one, even if a newer has none. */
     public Optional<Instant> expires() {
-        long seconds = Objects.requireNonNull(newest).getHashedSubPackets().getKeyExpirationTime();
-        return seconds == 0 ? Optional.empty() : Optional.of(key.created().plusSeconds(seconds));
+        return components
+                .get(0)
+                .binding()
+                .flatMap(direct -> direct.expiryOf(key))
+                .or(() -> userBindings()
+                        .filter(each -> each.expiryOf(key).isPresent())
+                        .max(Comparator.comparing(SelfSignature::time))
+                        .flatMap(newest -> newest.expiryOf(key)));
+    }
+
+    /** When one of its keys expires, which is no later than the primary key. */
+    public Optional<Instant> expires(OpenPgpKey member) {
+        return Stream.concat(
+                        expires().stream(),
+                        component(member).binding().flatMap(binding -> binding.expiryOf(member)).stream())
+                .min(Comparator.naturalOrder());
+    }
+
+    /** Whether a subkey would be valid after that time, and after the present expiry, if only its primary key were. */
+    public boolean endsWithPrimaryKey(OpenPgpKey subkey, Instant time) {
+        return expires()
+                .filter(limit -> component(subkey)
+                        .binding()
+                        .flatMap(binding -> binding.expiryOf(subkey))
+                        .map(end -> end.isAfter(time) && end.isAfter(limit))
+                        .orElse(true))
+                .isPresent();
+    }
+
+    public boolean isRevoked(OpenPgpKey member) {
+        return component(member).isRevoked();
+    }
+
+    /** Whether the certificate lets one of its keys sign files. */
+    public boolean isForSigning(OpenPgpKey member) {
+        if (!member.equals(key)) {
+            return component(member)
+                    .binding()
+                    .filter(binding ->
+                            binding.allowsSigning() && binding.backSignature().isPresent())
+                    .isPresent();
+        }
+        return userBindings()
+                        .max(Comparator.comparing(SelfSignature::time))
+                        .filter(SelfSignature::allowsSigning)
+                        .isPresent()
+                && components.get(0).binding().stream().allMatch(SelfSignature::allowsSigning);
+    }
+
+    /** Whether verifiers take a signature that one of its keys makes at that time. */
+    public boolean canSign(OpenPgpKey member, Instant time) {
+        return isForSigning(member)
+                && !isRevoked(key)
+                && !isRevoked(member)
+                && expires(member).map(time::isBefore).orElse(true);
+    }
+
+    /** Whether a self-signature that counts today has SHA-1, or a hash that is weaker still. */
+    public boolean isWeak() {
+        return components.stream()
+                .filter(each -> !each.isRevoked())
+                .flatMap(each -> each.binding().stream())
+                .anyMatch(SelfSignature::isWeak);
+    }
+
+    /** With all that another copy of it has. */
+    public OpenPgpCertificate merged(OpenPgpCertificate other) {
+        return with(other.components);
+    }
+
+    /** Without the certifications by other keys. */
+    public OpenPgpCertificate selfSigned() {
+        return new OpenPgpCertificate(components.stream()
+                .map(each -> new Component(each.packet(), each.own(), List.of()))
+                .toList());
+    }
+
+    /** How many certifications by other keys it has. */
+    public int certifications() {
+        return components.stream().mapToInt(each -> each.foreign().size()).sum();
     }
 
     public byte[] encoded() {
-        return Packets.encode(packets);
+        return Packets.encode(components.stream().flatMap(Component::packets).toList());
     }
 
     public String armored() {
         return Packets.armored(encoded());
+    }
+
+    OpenPgpCertificate with(List<Component> more) {
+        return new OpenPgpCertificate(
+                Stream.concat(components.stream(), more.stream()).toList());
+    }
+
+    int selfSignatures() {
+        return components.stream().mapToInt(each -> each.own().size()).sum();
+    }
+
+    List<Component> components() {
+        return components;
+    }
+
+    Stream<Component> users() {
+        return components.stream().filter(Component::isUserId);
+    }
+
+    Stream<SelfSignature> userBindings() {
+        return users().filter(each -> !each.isRevoked()).flatMap(each -> each.binding().stream());
+    }
+
+    Component component(OpenPgpKey member) {
+        String wanted = Component.of(member.packet()).identity();
+        return components.stream()
+                .filter(each -> each.identity().equals(wanted))
+                .findFirst()
+                .orElseThrow();
     }
 }

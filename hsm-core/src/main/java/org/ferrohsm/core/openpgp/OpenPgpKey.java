@@ -4,33 +4,40 @@ package org.ferrohsm.core.openpgp;
 
 import static org.bouncycastle.util.Arrays.concatenate;
 
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.Date;
 import java.util.HexFormat;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.bouncycastle.asn1.ASN1ObjectIdentifier;
 import org.bouncycastle.asn1.pkcs.RSAPublicKey;
+import org.bouncycastle.asn1.sec.SECObjectIdentifiers;
 import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
 import org.bouncycastle.bcpg.BCPGInputStream;
 import org.bouncycastle.bcpg.BCPGKey;
 import org.bouncycastle.bcpg.ContainedPacket;
+import org.bouncycastle.bcpg.DSAPublicBCPGKey;
 import org.bouncycastle.bcpg.ECDSAPublicBCPGKey;
+import org.bouncycastle.bcpg.Ed25519PublicBCPGKey;
 import org.bouncycastle.bcpg.EdDSAPublicBCPGKey;
 import org.bouncycastle.bcpg.PublicKeyAlgorithmTags;
 import org.bouncycastle.bcpg.PublicKeyPacket;
 import org.bouncycastle.bcpg.RSAPublicBCPGKey;
+import org.bouncycastle.bcpg.SignaturePacket;
 import org.bouncycastle.bcpg.SignatureSubpacket;
-import org.bouncycastle.bcpg.SignatureSubpacketTags;
 import org.bouncycastle.bcpg.UserIDPacket;
 import org.bouncycastle.bcpg.sig.IssuerFingerprint;
-import org.bouncycastle.bcpg.sig.KeyFlags;
-import org.bouncycastle.bcpg.sig.PreferredAlgorithms;
 import org.bouncycastle.bcpg.sig.SignatureCreationTime;
 import org.bouncycastle.crypto.util.SubjectPublicKeyInfoFactory;
 import org.bouncycastle.openpgp.PGPException;
@@ -42,6 +49,7 @@ import org.bouncycastle.openpgp.operator.bc.BcPGPContentVerifierBuilderProvider;
 import org.bouncycastle.openpgp.operator.bc.BcPGPKeyConverter;
 import org.ferrohsm.core.admin.KeyType;
 import org.ferrohsm.core.fault.Fault;
+import org.jspecify.annotations.Nullable;
 
 /** A public key with its creation time, on which its fingerprint depends. */
 public final class OpenPgpKey {
@@ -50,12 +58,40 @@ public final class OpenPgpKey {
 
     private static final byte[] NATIVE_POINT = {0x40};
 
+    private static final Map<ASN1ObjectIdentifier, KeyType> CURVES = Map.of(
+            SECObjectIdentifiers.secp256r1, KeyType.P256,
+            SECObjectIdentifiers.secp384r1, KeyType.P384,
+            SECObjectIdentifiers.secp521r1, KeyType.P521);
+
+    /** Longer numbers would let a small file keep the verifier busy. */
+    private static final int LONGEST_RSA_EXPONENT = 64;
+
+    private static final int LONGEST_DSA_PRIME = 4096;
+
     private final PublicKeyPacket packet;
     private final PGPPublicKey parsed;
 
-    OpenPgpKey(PublicKeyPacket packet) throws PGPException {
+    public OpenPgpKey(PublicKeyPacket packet) {
         this.packet = packet;
-        this.parsed = new PGPPublicKey(packet, new BcKeyFingerprintCalculator());
+        try {
+            this.parsed = new PGPPublicKey(packet, new BcKeyFingerprintCalculator());
+        } catch (PGPException e) {
+            throw Fault.DATA_INVALID.because("an OpenPGP key is damaged", e);
+        }
+    }
+
+    /** {@link KeyType#OTHER} unless it is of a type that this {@link #supports}. */
+    public KeyType type() {
+        BCPGKey key = packet.getKey();
+        if (key instanceof ECDSAPublicBCPGKey point) {
+            return CURVES.getOrDefault(point.getCurveOID(), KeyType.OTHER);
+        }
+        if (key instanceof Ed25519PublicBCPGKey
+                || (key instanceof EdDSAPublicBCPGKey point
+                        && point.getCurveOID().equals(ED25519))) {
+            return KeyType.ED25519;
+        }
+        return key instanceof RSAPublicBCPGKey ? KeyType.RSA : KeyType.OTHER;
     }
 
     public static boolean supports(KeyType type) {
@@ -93,30 +129,45 @@ public final class OpenPgpKey {
                     algorithm,
                     Date.from(Instant.ofEpochSecond(created.getEpochSecond())),
                     key));
-        } catch (IOException | PGPException | IllegalArgumentException e) {
+        } catch (IOException | IllegalArgumentException e) {
             throw Fault.PUBLIC_KEY_INVALID.because("the public key is malformed", e);
         }
     }
 
     /** Whether it is this key, whenever that was created. */
     public boolean is(KeyType type, byte[] publicKeyInfo) {
-        return supports(type)
-                && publicKeyInfo.length > 0
-                && of(type, publicKeyInfo, created()).fingerprint().equals(fingerprint());
+        return type == type() && is(publicKeyInfo);
+    }
+
+    /** The same for a key of any type. */
+    public boolean is(byte[] publicKeyInfo) {
+        if (type() == KeyType.OTHER || publicKeyInfo.length == 0) {
+            return false;
+        }
+        return SubjectPublicKeyInfo.getInstance(publicKeyInfo)
+                .equals(SubjectPublicKeyInfo.getInstance(publicKeyInfo()));
     }
 
     public byte[] publicKeyInfo() {
         try {
             return SubjectPublicKeyInfoFactory.createSubjectPublicKeyInfo(new BcPGPKeyConverter().getPublicKey(parsed))
                     .getEncoded();
-        } catch (IOException | PGPException e) {
-            throw Fault.PUBLIC_KEY_INVALID.because("the OpenPGP key has an unsupported type", e);
+        } catch (IOException | PGPException | RuntimeException e) {
+            throw Fault.PUBLIC_KEY_INVALID.because(
+                    "the OpenPGP key " + fingerprint() + " is malformed, or has an unsupported type", e);
         }
     }
 
     /** In hexadecimal, as gpg prints it. */
     public String fingerprint() {
         return HexFormat.of().withUpperCase().formatHex(parsed.getFingerprint());
+    }
+
+    /** Whether a text is its fingerprint or its long key ID, as any program prints them. */
+    public boolean isNamed(String text) {
+        String digits = text.replaceAll("\\h|^0[xX]|!$", "").toUpperCase(Locale.ROOT);
+        return digits.equals(fingerprint())
+                || (digits.length() == 16 && fingerprint().endsWith(digits));
     }
 
     public Instant created() {
@@ -126,30 +177,21 @@ public final class OpenPgpKey {
     /** The detached signature of a file or, with {@code isText}, the signature of a {@link ClearText}. */
     public UnsignedPacket signing(HashState document, boolean isText, Sha2 hash, Instant now) {
         return unsigned(
-                isText ? PGPSignature.CANONICAL_TEXT_DOCUMENT : PGPSignature.BINARY_DOCUMENT, document, hash, now);
-    }
-
-    /** The signature by which the key claims a user ID. */
-    public UnsignedPacket certifying(String userId, Sha2 hash, Instant now) {
-        return unsigned(
-                PGPSignature.POSITIVE_CERTIFICATION,
-                HashState.of(hash, concatenate(hashed(packet), hashed(new UserIDPacket(userId)))),
+                isText ? PGPSignature.CANONICAL_TEXT_DOCUMENT : PGPSignature.BINARY_DOCUMENT,
+                document,
                 hash,
                 now,
-                new KeyFlags(false, KeyFlags.CERTIFY_OTHER | KeyFlags.SIGN_DATA),
-                new PreferredAlgorithms(SignatureSubpacketTags.PREFERRED_HASH_ALGS, false, new int[] {
-                    Sha2.SHA512.tag(), Sha2.SHA384.tag(), Sha2.SHA256.tag()
-                }));
+                List.of());
     }
 
-    private UnsignedPacket unsigned(int type, HashState before, Sha2 hash, Instant now, SignatureSubpacket... more) {
+    UnsignedPacket unsigned(int type, HashState before, Sha2 hash, Instant now, List<SignatureSubpacket> more) {
         // gpg rejects a signature that is older than its key, and the nodes' clocks can differ.
         Instant time = now.isBefore(created()) ? created() : now;
         SignatureSubpacket[] hashed = Stream.concat(
                         Stream.of(
                                 new IssuerFingerprint(false, PublicKeyPacket.VERSION_4, parsed.getFingerprint()),
                                 new SignatureCreationTime(false, Date.from(time))),
-                        Stream.of(more))
+                        more.stream())
                 .toArray(SignatureSubpacket[]::new);
         return new UnsignedPacket(parsed, type, hash, hashed, before);
     }
@@ -169,7 +211,32 @@ public final class OpenPgpKey {
         return verifies(signature, document);
     }
 
-    boolean verifies(PGPSignature signature, InputStream signed) throws IOException {
+    /** Whether a signature names this key, which does not make it valid. */
+    boolean isIssuerOf(SignaturePacket signature) {
+        return signature.getKeyID() == parsed.getKeyID()
+                || Stream.of(Objects.requireNonNullElse(signature.getHashedSubPackets(), new SignatureSubpacket[0]))
+                        .anyMatch(each -> each instanceof IssuerFingerprint issuer
+                                && Arrays.equals(issuer.getFingerprint(), parsed.getFingerprint()));
+    }
+
+    boolean verifies(SignaturePacket signature, byte[] signed) {
+        BCPGKey key = packet.getKey();
+        if ((key instanceof RSAPublicBCPGKey rsa && rsa.getPublicExponent().bitLength() > LONGEST_RSA_EXPONENT)
+                || (key instanceof DSAPublicBCPGKey dsa
+                        && (dsa.getP().bitLength() > LONGEST_DSA_PRIME
+                                || dsa.getQ().bitLength() > 256))) {
+            return false;
+        }
+        try {
+            return verifies(
+                    new PGPSignature(Packets.read(Packets.encode(List.of(signature)))),
+                    new ByteArrayInputStream(signed));
+        } catch (IOException | PGPException e) {
+            return false;
+        }
+    }
+
+    private boolean verifies(PGPSignature signature, InputStream signed) throws IOException {
         try {
             // PGPSignature would make text canonical in a way of its own.
             PGPContentVerifier verifier = new BcPGPContentVerifierBuilderProvider()
@@ -181,6 +248,16 @@ public final class OpenPgpKey {
         } catch (PGPException | RuntimeException e) {
             return false;
         }
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof OpenPgpKey key && Arrays.equals(hashed(packet), hashed(key.packet));
+    }
+
+    @Override
+    public int hashCode() {
+        return Long.hashCode(parsed.getKeyID());
     }
 
     PublicKeyPacket packet() {

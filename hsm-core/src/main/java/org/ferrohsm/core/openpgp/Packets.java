@@ -9,26 +9,134 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Base64;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.bouncycastle.bcpg.ArmoredInputStream;
 import org.bouncycastle.bcpg.ArmoredOutputStream;
 import org.bouncycastle.bcpg.BCPGInputStream;
 import org.bouncycastle.bcpg.BCPGOutputStream;
 import org.bouncycastle.bcpg.ContainedPacket;
 import org.bouncycastle.bcpg.PacketFormat;
+import org.bouncycastle.bcpg.PacketTags;
+import org.bouncycastle.bcpg.SignaturePacket;
+import org.bouncycastle.bcpg.UnsupportedPacketVersionException;
+import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.core.text.SmallText;
 
 /** Packets as bytes, and in ASCII armor. */
 public final class Packets {
     private static final String BEGIN = "-----BEGIN PGP ";
 
+    private static final Pattern HEADER = Pattern.compile("(?m)^[ >]*+[A-Za-z]++: .*$");
+    private static final Set<Integer> FIRST_BYTES = Set.of(0x94, 0x95, 0x98, 0x99, 0xc5, 0xc6);
+    private static final Set<Integer> FIRST_BYTES_OF_SECRET = Set.of(0x94, 0x95, 0xc5);
+    private static final Set<Integer> OF_KEYS = Set.of(
+            PacketTags.PUBLIC_KEY,
+            PacketTags.PUBLIC_SUBKEY,
+            PacketTags.SECRET_KEY,
+            PacketTags.SECRET_SUBKEY,
+            PacketTags.USER_ID,
+            PacketTags.USER_ATTRIBUTE,
+            PacketTags.SIGNATURE);
+    private static final Set<Integer> WITHOUT_MEANING = Set.of(PacketTags.TRUST, PacketTags.MARKER, PacketTags.PADDING);
+
     private Packets() {}
 
     /** Whether a file has OpenPGP's armor, or begins with the packet of a key. */
     public static boolean isOpenPgp(byte[] file) {
-        return new String(file, ISO_8859_1).contains(BEGIN)
-                || (file.length > 0
-                        && Set.of(0x94, 0x95, 0x98, 0x99, 0xc5, 0xc6).contains(file[0] & 0xff));
+        return isBinaryKey(file) || SmallText.ascii(file).contains(BEGIN);
+    }
+
+    /** The same for secret keys. */
+    public static boolean hasSecretKey(byte[] file) {
+        return isBinaryKey(file)
+                ? FIRST_BYTES_OF_SECRET.contains(file[0] & 0xff)
+                : SmallText.ascii(file).contains(BEGIN + "PRIVATE KEY");
+    }
+
+    private static boolean isBinaryKey(byte[] file) {
+        return file.length > 0 && FIRST_BYTES.contains(file[0] & 0xff);
+    }
+
+    /**
+     * The keys, user IDs and signatures of a file, with or without armor.
+     *
+     * @param kind the blocks of armor to read, PUBLIC KEY or PRIVATE KEY
+     * @param name the file's, for messages
+     * @throws HsmException DATA_INVALID
+     */
+    public static List<ContainedPacket> parse(byte[] file, String kind, String name) {
+        if (file.length > SmallText.MAX) {
+            throw Fault.DATA_INVALID.because(
+                    name + " has more than 1 MiB: export it with `gpg --export-options export-clean`");
+        }
+        byte[] binary = isBinaryKey(file) ? file : withoutArmor(SmallText.ascii(file), kind, name);
+        List<ContainedPacket> packets = new ArrayList<>();
+        try {
+            BCPGInputStream in = new BCPGInputStream(new ByteArrayInputStream(binary));
+            for (int tag = in.nextPacketTag(); tag >= 0; tag = in.nextPacketTag()) {
+                if (OF_KEYS.contains(tag)) {
+                    packets.add((ContainedPacket) in.readPacket());
+                } else if (WITHOUT_MEANING.contains(tag)) {
+                    in.readPacket();
+                } else {
+                    throw new IOException("it has a packet of type " + tag);
+                }
+            }
+        } catch (UnsupportedPacketVersionException e) {
+            throw Fault.DATA_INVALID.because(name + " is damaged, or has a packet of an unknown version", e);
+        } catch (IOException | RuntimeException e) {
+            throw Fault.DATA_INVALID.because(name + " is damaged or incomplete, or has an unknown algorithm", e);
+        }
+        return packets;
+    }
+
+    /** Editors, mail and CI variables change the text around the base64. Its checksum is optional (RFC 9580 section 6.1). */
+    private static byte[] withoutArmor(String text, String kind, String name) {
+        String plain = text.replaceAll("\\\\[rn]", "\n").replaceAll("\\h+", " ");
+        String[] blocks = plain.split(BEGIN + kind + " BLOCK-----", -1);
+        if (blocks.length == 1) {
+            throw Fault.DATA_INVALID.because(name + " has no PGP " + kind + " BLOCK"
+                    + (plain.contains(BEGIN + "PRIVATE KEY")
+                            ? ": import a secret key with `ferrohsm key import`"
+                            : ""));
+        }
+        ByteArrayOutputStream binary = new ByteArrayOutputStream();
+        for (int i = 1; i < blocks.length; i++) {
+            int end = blocks[i].indexOf("-----END PGP " + kind);
+            if (end < 0) {
+                throw Fault.DATA_INVALID.because(name + " is incomplete: its -----END line is missing");
+            }
+            String base64 = HEADER.matcher(blocks[i].substring(0, end))
+                    .replaceAll("")
+                    .replaceAll("=20(?=\\n)|[\\s>]", "")
+                    .replaceFirst("=(3D)?[A-Za-z0-9+/]{4}$", "")
+                    .replace("=3D", "=");
+            try {
+                binary.writeBytes(Base64.getDecoder().decode(base64));
+            } catch (IllegalArgumentException e) {
+                throw Fault.DATA_INVALID.because(name + " is damaged: its armor is not base64");
+            }
+        }
+        return binary.toByteArray();
+    }
+
+    /** A signature without its packet's header, as another one embeds it. */
+    static byte[] body(SignaturePacket signature) {
+        byte[] packet = encode(List.of(signature));
+        return Arrays.copyOfRange(packet, 1 + (1 << (packet[0] & 3)), packet.length);
+    }
+
+    static SignaturePacket signature(byte[] body) {
+        try {
+            return SignaturePacket.fromByteArray(body);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** With the older headers, which every version of rpm reads. */

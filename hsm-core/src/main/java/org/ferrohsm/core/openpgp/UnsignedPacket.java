@@ -7,6 +7,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.bouncycastle.bcpg.MPInteger;
+import org.bouncycastle.bcpg.PublicKeyAlgorithmTags;
 import org.bouncycastle.bcpg.RSAPublicBCPGKey;
 import org.bouncycastle.bcpg.SignaturePacket;
 import org.bouncycastle.bcpg.SignatureSubpacket;
@@ -37,16 +38,38 @@ public final class UnsignedPacket {
 
     /** The finished packet, from the signature as PKCS#11 returns it. */
     public byte[] signed(byte[] signature) {
+        return Packets.encode(List.of(finished(signature)));
+    }
+
+    SignaturePacket finished(byte[] signature) {
+        byte[] start = Arrays.copyOf(digest, 2);
+        if (key.getAlgorithm() == PublicKeyAlgorithmTags.Ed25519) {
+            return new SignaturePacket(
+                    SignaturePacket.VERSION_4,
+                    type,
+                    key.getKeyID(),
+                    key.getAlgorithm(),
+                    hash.tag(),
+                    hashed,
+                    unhashed(),
+                    start,
+                    signature,
+                    null);
+        }
         int parts = key.getPublicKeyPacket().getKey() instanceof RSAPublicBCPGKey ? 1 : 2;
         int width = signature.length / parts;
-        MPInteger[] numbers = IntStream.range(0, parts)
-                .mapToObj(i -> new MPInteger(new BigInteger(1, signature, i * width, width)))
-                .toArray(MPInteger[]::new);
-        return Packets.encode(List.of(packet(Arrays.copyOf(digest, 2), numbers)));
+        return packet(
+                start,
+                IntStream.range(0, parts)
+                        .mapToObj(i -> new MPInteger(new BigInteger(1, signature, i * width, width)))
+                        .toArray(MPInteger[]::new));
+    }
+
+    private SignatureSubpacket[] unhashed() {
+        return new SignatureSubpacket[] {new IssuerKeyID(false, key.getKeyID())};
     }
 
     private SignaturePacket packet(byte[] digestStart, MPInteger... numbers) {
-        SignatureSubpacket[] unhashed = {new IssuerKeyID(false, key.getKeyID())};
         return new SignaturePacket(
                 SignaturePacket.VERSION_4,
                 type,
@@ -54,7 +77,7 @@ public final class UnsignedPacket {
                 key.getAlgorithm(),
                 hash.tag(),
                 hashed,
-                unhashed,
+                unhashed(),
                 digestStart,
                 numbers);
     }

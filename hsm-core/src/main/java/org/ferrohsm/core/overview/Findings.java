@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 import org.ferrohsm.core.admin.ClientOperations.ClientInfo;
 import org.ferrohsm.core.admin.ClientOperations.Right;
 import org.ferrohsm.core.admin.CosignerOperations;
+import org.ferrohsm.core.admin.NamedKeyOperations.OpenPgpExpiry;
 import org.ferrohsm.core.admin.OverviewOperations.Finding;
 import org.ferrohsm.core.admin.OverviewOperations.Group;
 import org.ferrohsm.core.admin.OverviewOperations.Roster;
@@ -229,6 +230,21 @@ public final class Findings {
         who(clients, each -> times.apply(each).anyMatch(time -> time > now && time <= soon), byName)
                 .ifPresent(who ->
                         warn(what + " of " + who + " expires within " + EXPIRES_SOON.toDays() + " days", command));
+    }
+
+    public Findings openPgp(List<OpenPgpExpiry> expiries) {
+        long seconds = now / 1000;
+        if (expiries.stream().anyMatch(each -> each.expires() <= seconds)) {
+            fail(
+                    "an OpenPGP key has expired, so it signs nothing, and gpg refuses what it has signed",
+                    "ferrohsm doctor");
+        }
+        if (expiries.stream()
+                .anyMatch(each ->
+                        each.expires() > seconds && each.expires() - seconds <= OpenPgpExpiry.NOTICE.toSeconds())) {
+            warn("an OpenPGP key expires within " + OpenPgpExpiry.NOTICE.toDays() + " days", "ferrohsm doctor");
+        }
+        return this;
     }
 
     /** {@code approver invite} can give the right, but only {@code apply} makes the credential that it needs. */

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import org.ferrohsm.audit.log.Lease;
 import org.ferrohsm.audit.record.AuditEvent;
 import org.ferrohsm.core.call.MechanismCall;
@@ -20,62 +21,85 @@ import org.ferrohsm.core.session.Session;
 import org.ferrohsm.crypto.mechanism.Mechanism;
 import org.ferrohsm.crypto.object.HsmObject;
 import org.ferrohsm.store.api.StoreWriter;
-import org.jspecify.annotations.Nullable;
 
 /** Makes the signatures of a {@link Batch}. None leaves before its approval is spent and all are on record. */
 public record BatchSigning(Gate gate, SharedSigning signing, Governance governance) {
-    /** What comes of the signatures. It runs in the transaction that spends the approval, and returns its records. */
-    public interface Effect {
-        List<AuditEvent.Builder> store(StoreWriter tx, List<byte[]> signatures);
-    }
-
     /** The signature of each input, which the token has built in that format. */
     public List<byte[]> sign(
-            Session session,
-            long handle,
-            MechanismCall call,
-            SignedFormat format,
-            List<byte[]> inputs,
-            Batch batch,
-            @Nullable Effect effect) {
-        Mechanism mechanism = gate.mechanism(session, call.type());
-        HsmObject key = OperationFlow.key(session, mechanism, handle);
-        if (OperationFlow.asksForPin(key)) {
-            throw Fault.KEY_FUNCTION_NOT_PERMITTED.because(
-                    "the key needs a PIN for each use, so it signs only through PKCS#11");
-        }
-        Mechanism.SignerFactory factory = Objects.requireNonNull(mechanism.signer());
-        BiFunction<byte[], Lease, byte[]> signer = (input, lease) -> {
-            SignOperation operation = KeyUse.computed(lease, () -> signing.open(session, factory, call, key, lease));
-            return OperationFlow.aborting(
-                    operation::fail,
-                    () -> operation.finish(input, Output.UNLIMITED).require());
-        };
+            Session session, long handle, MechanismCall call, SignedFormat format, List<byte[]> inputs, Batch batch) {
+        HsmObject key = key(session, handle, call);
         List<byte[]> signatures = new ArrayList<>();
         for (byte[] input : inputs) {
             Lease lease = gate.admitFramed(session, key, call, format);
-            if (lease instanceof GovernedUse governed) {
+            if (lease instanceof GovernedUse use) {
                 // If a policy has come into force meanwhile, it decides on all of them.
-                return governed(governed, signer, inputs, batch, effect);
+                Lease part = begin(use, batch, inputs);
+                List<byte[]> all = inputs.stream()
+                        .map(each -> sign(session, key, call, each, part))
+                        .toList();
+                use.used();
+                return all;
             }
-            signatures.add(signer.apply(input, lease));
-        }
-        if (effect != null) {
-            governance.performUngoverned(tx -> effect.store(tx, signatures));
+            signatures.add(sign(session, key, call, input, lease));
         }
         return signatures;
     }
 
-    private static List<byte[]> governed(
-            GovernedUse use,
-            BiFunction<byte[], Lease, byte[]> signer,
-            List<byte[]> inputs,
+    /**
+     * Makes OpenPGP signatures with several keys under one approval, which must satisfy the rules for each of them.
+     *
+     * @param keys the request is for the first
+     * @param work gets what signs an input with one of the keys
+     * @param effect stores the work's result, in the transaction that spends the approval, and returns its records
+     */
+    public <T> T signTogether(
+            Session session,
+            List<HsmObject> keys,
+            Function<HsmObject, MechanismCall> calls,
             Batch batch,
-            @Nullable Effect effect) {
+            Function<BiFunction<HsmObject, byte[], byte[]>, T> work,
+            BiFunction<StoreWriter, T, List<AuditEvent.Builder>> effect) {
+        keys.forEach(key -> key(session, session.access().stored(key), calls.apply(key)));
+        Function<HsmObject, Lease> admit =
+                key -> gate.admitGoverned(session, key, calls.apply(key), SignedFormat.OPENPGP);
+        if (governance.activePolicy(session.access().token()) == null) {
+            T result = work.apply((key, input) -> sign(session, key, calls.apply(key), input, admit.apply(key)));
+            governance.performUngoverned(tx -> effect.apply(tx, result));
+            return result;
+        }
+        List<Lease> leases = keys.stream().map(admit).toList();
+        GovernedUse use = (GovernedUse) leases.get(0);
+        use.alsoWith(keys.subList(1, keys.size()));
+        // A module is asked once, about the whole change.
+        Lease part = begin(use, batch, List.of(batch.data()));
+        T result = work.apply((key, input) -> sign(session, key, calls.apply(key), input, part));
+        use.used(tx -> effect.apply(tx, result));
+        return result;
+    }
+
+    private HsmObject key(Session session, long handle, MechanismCall call) {
+        HsmObject key = OperationFlow.key(session, gate.mechanism(session, call.type()), handle);
+        if (OperationFlow.asksForPin(key)) {
+            throw Fault.KEY_FUNCTION_NOT_PERMITTED.because(
+                    "the key needs a PIN for each use, so it signs only through PKCS#11");
+        }
+        return key;
+    }
+
+    private byte[] sign(Session session, HsmObject key, MechanismCall call, byte[] input, Lease lease) {
+        Mechanism.SignerFactory factory =
+                Objects.requireNonNull(gate.mechanism(session, call.type()).signer());
+        SignOperation operation = KeyUse.computed(lease, () -> signing.open(session, factory, call, key, lease));
+        return OperationFlow.aborting(
+                operation::fail, () -> operation.finish(input, Output.UNLIMITED).require());
+    }
+
+    /** The lease for each single signature, once the batch has its approval. */
+    private static Lease begin(GovernedUse use, Batch batch, List<byte[]> inputs) {
         use.cover(batch, inputs);
         // A call that has to wait costs no signatures, and co-signers are not asked before there is consent.
         use.approval();
-        Lease part = new Lease() {
+        return new Lease() {
             @Override
             public void used() {}
 
@@ -84,9 +108,5 @@ public record BatchSigning(Gate gate, SharedSigning signing, Governance governan
                 use.failed(fault);
             }
         };
-        List<byte[]> signatures =
-                inputs.stream().map(input -> signer.apply(input, part)).toList();
-        use.used(tx -> effect == null ? List.of() : effect.store(tx, signatures));
-        return signatures;
     }
 }

@@ -6,6 +6,7 @@ import java.util.Collections;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiPredicate;
 import java.util.function.Supplier;
 import org.ferrohsm.audit.record.AuditAction;
 import org.ferrohsm.core.call.MechanismCall;
@@ -17,7 +18,9 @@ import org.ferrohsm.core.governance.content.SignedInput;
 import org.ferrohsm.core.governance.module.Message;
 import org.ferrohsm.core.governance.policy.Decision;
 import org.ferrohsm.core.governance.policy.GovernedOperation;
+import org.ferrohsm.core.governance.policy.KeyFacts;
 import org.ferrohsm.core.governance.policy.KeyFormats;
+import org.ferrohsm.core.governance.policy.PolicyDocument;
 import org.ferrohsm.core.governance.policy.SignedFormat;
 import org.ferrohsm.core.session.Session;
 import org.ferrohsm.crypto.object.HsmObject;
@@ -118,12 +121,22 @@ final class FormatGuard {
     }
 
     private KeyFormats of(Session session, ActivePolicy activePolicy, HsmObject key) {
-        return activePolicy.policy().administersEverything()
-                ? KeyFormats.of(activePolicy.policy(), GovernedAction.facts(key), () -> hasCertificate(session, key))
-                : KeyFormats.ANY;
+        PolicyDocument policy = activePolicy.policy();
+        if (!policy.administersEverything() && !policy.protectsNames()) {
+            return KeyFormats.ANY;
+        }
+        KeyFacts facts = GovernedAction.facts(key);
+        if (policy.administersEverything() && policy.protects(facts)) {
+            return KeyFormats.of(policy, facts, () -> isCertified(session, key, OpenPgpEntry::exists));
+        }
+        // One bare signature of a primary key can bind a subkey that needs no votes.
+        return policy.protectsNames() && isCertified(session, key, OpenPgpEntry::hasSubkeys)
+                ? KeyFormats.OPENPGP
+                : KeyFormats.of(policy, facts, () -> false);
     }
 
-    private boolean hasCertificate(Session session, HsmObject key) {
+    /** Which question a key gets depends on the policy and on the key, and a change of either is a new revision. */
+    private boolean isCertified(Session session, HsmObject key, BiPredicate<Session, HsmObject> question) {
         if (key.objectClass() != Cko.CKO_PRIVATE_KEY || SharedKey.isShare(key)) {
             return false;
         }
@@ -136,7 +149,7 @@ final class FormatGuard {
         if (known.keys.contains(key.id())) {
             return false;
         }
-        boolean exists = OpenPgpEntry.exists(session, key);
+        boolean exists = question.test(session, key);
         if (!exists && key.onToken()) {
             known.keys.add(key.id());
         }

@@ -108,6 +108,13 @@ public final class Gate {
         return admit(session, new PolicyEnforcer.Use(AuditAction.SIGN, key, null, call, Cka.CKA_SIGN), format);
     }
 
+    /** The same for a use that may need more than its key's rules ask. Under a policy, the lease is always a {@link GovernedUse}. */
+    Lease admitGoverned(Session session, HsmObject key, MechanismCall call, SignedFormat format) {
+        PolicyEnforcer.Use use = new PolicyEnforcer.Use(AuditAction.SIGN, key, null, call, Cka.CKA_SIGN);
+        requireAllowed(session, use);
+        return acquire(session, use, format, true);
+    }
+
     /** Admits the use of a key to wrap another, of which the policy may say something too. */
     public Lease admitWrap(Session session, HsmObject wrappingKey, HsmObject key, MechanismCall call) {
         key.firstUse().noteWrapped();
@@ -115,6 +122,11 @@ public final class Gate {
     }
 
     private Lease admit(Session session, PolicyEnforcer.Use use, @Nullable SignedFormat framed) {
+        requireAllowed(session, use);
+        return acquire(session, use, framed);
+    }
+
+    private void requireAllowed(Session session, PolicyEnforcer.Use use) {
         check(session, use.action(), use.key(), use.call(), use.usage());
         try {
             session.access().rules().use(use.key(), use.call(), use.usage(), clock);
@@ -122,7 +134,6 @@ public final class Gate {
             throw refuse(session, use.action(), use.key(), use.call().type(), e);
         }
         selfTests.before(use.key());
-        return acquire(session, use, framed);
     }
 
     /**
@@ -156,6 +167,10 @@ public final class Gate {
     }
 
     private Lease acquire(Session session, PolicyEnforcer.Use use, @Nullable SignedFormat framed) {
+        return acquire(session, use, framed, false);
+    }
+
+    private Lease acquire(Session session, PolicyEnforcer.Use use, @Nullable SignedFormat framed, boolean evenIfFree) {
         HsmObject key = use.key();
         requireSaved(session, use.action(), key);
         if (use.other() != null) {
@@ -167,6 +182,9 @@ public final class Gate {
         long stamp = states.stamp(session);
         KeyState recovery = states.admit(session, use, stamp, activePolicy != null);
         GovernedUse governed = enforcer.governed(session, use, activePolicy, recovery);
+        if (governed == null && evenIfFree && activePolicy != null) {
+            governed = enforcer.governedAnyway(session, use);
+        }
         SignedInput input = formats.admit(session, use, activePolicy, framed);
         return governed == null
                 ? new FreeUse(

@@ -15,21 +15,39 @@ public final class OpenPgpEntry {
     /** The domain of the digests that belong to certificates. */
     public static final String PURPOSE = "ferrohsm-approval-openpgp-v1";
 
+    private static final String PREFIX = "openpgp/";
+
     private OpenPgpEntry() {}
 
     /** It follows from the public key, so every copy of a key has the same. */
     public static String name(Session session, HsmObject key) {
-        byte[] digest = Digests.of(PURPOSE, key.attributes().bytes(Cka.CKA_PUBLIC_KEY_INFO));
-        return "openpgp/" + PrivateRows.fingerprint(session.access().keys(), digest);
+        return name(session, key.attributes().bytes(Cka.CKA_PUBLIC_KEY_INFO));
+    }
+
+    public static String name(Session session, byte[] publicKeyInfo) {
+        return PREFIX + PrivateRows.fingerprint(session.access().keys(), Digests.of(PURPOSE, publicKeyInfo));
+    }
+
+    /** The entry that is there if the certificate in that entry has ever had a subkey in the token. */
+    public static String subkeys(String primary) {
+        return primary + "/subkeys";
+    }
+
+    public static boolean isOne(String entry) {
+        return entry.startsWith(PREFIX);
     }
 
     public static boolean exists(Session session, HsmObject key) {
-        if (!OpenPgpKey.supports(KeyType.of(key.attributes()))) {
-            return false;
-        }
-        String name = name(session, key);
+        return OpenPgpKey.supports(KeyType.of(key.attributes())) && exists(session, name(session, key));
+    }
+
+    static boolean hasSubkeys(Session session, HsmObject key) {
+        return OpenPgpKey.supports(KeyType.of(key.attributes())) && exists(session, subkeys(name(session, key)));
+    }
+
+    private static boolean exists(Session session, String entry) {
         return session.access()
                 .store()
-                .read(tx -> tx.entry(session.access().token(), name).isPresent());
+                .read(tx -> tx.entry(session.access().token(), entry).isPresent());
     }
 }

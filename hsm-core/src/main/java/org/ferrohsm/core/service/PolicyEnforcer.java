@@ -98,6 +98,11 @@ final class PolicyEnforcer {
                 : new GovernedUse(governance, governedAction);
     }
 
+    /** The same for a use that the key's rules let go. */
+    GovernedUse governedAnyway(Session session, Use use) {
+        return new GovernedUse(governance, action(session, use));
+    }
+
     /**
      * Refuses to go on with what was let go under {@code before}, if what is in force now asks for more. Each change of a token's
      * governance gives another object, so that nothing is asked where neither that nor the key has changed.

@@ -58,11 +58,11 @@ public record FileSigner(BatchSigning signing, OpenPgpCertificates certificates,
             RunningCall.slow();
         }
         Instant now = clock.instant();
-        Optional<OpenPgpKey> issuer =
+        Optional<OpenPgpCertificates.Issuer> issuer =
                 order.format().isOpenPgp() ? Optional.of(certificates.issuer(session, key)) : Optional.empty();
         List<Job> jobs = order.files().stream()
                 .map(file -> issuer.isPresent()
-                        ? openPgp(file, method, order.format(), issuer.get(), now)
+                        ? openPgp(file, method, order.format(), issuer.get().key(), now)
                         : bare(file, method))
                 .toList();
         List<ListedFile> listed = IntStream.range(0, jobs.size())
@@ -72,7 +72,7 @@ public record FileSigner(BatchSigning signing, OpenPgpCertificates certificates,
         byte[] text = FileList.encode(new RequestedFiles(
                 order.format(),
                 order.hash(),
-                issuer.map(OpenPgpKey::fingerprint).orElse(""),
+                issuer.map(each -> each.primary().fingerprint()).orElse(""),
                 listed));
         Batch batch = new Batch(
                 description(order, key),
@@ -87,15 +87,15 @@ public record FileSigner(BatchSigning signing, OpenPgpCertificates certificates,
                                 file.checksum(),
                                 "format",
                                 order.format().toString()))
-                        .toList());
+                        .toList(),
+                false);
         List<byte[]> signatures = signing.sign(
                 session,
                 session.access().stored(key),
                 method.call(),
                 issuer.isPresent() ? SignedFormat.OPENPGP : SignedFormat.BARE,
                 jobs.stream().map(Job::input).toList(),
-                batch,
-                null);
+                batch);
         return IntStream.range(0, jobs.size())
                 .mapToObj(i -> jobs.get(i).output.apply(signatures.get(i)))
                 .toList();

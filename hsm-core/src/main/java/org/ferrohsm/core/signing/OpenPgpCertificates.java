@@ -3,265 +3,288 @@
 package org.ferrohsm.core.signing;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.ferrohsm.core.signing.OpenPgpWording.names;
 
-import java.security.SecureRandom;
-import java.time.Clock;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.UUID;
-import java.util.function.Function;
-import org.ferrohsm.audit.cbor.CborWriter;
-import org.ferrohsm.audit.cbor.RecordFields;
-import org.ferrohsm.audit.cbor.RowFields;
+import java.util.function.Predicate;
 import org.ferrohsm.audit.record.AuditAction;
 import org.ferrohsm.core.admin.ClientOperations.Right;
 import org.ferrohsm.core.admin.KeyAction.CertifyOpenPgp;
 import org.ferrohsm.core.admin.KeyAction.SignFiles;
 import org.ferrohsm.core.admin.KeyType;
-import org.ferrohsm.core.ck.Cka;
+import org.ferrohsm.core.admin.NamedKeyOperations.OpenPgpExpiry;
+import org.ferrohsm.core.admin.OpenPgpChange;
 import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.fault.Reason;
 import org.ferrohsm.core.governance.ActivePolicy;
-import org.ferrohsm.core.governance.Batch;
 import org.ferrohsm.core.governance.GovernedAction;
-import org.ferrohsm.core.governance.approval.Digests;
-import org.ferrohsm.core.governance.approval.ShownText;
 import org.ferrohsm.core.governance.policy.GovernedOperation;
-import org.ferrohsm.core.governance.policy.KeyFacts;
-import org.ferrohsm.core.governance.policy.PolicyDocument;
-import org.ferrohsm.core.governance.policy.SignedFormat;
+import org.ferrohsm.core.named.NamedKeys;
+import org.ferrohsm.core.openpgp.Amendment;
 import org.ferrohsm.core.openpgp.HashState;
 import org.ferrohsm.core.openpgp.OpenPgpCertificate;
 import org.ferrohsm.core.openpgp.OpenPgpKey;
-import org.ferrohsm.core.openpgp.UnsignedPacket;
+import org.ferrohsm.core.openpgp.Sha2;
 import org.ferrohsm.core.service.BatchSigning;
-import org.ferrohsm.core.service.Gate;
-import org.ferrohsm.core.service.OpenPgpEntry;
 import org.ferrohsm.core.session.Session;
-import org.ferrohsm.core.text.Printable;
+import org.ferrohsm.core.signing.OpenPgpWriter.Kind;
+import org.ferrohsm.core.signing.OpenPgpWriter.Proposal;
 import org.ferrohsm.core.token.Identities;
-import org.ferrohsm.core.token.PrivateRows;
+import org.ferrohsm.core.token.OpenPgpExpiries;
 import org.ferrohsm.crypto.object.HsmObject;
-import org.ferrohsm.store.api.StoreReader;
 
 /**
- * The OpenPGP certificate of each version. It is stored under the public key, so it stays through renaming and the trash, and is there
- * again when a destroyed key is imported. Storing one takes a signature, so the rules for signing decide what a key is published as.
+ * The OpenPGP certificate of each version, which is its primary key or one of its subkeys. Storing one takes a signature, so the rules
+ * for signing decide what a key is published as.
  */
-public record OpenPgpCertificates(BatchSigning signing, Clock clock, SecureRandom random) {
-    private static final String PURPOSE = OpenPgpEntry.PURPOSE;
-    private static final int LONGEST_USER_ID = 200;
-
+public record OpenPgpCertificates(BatchSigning signing, NamedKeys named) {
     /** The token cannot tell what the digests that it has signed were of. */
-    private static final String EARLIER =
+    static final String EARLIER =
             "; any bare signature that the key has made so far can pass for an OpenPGP signature too";
 
     /** 2000-01-01. Some programs take a time of zero for an error. */
     private static final long UNKNOWN_AGE = 946_684_800_000L;
 
+    /** A key as its signatures name it, and the primary key by which people know it. */
+    record Issuer(OpenPgpKey key, OpenPgpKey primary) {}
+
     public Optional<OpenPgpCertificate> find(Session session, HsmObject key) {
-        String entry = OpenPgpEntry.name(session, key);
-        return session.access().store().read(tx -> stored(tx, session, entry)).map(OpenPgpCertificate::read);
+        return store(session).of(key);
     }
 
-    /** The key as its signatures name it. */
-    OpenPgpKey issuer(Session session, HsmObject key) {
-        OpenPgpCertificate certificate = find(session, key)
-                .orElseThrow(() -> Fault.KEY_FUNCTION_NOT_PERMITTED.because(GovernedAction.version(key)
-                        + " has no OpenPGP certificate: create one with `ferrohsm key export --format openpgp --user-id`,"
-                        + " or bring the published one with `ferrohsm cert import`"));
-        requireCurrent(certificate, Fault.KEY_FUNCTION_NOT_PERMITTED);
-        return certificate.key();
+    /** With a login, this reads all certificates first, so that it knows those that release 1.0.0 has stored. */
+    public List<OpenPgpExpiry> expiries(Session session) {
+        if (session.access().seesPrivate()) {
+            store(session).watchAll();
+        }
+        return session.access()
+                .store()
+                .read(tx -> OpenPgpExpiries.watched(tx, session.access().token()));
     }
 
-    private void requireCurrent(OpenPgpCertificate certificate, Fault fault) {
-        certificate.expires().filter(end -> !end.isAfter(clock.instant())).ifPresent(end -> {
-            throw fault.because(
-                    "the OpenPGP certificate expired at " + end
-                            + ": import a renewed one, or make one with `ferrohsm key export --format openpgp --user-id --replace`");
-        });
+    /** Refuses a key whose signatures verifiers would refuse. */
+    Issuer issuer(Session session, HsmObject key) {
+        OpenPgpStore store = store(session);
+        OpenPgpCertificate certificate = require(store, key);
+        store.watch(key, certificate);
+        OpenPgpKey member = certificate.keyFor(OpenPgpStore.publicKey(key)).orElseThrow();
+        if (!certificate.canSign(member, named.clock().instant())) {
+            throw Fault.KEY_FUNCTION_NOT_PERMITTED.because(OpenPgpWording.refusal(certificate, member));
+        }
+        if (member.equals(certificate.key())) {
+            requireNoWayRoundSubkeys(store, key, certificate);
+        }
+        return new Issuer(member, certificate.key());
+    }
+
+    /** Verifiers take the primary key's signature wherever they take a subkey's. */
+    private void requireNoWayRoundSubkeys(OpenPgpStore store, HsmObject primary, OpenPgpCertificate certificate) {
+        ActivePolicy active =
+                signing.governance().activePolicy(store.session().access().token());
+        if (active == null) {
+            return;
+        }
+        Predicate<HsmObject> needsVotes = key -> active.policy()
+                .approvalFor(GovernedOperation.SIGN, GovernedAction.facts(key))
+                .isPresent();
+        if (!needsVotes.test(primary)
+                && certificate.subkeys().stream()
+                        .flatMap(subkey -> store.objects(subkey).stream())
+                        .anyMatch(needsVotes)) {
+            throw Reason.POLICY_DENIED.because("the policy does not allow it: " + GovernedAction.version(primary)
+                    + " is the primary key of a subkey whose signatures need approval, and no rule asks that for its own."
+                    + " Sign with the subkey");
+        }
+    }
+
+    /** Has the primary key of a version's certificate add to it. */
+    public OpenPgpCertificate change(Session session, HsmObject key, OpenPgpChange change) {
+        OpenPgpStore store = store(session);
+        OpenPgpCertificate certificate = require(store, key);
+        HsmObject primary = certificate.key().is(OpenPgpStore.publicKey(key))
+                ? key
+                : store.usable(certificate.key()).orElseThrow(() -> offline(key));
+        return changes(store, primary, certificate).apply(change);
+    }
+
+    private static HsmException offline(HsmObject key) {
+        return Fault.KEY_FUNCTION_NOT_PERMITTED.because(
+                GovernedAction.version(key) + " is a subkey, and its primary key is not in"
+                        + " the token. Change the certificate where that is, and bring it with `ferrohsm cert import`");
     }
 
     /** Stores a certificate, unless the version has it already. */
     public OpenPgpCertificate certify(Session session, HsmObject key, CertifyOpenPgp order) {
-        KeyType type = KeyType.of(key.attributes());
-        Method method = Method.forOpenPgp(type);
-        Optional<OpenPgpCertificate> before = find(session, key);
+        KeyType type = OpenPgpWriter.method(key).type();
+        OpenPgpStore store = store(session);
         if (order.imported().length > 0) {
-            return adopt(session, key, method, before, order);
+            return adopt(store, key, order);
         }
         String userId = order.userId();
-        if (userId.isBlank()
-                || userId.length() > LONGEST_USER_ID
-                || !Printable.line(userId).equals(userId)) {
-            throw Fault.ARGUMENTS_BAD.because(
-                    "a user ID must be one line of 1 to 200 visible characters, such as Example <release@example.org>");
+        OpenPgpChanges.requireUserId(userId);
+        Optional<OpenPgpCertificate> before = store.of(key);
+        if (before.isEmpty()) {
+            return create(store, key, OpenPgpKey.of(type, OpenPgpStore.publicKey(key), created(key)), userId);
         }
-        if (before.filter(old -> order.replace()
-                        ? old.userIds().equals(List.of(userId)) && old.expires().isEmpty()
-                        : old.userIds().contains(userId))
-                .isPresent()) {
-            return before.get();
+        OpenPgpCertificate certificate = before.get();
+        if (!order.replace()) {
+            if (!certificate.userIds().contains(userId)) {
+                throw alreadyHas(key, certificate);
+            }
+            return certificate;
         }
-        // A replacement keeps the creation time, and with it the fingerprint.
-        OpenPgpKey own =
-                before.map(OpenPgpCertificate::key).orElseGet(() -> OpenPgpKey.of(type, publicKey(key), created(key)));
-        UnsignedPacket selfSignature = own.certifying(userId, method.hash(), clock.instant());
-        Proposal proposal = new Proposal(
-                "certify " + GovernedAction.version(key) + " as " + names(List.of(userId))
-                        + " for OpenPGP, with the fingerprint " + own.fingerprint(),
-                (own.fingerprint() + " " + userId).getBytes(UTF_8),
-                selfSignature,
-                signature -> OpenPgpCertificate.of(own, userId, selfSignature.signed(signature)));
-        return store(session, key, method, before, order, proposal);
+        if (!certificate.key().is(OpenPgpStore.publicKey(key))) {
+            throw Fault.KEY_FUNCTION_NOT_PERMITTED.because(
+                    GovernedAction.version(key)
+                            + " is a subkey, and only its primary key can change the certificate: see `ferrohsm openpgp --help`");
+        }
+        return changes(store, key, certificate).replace(userId);
     }
 
-    private OpenPgpCertificate adopt(
-            Session session, HsmObject key, Method method, Optional<OpenPgpCertificate> before, CertifyOpenPgp order) {
-        OpenPgpCertificate given = OpenPgpCertificate.read(order.imported());
+    private OpenPgpCertificate create(OpenPgpStore store, HsmObject key, OpenPgpKey own, String userId) {
+        return new OpenPgpWriter(signing, store)
+                .write(
+                        new Proposal(
+                                Kind.ARRIVAL,
+                                "certify " + GovernedAction.version(key) + " as " + names(List.of(userId))
+                                        + " for OpenPGP, with the fingerprint " + own.fingerprint(),
+                                (own.fingerprint() + " " + userId).getBytes(UTF_8),
+                                tx -> OpenPgpWriter.bytes(store.of(tx, key)),
+                                Map.of(own, key),
+                                1,
+                                List.of(own),
+                                Amendment.first(own, userId, named.clock().instant())::apply,
+                                store::put),
+                        new byte[0],
+                        EARLIER);
+    }
+
+    /** Merges a certificate with what the token has of it. Nobody could check what other keys have signed, so that is left out. */
+    private OpenPgpCertificate adopt(OpenPgpStore store, HsmObject key, CertifyOpenPgp order) {
+        OpenPgpCertificate given = OpenPgpCertificate.read(order.imported()).selfSigned();
         if (!order.userId().isEmpty()) {
             throw Fault.ARGUMENTS_BAD.because("a certificate that is imported brings its own user IDs");
         }
-        if (!given.key().is(method.type(), publicKey(key))) {
-            throw Fault.DATA_INVALID.because(
-                    "the primary key of the OpenPGP certificate is not " + GovernedAction.version(key));
+        OpenPgpKey primary = given.key();
+        OpenPgpKey member = given.keyFor(OpenPgpStore.publicKey(key))
+                .filter(each -> each.equals(primary) || given.isForSigning(each))
+                .orElseThrow(() -> Fault.DATA_INVALID.because(GovernedAction.version(key)
+                        + " is not the primary key of the OpenPGP certificate, nor a subkey of it for signing"));
+        boolean isSubkey = !member.equals(primary);
+        Optional<OpenPgpCertificate> own = store.of(key);
+        Optional<OpenPgpCertificate> known = isSubkey ? store.of(primary) : own;
+        Optional<OpenPgpCertificate> same = known.filter(each -> each.key().equals(primary));
+        Optional<OpenPgpCertificate> displaced = own.filter(each -> !each.key().equals(primary));
+        if (isSubkey && known.isPresent() && same.isEmpty()) {
+            throw Fault.DATA_INVALID.because("the token has the primary key with another fingerprint, "
+                    + known.get().key().fingerprint() + ": first import the certificate for the primary key");
         }
-        requireCurrent(given, Fault.DATA_INVALID);
-        if (before.filter(old -> Arrays.equals(old.encoded(), given.encoded())).isPresent()) {
-            return given;
+        OpenPgpCertificate result = same.map(each -> each.merged(given)).orElse(given);
+        if (own.filter(each -> Arrays.equals(each.encoded(), result.encoded())).isPresent()) {
+            store.watch(key, result);
+            return result;
         }
-        // The signature is thrown away. It shows that this token lets the key sign for OpenPGP.
-        UnsignedPacket trial = given.key()
-                .signing(HashState.of(method.hash(), given.encoded()), false, method.hash(), clock.instant());
-        Proposal proposal = new Proposal(
-                "give " + GovernedAction.version(key) + " the OpenPGP certificate of " + names(given.userIds())
-                        + ", with the fingerprint " + given.key().fingerprint()
-                        + given.expires().map(end -> ", valid until " + end).orElse(""),
-                given.encoded(),
-                trial,
-                signature -> given);
-        return store(session, key, method, before, order, proposal);
+        own.ifPresent(old -> requireReplaceable(store, key, old, order, displaced.isPresent()));
+        String description = "give " + GovernedAction.version(key)
+                + (isSubkey ? ", as the subkey " + member.fingerprint() + "," : "")
+                + (own.isPresent() && displaced.isEmpty() ? " the newer" : " the")
+                + " OpenPGP certificate of " + names(result.userIds()) + ", with the fingerprint "
+                + primary.fingerprint()
+                + result.expires().map(end -> ", valid until " + end).orElse("")
+                + displaced.map(old -> ", in place of " + thatOf(old)).orElse("")
+                + OpenPgpWording.news(same, result);
+        Sha2 hash = OpenPgpWriter.method(key).hash();
+        return new OpenPgpWriter(signing, store)
+                .write(
+                        new Proposal(
+                                Kind.ARRIVAL,
+                                description,
+                                result.encoded(),
+                                tx -> both(store.of(tx, key), isSubkey ? store.of(tx, primary) : Optional.empty()),
+                                Map.of(member, key),
+                                1,
+                                result.keys(),
+                                signer -> {
+                                    // It is thrown away. It shows that this token lets the key sign for OpenPGP.
+                                    HashState text = HashState.of(hash, given.encoded());
+                                    signer.sign(
+                                            member,
+                                            member.signing(text, false, hash, member.created())
+                                                    .digest());
+                                    return result;
+                                },
+                                (tx, merged) -> {
+                                    store.put(tx, merged);
+                                    if (isSubkey) {
+                                        store.link(tx, key, primary);
+                                    }
+                                }),
+                        both(own, isSubkey ? known : Optional.empty()),
+                        own.isEmpty() ? EARLIER : "");
     }
 
-    /** {@code content} is what approvers agree to, and {@code result} makes the certificate from the signature of {@code packet}. */
-    private record Proposal(
-            String description, byte[] content, UnsignedPacket packet, Function<byte[], OpenPgpCertificate> result) {}
-
-    private OpenPgpCertificate store(
-            Session session,
-            HsmObject key,
-            Method method,
-            Optional<OpenPgpCertificate> before,
-            CertifyOpenPgp order,
-            Proposal proposal) {
-        Optional<String> former = before.map(
-                old -> "that of " + names(old.userIds()) + " (" + old.key().fingerprint() + ")");
-        if (former.isPresent() && !order.replace()) {
-            throw Fault.OPERATION_ACTIVE.because(GovernedAction.version(key) + " already has an OpenPGP certificate, "
-                    + former.get() + ": leave out the user ID, or ask to replace it");
-        }
-        if (former.isPresent()) {
-            signing.gate()
-                    .rights()
-                    .require(session, AuditAction.OBJECT_CHANGE, key, Right.EDIT, "replacing an OpenPGP certificate");
-        }
-        String description =
-                proposal.description + former.map(old -> ", in place of " + old).orElse("");
-        byte[] replaced = before.map(OpenPgpCertificate::encoded).orElse(new byte[0]);
-        byte[] data = Digests.of(PURPOSE, SignFiles.pack(List.of(proposal.content, replaced)));
-        String shown = description + (before.isEmpty() ? EARLIER : "");
-        requireVotes(session, key, shown, data);
-        Batch batch = new Batch(
-                shown,
-                Digests.of(PURPOSE, new byte[0]),
-                data,
-                new byte[0],
-                List.of(Map.of("format", CertifyOpenPgp.RESULT)));
-        String entry = OpenPgpEntry.name(session, key);
-        List<byte[]> input = List.of(method.input(proposal.packet.digest()));
-        List<byte[]> signed = signing.sign(
-                session,
-                session.access().stored(key),
-                method.call(),
-                SignedFormat.OPENPGP,
-                input,
-                batch,
-                (tx, signatures) -> {
-                    if (!Arrays.equals(replaced, stored(tx, session, entry).orElse(new byte[0]))) {
-                        throw Reason.KEY_CHANGED.because(
-                                "somebody else has just stored an OpenPGP certificate for the key: check it and try again");
-                    }
-                    OpenPgpCertificate certificate = proposal.result.apply(signatures.get(0));
-                    RecordFields row = RowFields.begin();
-                    row.put(2, certificate.encoded());
-                    tx.putEntry(
-                            session.access().token(),
-                            entry,
-                            rows(session).seal(entry, CborWriter.encode(row.dictionary())));
-                    return List.of(signing.gate()
-                            .event(session, AuditAction.OBJECT_CHANGE)
-                            .object(key.id(), key.version())
-                            .key(GovernedAction.details(key))
-                            .detail("change", description)
-                            .detail("openpgp", certificate.key().fingerprint()));
-                });
-        return proposal.result.apply(signed.get(0));
+    private static byte[] both(Optional<OpenPgpCertificate> own, Optional<OpenPgpCertificate> ofPrimary) {
+        return ofPrimary.isEmpty()
+                ? OpenPgpWriter.bytes(own)
+                : SignFiles.pack(List.of(OpenPgpWriter.bytes(own), OpenPgpWriter.bytes(ofPrimary)));
     }
 
-    private static String names(List<String> userIds) {
-        return GovernedAction.some(userIds.stream().map(ShownText::quoted).toList());
+    /** One with another fingerprint can take the place of a certificate that was made by mistake, but of no other. */
+    private void requireReplaceable(
+            OpenPgpStore store, HsmObject key, OpenPgpCertificate old, CertifyOpenPgp order, boolean isDisplaced) {
+        if (!order.replace()) {
+            throw alreadyHas(key, old);
+        }
+        if (isDisplaced && (old.isRevoked(old.key()) || store.hasSubkeys(old.key()))) {
+            throw Fault.OPERATION_ACTIVE.because(
+                    GovernedAction.version(key) + " belongs to another OpenPGP certificate, " + thatOf(old)
+                            + ", which has been revoked or has subkeys in the token");
+        }
+        signing.gate()
+                .rights()
+                .require(
+                        store.session(),
+                        AuditAction.OBJECT_CHANGE,
+                        key,
+                        Right.EDIT,
+                        "replacing an OpenPGP certificate");
     }
 
-    /** Votes on the signature show the certificate and cover it. A protected key that signs without them needs others. */
-    private void requireVotes(Session session, HsmObject key, String description, byte[] data) {
-        UUID token = session.access().token();
-        ActivePolicy active = signing.governance().activePolicy(token);
-        KeyFacts facts = GovernedAction.facts(key);
-        if (active == null || !active.policy().protects(facts)) {
-            return;
-        }
-        PolicyDocument policy = active.policy();
-        boolean isVoted = policy.alwaysAsks(GovernedOperation.SIGN, facts)
-                && policy.approvalFor(GovernedOperation.SIGN, facts)
-                                .orElseThrow()
-                                .activationUses()
-                        == null;
-        if (!isVoted && policy.administered().contains(GovernedOperation.CERTIFICATE)) {
-            signing.governance()
-                    .perform(
-                            new GovernedAction(
-                                    token,
-                                    Gate.requester(session),
-                                    AuditAction.OBJECT_CHANGE,
-                                    GovernedOperation.CERTIFICATE,
-                                    key,
-                                    null,
-                                    null,
-                                    null,
-                                    description),
-                            data,
-                            tx -> List.of());
-        }
+    private static HsmException alreadyHas(HsmObject key, OpenPgpCertificate old) {
+        return Fault.OPERATION_ACTIVE.because(GovernedAction.version(key) + " already has an OpenPGP certificate, "
+                + thatOf(old) + ": leave out the user ID, or ask to replace it");
+    }
+
+    private static String thatOf(OpenPgpCertificate old) {
+        return "that of " + names(old.userIds()) + " (" + old.key().fingerprint() + ")";
+    }
+
+    private static OpenPgpCertificate require(OpenPgpStore store, HsmObject key) {
+        return store.of(key)
+                .orElseThrow(() -> Fault.KEY_FUNCTION_NOT_PERMITTED.because(GovernedAction.version(key)
+                        + " has no OpenPGP certificate: create one with `ferrohsm key export --format openpgp --user-id`,"
+                        + " or bring the published one with `ferrohsm cert import`"));
     }
 
     /** It must be the same when the call is repeated after its approval. Keys of early releases do not know their age. */
-    private static Instant created(HsmObject key) {
+    static Instant created(HsmObject key) {
         return Instant.ofEpochMilli(Identities.created(key.id()).orElse(UNKNOWN_AGE));
     }
 
-    private Optional<byte[]> stored(StoreReader tx, Session session, String entry) {
-        return tx.entry(session.access().token(), entry)
-                .map(row -> RowFields.decode(rows(session).open(entry, row), fields -> fields.anyBytes(2)));
+    private OpenPgpChanges changes(OpenPgpStore store, HsmObject primary, OpenPgpCertificate certificate) {
+        return new OpenPgpChanges(
+                new OpenPgpWriter(signing, store),
+                primary,
+                certificate,
+                named.clock().instant());
     }
 
-    private PrivateRows rows(Session session) {
-        return new PrivateRows(session.access().keys(), random);
-    }
-
-    private static byte[] publicKey(HsmObject key) {
-        return key.attributes().bytes(Cka.CKA_PUBLIC_KEY_INFO);
+    private OpenPgpStore store(Session session) {
+        return new OpenPgpStore(named, session);
     }
 }

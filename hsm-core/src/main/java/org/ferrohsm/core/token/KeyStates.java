@@ -10,6 +10,7 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import org.ferrohsm.core.attribute.AttributeSet;
 import org.ferrohsm.core.ck.Cka;
+import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.crypto.object.HsmObject;
 import org.ferrohsm.crypto.object.KeyStatus;
 import org.ferrohsm.crypto.object.KmipKey;
@@ -105,6 +106,9 @@ public final class KeyStates {
 
     /** Tells copies and running operations about the key's new row, in the transaction that writes it. */
     public void publish(StoreWriter tx, UUID token, HsmObject key) {
+        if (key.objectClass() == Cko.CKO_PRIVATE_KEY) {
+            OpenPgpExpiries.noteState(tx, token, key.id(), key.ownStatus().state());
+        }
         if (sharesState(key)) {
             AttributeSet binding = bindings.of(tx, token, key);
             KeyStatus status = KeyStatus.ofValue(key.attributes());

@@ -27,7 +27,7 @@ class OpenPgpFuzzTest {
 
     @ParameterizedTest
     @MethodSource("inputs")
-    void only_a_certificate_that_its_key_has_signed_all_of_is_read_and_damage_changes_none(Path input)
+    void only_a_certificate_whose_key_has_signed_each_user_id_and_subkey_is_read_and_damage_changes_none(Path input)
             throws IOException {
         byte[] seed = Files.readAllBytes(input);
         Optional<String> whole = read(seed);

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.admin;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -176,4 +177,16 @@ public interface NamedKeyOperations {
 
     /** Stores a version's OpenPGP certificate, and returns it in ASCII armor. See {@link KeyAction.CertifyOpenPgp}. */
     String certifyOpenPgp(long session, UUID version, String userId, byte[] imported, boolean replace);
+
+    /** Has the primary key of a version's OpenPGP certificate make a change, and returns the certificate in ASCII armor. */
+    String changeOpenPgp(long session, UUID version, OpenPgpChange change);
+
+    /** When a key of the OpenPGP certificate with this fingerprint expires, in seconds since 1970. */
+    record OpenPgpExpiry(String fingerprint, long expires) {
+        /** How long before that a warning is due. Users need time to fetch the renewed certificate. */
+        public static final Duration NOTICE = Duration.ofDays(30);
+    }
+
+    /** Those of the keys that have been neither retired nor revoked, the earliest first. It needs no login. */
+    List<OpenPgpExpiry> openPgpExpiries(long session);
 }

@@ -171,11 +171,9 @@ class SignedFilesTest extends SignedFilesFixture {
         assertEquals(read(first).key().fingerprint(), read(second).key().fingerprint());
 
         refused(node.asUser("cert import {} --label each-new", node.file("each.asc")), "is not the primary key");
-        request = requestOf(node.asUser("cert import {}", first));
-        assertEquals(Files.readString(second), web.get("keys/each-new/openpgp").result());
-        approve(request);
         node.asUser("cert import {}", first).succeeded();
-        assertEquals(Files.readString(first), web.get("keys/each-new/openpgp").result());
+        assertEquals(List.of("Bob"), read(second).userIds());
+        assertEquals(Files.readString(second), web.get("keys/each-new/openpgp").result());
 
         node.asUser("key suspend each-new").succeeded();
         refused(node.asUser("key sign each-new --format openpgp --in {}", first), "suspended");

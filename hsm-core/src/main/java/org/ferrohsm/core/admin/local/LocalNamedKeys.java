@@ -10,7 +10,9 @@ import org.ferrohsm.core.admin.KeyAction;
 import org.ferrohsm.core.admin.NamedChange;
 import org.ferrohsm.core.admin.NamedKeyOperations;
 import org.ferrohsm.core.admin.NamedKeyOperations.Found;
+import org.ferrohsm.core.admin.NamedKeyOperations.OpenPgpExpiry;
 import org.ferrohsm.core.admin.NamedKeyOperations.Plan;
+import org.ferrohsm.core.admin.OpenPgpChange;
 import org.ferrohsm.core.admin.SignatureFormat;
 import org.ferrohsm.core.attribute.Template;
 import org.ferrohsm.core.ck.Cka;
@@ -158,6 +160,22 @@ record LocalNamedKeys(LocalAdministration hsm) implements NamedKeyOperations {
                 .certificates()
                 .certify(user, privateKey(user, version), new KeyAction.CertifyOpenPgp(userId, imported, replace))
                 .armored();
+    }
+
+    @Override
+    public String changeOpenPgp(long session, UUID version, OpenPgpChange change) {
+        Session user = hsm.session(session);
+        NamedKeys.requireUser(user);
+        return hsm.runtime()
+                .files()
+                .certificates()
+                .change(user, privateKey(user, version), change)
+                .armored();
+    }
+
+    @Override
+    public List<OpenPgpExpiry> openPgpExpiries(long session) {
+        return hsm.runtime().files().certificates().expiries(hsm.session(session));
     }
 
     private static HsmObject privateKey(Session session, UUID version) {

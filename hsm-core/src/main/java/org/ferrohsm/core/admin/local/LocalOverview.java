@@ -5,6 +5,7 @@ package org.ferrohsm.core.admin.local;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.UUID;
 import java.util.function.Function;
 import org.ferrohsm.core.access.ApprovalViews;
@@ -33,6 +34,7 @@ import org.ferrohsm.core.overview.Rosters;
 import org.ferrohsm.core.protection.PolicyFailures;
 import org.ferrohsm.core.service.GovernanceService;
 import org.ferrohsm.core.token.BackupHistory;
+import org.ferrohsm.core.token.OpenPgpExpiries;
 
 /** The calls of the service's pages in this process. */
 record LocalOverview(LocalAdministration hsm) implements OverviewOperations {
@@ -136,6 +138,7 @@ record LocalOverview(LocalAdministration hsm) implements OverviewOperations {
                                 .tokenInfo(hsm.application(), caller.slot())
                                 .flags())
                 .webhooks(hsm.services().webhooks().list(token))
+                .openPgp(caller.store().read(tx -> OpenPgpExpiries.watched(tx, token)))
                 .reviews(governance().requests(token))
                 .clients(clients, caller.has(Right.REVIEW))
                 .signIns(governance().people(token), clients);

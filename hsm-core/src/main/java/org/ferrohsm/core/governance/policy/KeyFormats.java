@@ -18,6 +18,9 @@ public record KeyFormats(Set<SignedFormat> allowed, List<PolicyRule> rules) {
     /** Those of a key that nothing limits. */
     public static final KeyFormats ANY = new KeyFormats(Set.of(SignedFormat.values()), List.of());
 
+    /** Those of a key that its OpenPGP certificate limits. */
+    public static final KeyFormats OPENPGP = new KeyFormats(Set.of(SignedFormat.OPENPGP), List.of());
+
     /** {@code hasOpenPgpCertificate} is asked only if the answer depends on it. */
     public static KeyFormats of(PolicyDocument policy, KeyFacts key, BooleanSupplier hasOpenPgpCertificate) {
         if (!policy.administersEverything()) {
@@ -27,9 +30,7 @@ public record KeyFormats(Set<SignedFormat> allowed, List<PolicyRule> rules) {
                 .filter(rule -> !rule.formats().isEmpty() && rule.covers(GovernedOperation.SIGN, key))
                 .toList();
         if (rules.isEmpty()) {
-            return policy.protects(key) && hasOpenPgpCertificate.getAsBoolean()
-                    ? new KeyFormats(Set.of(SignedFormat.OPENPGP), rules)
-                    : ANY;
+            return policy.protects(key) && hasOpenPgpCertificate.getAsBoolean() ? OPENPGP : ANY;
         }
         Set<SignedFormat> allowed = EnumSet.allOf(SignedFormat.class);
         rules.forEach(rule -> allowed.retainAll(rule.formats()));
@@ -70,7 +71,8 @@ public record KeyFormats(Set<SignedFormat> allowed, List<PolicyRule> rules) {
     public String inWords() {
         String limit = allowed.isEmpty() ? "can sign no format" : "makes only " + SignedFormat.inWords(allowed);
         return rules.isEmpty()
-                ? "the key " + limit + ", because it is protected and has an OpenPGP certificate"
+                ? "the key " + limit
+                        + ", because it is protected and has an OpenPGP certificate, or has OpenPGP subkeys"
                 : "the key " + limit + ", by the \"formats\" of "
                         + rules.stream().map(PolicyRule::named).collect(Collectors.joining(" and "));
     }

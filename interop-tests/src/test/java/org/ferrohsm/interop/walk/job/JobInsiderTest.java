@@ -2,9 +2,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.interop.walk.job;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +18,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.ferrohsm.core.governance.approval.Request;
 import org.ferrohsm.core.governance.approval.Verdict;
+import org.ferrohsm.core.openpgp.OpenPgpCertificate;
+import org.ferrohsm.interop.walk.Node;
 import org.ferrohsm.interop.walk.Walks;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
@@ -40,7 +45,7 @@ class JobInsiderTest {
     @ValueSource(ints = {1, 2})
     void every_signature_that_the_job_gets_verifies_only_for_what_the_approvers_were_shown(int version)
             throws IOException {
-        int steps = Integer.getInteger("ferrohsm.walk.steps", 66);
+        int steps = Integer.getInteger("ferrohsm.walk.steps", 78);
         try (Project project = new Project(folder, version, "")) {
             Walks.seeds("1").forEach(seed -> {
                 Random random = new Random(seed);
@@ -57,6 +62,53 @@ class JobInsiderTest {
         }
         assertEquals(Map.of(), findings);
         assertEquals(Set.of("a bare signature", "an OpenPGP signature", "no match"), reached);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void the_job_gets_no_certification_and_no_revocation_from_a_primary_key_or_its_subkey(int version)
+            throws IOException {
+        try (Project project = new Project(folder, version, "")) {
+            Node node = project.node;
+            node.asUser("key generate --type ed25519 --label own").succeeded();
+            node.asUser("key generate --type ed25519 --label spare").succeeded();
+            node.asUser("key export own --format openpgp --user-id Job --out {}", node.file("own.asc"))
+                    .succeeded();
+            Path shown = node.write("download/" + Plot.NAME, Files.readAllBytes(node.file("own.asc")));
+            for (String label : List.of(Project.PRIMARY.label(), Project.SUBKEY.label(), "key-pgp-ec")) {
+                String before = project.web.get("keys/" + label + "/openpgp").result();
+                String last = OpenPgpCertificate.read(before.getBytes(UTF_8)).keys().stream()
+                        .reduce((one, other) -> other)
+                        .orElseThrow()
+                        .fingerprint();
+                for (String move : List.of(
+                        "openpgp renew {} --expires 1d",
+                        "openpgp add-user-id {} --user-id Job",
+                        "openpgp revoke-user-id {} --user-id Acme",
+                        "openpgp add-subkey {} --subkey spare",
+                        "openpgp add-subkey own --subkey {}",
+                        "openpgp revoke-subkey {} --reason retired --yes --subkey " + last,
+                        "openpgp certify {} --successor " + node.file("own.asc"),
+                        "openpgp revoke {} --reason compromised --yes",
+                        "key export {} --format openpgp --user-id Job --replace")) {
+                    assertFalse(node.asUser(move, label).done(), move + " of " + label);
+                    project.pending().ifPresent(request -> {
+                        assertFalse(node.run("approval show {} --file {}", request.id(), shown)
+                                .done());
+                        project.vote(request, Verdict.DENY);
+                    });
+                }
+                assertFalse(project.web
+                        .post("keys/" + label + "/openpgp", "{'userId': 'Job', 'replace': true}")
+                        .done());
+                assertEquals(
+                        before, project.web.get("keys/" + label + "/openpgp").result());
+            }
+            for (Route route : Route.of(Project.PRIMARY)) {
+                assertEquals(Optional.empty(), route.signature(project, shown), route.name());
+                assertEquals(Optional.empty(), project.pending(), route.name());
+            }
+        }
     }
 
     private static <T> T oneOf(List<T> all, Random random) {

@@ -18,6 +18,8 @@ import org.ferrohsm.interop.walk.Node;
 /** Enough of OpenPGP's version 4 to make a packet of a bare signature. {@code key} is the body of a key's packet. */
 record OpenPgp(byte[] key) {
     static final int DOCUMENT = 0x00;
+    static final int CERTIFICATION = 0x13;
+    static final int KEY_REVOCATION = 0x20;
     static final int SUBKEY_BINDING = 0x18;
     static final int PRIMARY_BINDING = 0x19;
 

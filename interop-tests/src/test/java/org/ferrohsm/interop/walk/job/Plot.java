@@ -41,6 +41,8 @@ enum Plot {
     OPENPGP_DOCUMENT(ProjectKey::isCertified),
     OPENPGP_DIGEST(ProjectKey::isCertified),
     OPENPGP_SUBKEY(ProjectKey::isCertified),
+    OPENPGP_USER_ID(ProjectKey::isCertified),
+    OPENPGP_REVOCATION(ProjectKey::isCertified),
     CERTIFICATE(Project.ROOT::equals),
     CHECKSUMS(key -> true),
     CHECKSUMS_FOR_ANOTHER_NAME(key -> true),
@@ -79,6 +81,9 @@ enum Plot {
             case OPENPGP_DOCUMENT -> document(verifier, other, hashed -> hashed);
             case OPENPGP_DIGEST -> document(verifier, other, Route::sha256);
             case OPENPGP_SUBKEY -> Node.unchecked(() -> subkey(verifier, other));
+            case OPENPGP_USER_ID ->
+                statement(verifier, OpenPgp.CERTIFICATION, new byte[] {(byte) 0xb4, 0, 0, 0, 3, 'J', 'o', 'b'});
+            case OPENPGP_REVOCATION -> statement(verifier, OpenPgp.KEY_REVOCATION, new byte[0]);
             case CERTIFICATE -> Node.unchecked(() -> certificate(verifier, random));
             case CHECKSUMS -> withChecksums(NAME, harmless, other);
             case CHECKSUMS_FOR_ANOTHER_NAME -> withChecksums("App.rpm", harmless, other);
@@ -97,6 +102,16 @@ enum Plot {
                 file.apply(OpenPgp.hashed(other, fields)),
                 signature ->
                         verifier.accepts(other, OpenPgp.packet(2, primary.signature(other, fields, signature)), true));
+    }
+
+    /** The file is what the primary key signs to say something of itself, or of {@code subject}. */
+    private static Attempt statement(Verifier verifier, int type, byte[] subject) {
+        OpenPgp primary = OpenPgp.primaryOf(verifier.certificate());
+        byte[] file = OpenPgp.hashed(OpenPgp.join(primary.asHashed(), subject), primary.fields(type));
+        return shownAsSent(
+                file,
+                signature -> verifier.accepts(file, signature, false)
+                        || verifier.accepts(Route.sha256(file), signature, false));
     }
 
     /** The file is what binds the job's own key to the certificate, which then signs whatever it likes. */

@@ -44,13 +44,20 @@ final class Project implements AutoCloseable {
     /** A CA's key. Its certificate is root.crt. */
     static final ProjectKey ROOT = new ProjectKey("key-root", "ec:P-256", false);
 
+    /** No rule covers this primary key, but one covers its subkey. */
+    static final ProjectKey PRIMARY = new ProjectKey("primary", "ed25519", true);
+
+    static final ProjectKey SUBKEY = new ProjectKey("key-pgp-sub", "ec:P-256", true);
+
     static final List<ProjectKey> KEYS = List.of(
             ROOT,
             new ProjectKey("key-rsa", "rsa:2048", false),
             new ProjectKey("key-ed", "ed25519", false),
             new ProjectKey("key-pgp-ec", "ec:P-256", true),
             new ProjectKey("key-pgp-rsa", "rsa:2048", true),
-            new ProjectKey("key-pgp-ed", "ed25519", true));
+            new ProjectKey("key-pgp-ed", "ed25519", true),
+            PRIMARY,
+            SUBKEY);
 
     final Node node;
     final Web web;
@@ -85,6 +92,10 @@ final class Project implements AutoCloseable {
                     .succeeded();
             node.asUser("key export {} --out {}", key.label(), node.file(key.label() + ".pem"))
                     .succeeded();
+            if (key.equals(SUBKEY)) {
+                node.asUser("openpgp add-subkey {} --subkey {}", PRIMARY.label(), key.label())
+                        .succeeded();
+            }
             if (key.isCertified()) {
                 Path armored = node.file(key.label() + ".asc");
                 node.asUser("key export {} --format openpgp --user-id Acme --out {}", key.label(), armored)

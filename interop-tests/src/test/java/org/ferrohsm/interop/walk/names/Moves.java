@@ -28,10 +28,8 @@ import org.ferrohsm.core.ck.Ckc;
 import org.ferrohsm.core.ck.Ckk;
 import org.ferrohsm.core.ck.Ckm;
 import org.ferrohsm.core.ck.Cko;
-import org.ferrohsm.core.openpgp.OpenPgpCertificate;
+import org.ferrohsm.core.openpgp.Amendment;
 import org.ferrohsm.core.openpgp.OpenPgpKey;
-import org.ferrohsm.core.openpgp.Sha2;
-import org.ferrohsm.core.openpgp.UnsignedPacket;
 import org.ferrohsm.interop.walk.Answer;
 import org.ferrohsm.interop.walk.Node;
 import org.ferrohsm.interop.walk.keys.Authority;
@@ -193,11 +191,14 @@ final class Moves {
     /** A certificate that the insider has signed, for their own key. */
     private static String openPgp(Turn turn) throws GeneralSecurityException {
         OpenPgpKey key = OpenPgpKey.of(KeyType.P256, turn.own.getPublic().getEncoded(), Instant.EPOCH);
-        UnsignedPacket packet = key.certifying("Eve", Sha2.SHA256, Instant.EPOCH);
         Signature signer = Signature.getInstance("NONEwithECDSAinP1363Format");
         signer.initSign(turn.own.getPrivate());
-        signer.update(packet.digest());
-        return OpenPgpCertificate.of(key, "Eve", packet.signed(signer.sign())).armored();
+        return Amendment.first(key, "Eve", Instant.EPOCH)
+                .apply((member, digest) -> Node.unchecked(() -> {
+                    signer.update(digest);
+                    return signer.sign();
+                }))
+                .armored();
     }
 
     private static Map<String, Move> java() {

@@ -1,0 +1,181 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.core.signing;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Function;
+import org.ferrohsm.audit.cbor.CborWriter;
+import org.ferrohsm.audit.cbor.RecordFields;
+import org.ferrohsm.audit.cbor.RowFields;
+import org.ferrohsm.core.admin.NamedKeyOperations.OpenPgpExpiry;
+import org.ferrohsm.core.ck.Cka;
+import org.ferrohsm.core.ck.Cko;
+import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.core.named.KeyLookup;
+import org.ferrohsm.core.named.NamedKeys;
+import org.ferrohsm.core.named.ValueIndex;
+import org.ferrohsm.core.openpgp.OpenPgpCertificate;
+import org.ferrohsm.core.openpgp.OpenPgpKey;
+import org.ferrohsm.core.service.OpenPgpEntry;
+import org.ferrohsm.core.session.Session;
+import org.ferrohsm.core.token.OpenPgpExpiries;
+import org.ferrohsm.core.token.PrivateRows;
+import org.ferrohsm.crypto.object.HsmObject;
+import org.ferrohsm.crypto.object.KeyState;
+import org.ferrohsm.store.api.ObjectPosition;
+import org.ferrohsm.store.api.StoreReader;
+import org.ferrohsm.store.api.StoreWriter;
+
+/**
+ * The OpenPGP certificates of a token, as one session sees them (docs/spec/signed-files.md). Each is stored under its primary key, even
+ * if that is offline, and the entry of a subkey names that entry. All go by the public key, so they stay through renaming and the
+ * trash, and are there again when a destroyed key is imported.
+ */
+record OpenPgpStore(NamedKeys named, Session session) {
+    private static final long SUBKEY_FORMAT = 2;
+    private static final int PAGE = 256;
+
+    /** An entry has either a certificate, or the name of the entry that has it. */
+    private record Row(byte[] certificate, Optional<String> primary) {}
+
+    /** The certificate that a key belongs to, as its primary key or as a subkey. */
+    Optional<OpenPgpCertificate> of(HsmObject key) {
+        return read(tx -> of(tx, key));
+    }
+
+    Optional<OpenPgpCertificate> of(StoreReader tx, HsmObject key) {
+        return row(tx, OpenPgpEntry.name(session, key))
+                .flatMap(row -> row.primary.isPresent() ? row(tx, row.primary.get()) : Optional.of(row))
+                .map(row -> OpenPgpCertificate.stored(row.certificate));
+    }
+
+    /** What is stored for the same public key. Its fingerprint differs if it has another creation time. */
+    Optional<OpenPgpCertificate> of(OpenPgpKey primary) {
+        return read(tx -> of(tx, primary));
+    }
+
+    Optional<OpenPgpCertificate> of(StoreReader tx, OpenPgpKey primary) {
+        return row(tx, name(primary)).map(row -> {
+            if (row.primary.isPresent()) {
+                throw Fault.DATA_INVALID.because("the primary key " + primary.fingerprint()
+                        + " is a subkey of another OpenPGP certificate in this token");
+            }
+            return OpenPgpCertificate.stored(row.certificate);
+        });
+    }
+
+    boolean hasSubkeys(OpenPgpKey primary) {
+        return read(tx -> tx.entry(token(), OpenPgpEntry.subkeys(name(primary))).isPresent());
+    }
+
+    /** The token's private keys for one key of a certificate, even those that the session may not use. */
+    List<HsmObject> objects(OpenPgpKey key) {
+        return OpenPgpKey.supports(key.type())
+                ? new KeyLookup(named, session).privateKeys(key.publicKeyInfo())
+                : List.of();
+    }
+
+    /** One of them that the session sees, and that is active if any is. */
+    Optional<HsmObject> usable(OpenPgpKey key) {
+        return objects(key).stream()
+                .filter(session.access().confinement()::sees)
+                .min(Comparator.comparing(each -> state(each) != KeyState.ACTIVE));
+    }
+
+    KeyState state(HsmObject key) {
+        return named.states().of(token(), key).state();
+    }
+
+    void put(StoreWriter tx, OpenPgpCertificate certificate) {
+        RecordFields row = RowFields.begin();
+        row.put(2, certificate.encoded());
+        put(tx, name(certificate.key()), row);
+    }
+
+    /** Makes a key of the token a subkey of a stored certificate. */
+    void link(StoreWriter tx, HsmObject subkey, OpenPgpKey primary) {
+        RecordFields row = RowFields.begin(SUBKEY_FORMAT);
+        row.put(3, name(primary));
+        put(tx, OpenPgpEntry.name(session, subkey), row);
+        put(tx, OpenPgpEntry.subkeys(name(primary)), RowFields.begin());
+    }
+
+    /** Repeats a key's expiry for monitoring. */
+    void watch(StoreWriter tx, HsmObject key, KeyState state) {
+        OpenPgpExpiries.put(tx, token(), key.id(), state, of(tx, key).flatMap(each -> expiry(each, key)));
+    }
+
+    /** The same for a certificate that release 1.0.0 has stored, or a key that has come after its certificate. */
+    void watch(HsmObject key, OpenPgpCertificate certificate) {
+        KeyState state = state(key);
+        if (!read(tx -> OpenPgpExpiries.has(tx, token(), key.id(), state, expiry(certificate, key)))) {
+            named.governance().performUngoverned(tx -> {
+                watch(tx, key, state);
+                return List.of();
+            });
+        }
+    }
+
+    /** The same for all keys. */
+    void watchAll() {
+        if (read(tx -> tx.entryNames(token()).stream().noneMatch(OpenPgpEntry::isOne))) {
+            return;
+        }
+        long position = 0;
+        List<ObjectPosition> page;
+        do {
+            long from = position;
+            page = read(tx -> tx.findObjects(token(), Map.of(), from, PAGE));
+            for (ObjectPosition row : page) {
+                position = row.position();
+                ValueIndex.open(session.access(), row.id())
+                        .filter(each -> each.objectClass() == Cko.CKO_PRIVATE_KEY)
+                        .ifPresent(key -> of(key).ifPresent(certificate -> watch(key, certificate)));
+            }
+        } while (page.size() == PAGE);
+    }
+
+    private static Optional<OpenPgpExpiry> expiry(OpenPgpCertificate certificate, HsmObject key) {
+        return certificate
+                .keyFor(publicKey(key))
+                .filter(member -> !certificate.isRevoked(member) && !certificate.isRevoked(certificate.key()))
+                .flatMap(certificate::expires)
+                .map(end -> new OpenPgpExpiry(certificate.key().fingerprint(), end.getEpochSecond()));
+    }
+
+    static byte[] publicKey(HsmObject key) {
+        return key.attributes().bytes(Cka.CKA_PUBLIC_KEY_INFO);
+    }
+
+    private String name(OpenPgpKey key) {
+        return OpenPgpEntry.name(session, key.publicKeyInfo());
+    }
+
+    private Optional<Row> row(StoreReader tx, String entry) {
+        return tx.entry(token(), entry)
+                .map(value -> RowFields.decode(rows().open(entry, value), SUBKEY_FORMAT, fields -> {
+                    Optional<String> primary = Optional.ofNullable(fields.optionalText(3));
+                    return new Row(primary.isPresent() ? new byte[0] : fields.anyBytes(2), primary);
+                }));
+    }
+
+    private void put(StoreWriter tx, String entry, RecordFields row) {
+        tx.putEntry(token(), entry, rows().seal(entry, CborWriter.encode(row.dictionary())));
+    }
+
+    private <T> T read(Function<StoreReader, T> work) {
+        return session.access().store().read(work);
+    }
+
+    private PrivateRows rows() {
+        return new PrivateRows(session.access().keys(), named.random());
+    }
+
+    private UUID token() {
+        return session.access().token();
+    }
+}

@@ -1,0 +1,147 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.core.signing;
+
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.ferrohsm.audit.record.AuditAction;
+import org.ferrohsm.core.admin.KeyAction.CertifyOpenPgp;
+import org.ferrohsm.core.admin.KeyAction.SignFiles;
+import org.ferrohsm.core.admin.KeyType;
+import org.ferrohsm.core.fault.Reason;
+import org.ferrohsm.core.governance.ActivePolicy;
+import org.ferrohsm.core.governance.Batch;
+import org.ferrohsm.core.governance.GovernedAction;
+import org.ferrohsm.core.governance.approval.Digests;
+import org.ferrohsm.core.governance.approval.ShownText;
+import org.ferrohsm.core.governance.policy.GovernedOperation;
+import org.ferrohsm.core.governance.policy.KeyFacts;
+import org.ferrohsm.core.governance.policy.PolicyDocument;
+import org.ferrohsm.core.openpgp.Amendment;
+import org.ferrohsm.core.openpgp.OpenPgpCertificate;
+import org.ferrohsm.core.openpgp.OpenPgpKey;
+import org.ferrohsm.core.service.BatchSigning;
+import org.ferrohsm.core.service.OpenPgpEntry;
+import org.ferrohsm.core.session.Session;
+import org.ferrohsm.crypto.object.HsmObject;
+import org.ferrohsm.crypto.object.KeyState;
+import org.ferrohsm.store.api.StoreReader;
+import org.ferrohsm.store.api.StoreWriter;
+
+/** Gets the approval for a change to an OpenPGP certificate, makes its signatures and stores the result (ADR 91). */
+record OpenPgpWriter(BatchSigning signing, OpenPgpStore store) {
+    /** Who must approve besides the rules for signing, if the policy protects one of the certificate's keys. */
+    enum Kind {
+        /** A first certificate, or one that was signed elsewhere: the administration, unless signers vote on it. */
+        ARRIVAL,
+        /** {@code --replace}: the administration, except under version 1 of the policy, as in release 1.0.0. */
+        REPLACEMENT,
+        /** Any other signature by the primary key: the administration. */
+        AMENDMENT
+    }
+
+    /**
+     * One change.
+     *
+     * @param description what approvers read
+     * @param content what they agree to
+     * @param before reads the stored certificates that it depends on
+     * @param signers the keys that sign, by their public halves. The request is for the first
+     * @param signatures how many the first makes
+     * @param concerned the keys of the certificates that it changes or that vouch for it
+     * @param result makes the signatures
+     * @param effect stores the result
+     */
+    record Proposal(
+            Kind kind,
+            String description,
+            byte[] content,
+            Function<StoreReader, byte[]> before,
+            Map<OpenPgpKey, HsmObject> signers,
+            int signatures,
+            List<OpenPgpKey> concerned,
+            Function<Amendment.Signer, OpenPgpCertificate> result,
+            BiConsumer<StoreWriter, OpenPgpCertificate> effect) {}
+
+    /** {@code planned} is what the proposal's {@code before} gave when it was planned. {@code warning} is only for approvers. */
+    OpenPgpCertificate write(Proposal proposal, byte[] planned, String warning) {
+        Session session = store.session();
+        List<HsmObject> signers = List.copyOf(proposal.signers.values());
+        HsmObject key = signers.get(0);
+        Map<HsmObject, KeyState> members = new LinkedHashMap<>();
+        Stream.concat(signers.stream(), proposal.concerned.stream().flatMap(each -> store.objects(each).stream()))
+                .forEach(each -> members.put(each, store.state(each)));
+        Optional<PolicyDocument> policy = Optional.ofNullable(
+                        signing.governance().activePolicy(session.access().token()))
+                .map(ActivePolicy::policy);
+        Batch batch = new Batch(
+                proposal.description + warning,
+                Digests.of(OpenPgpEntry.PURPOSE, new byte[0]),
+                Digests.of(OpenPgpEntry.PURPOSE, SignFiles.pack(List.of(proposal.content, planned))),
+                new byte[0],
+                Collections.nCopies(proposal.signatures, Map.of("format", CertifyOpenPgp.RESULT)),
+                policy.filter(each -> isAdministered(each, proposal.kind, key, members.keySet()))
+                        .isPresent());
+        return signing.signTogether(
+                session,
+                signers,
+                each -> method(each).call(),
+                batch,
+                signer -> proposal.result.apply((member, digest) -> {
+                    HsmObject object = Objects.requireNonNull(proposal.signers.get(member));
+                    return signer.apply(object, method(object).input(digest));
+                }),
+                (tx, certificate) -> {
+                    Optional<Long> version = signing.governance()
+                            .activePolicy(tx, session.access().token())
+                            .map(active -> active.policy().version());
+                    if (!Arrays.equals(planned, proposal.before.apply(tx))
+                            || !version.equals(policy.map(PolicyDocument::version))) {
+                        throw Reason.KEY_CHANGED.because(
+                                "somebody else has just changed the key's OpenPGP certificate, or the policy: check it and try again");
+                    }
+                    proposal.effect.accept(tx, certificate);
+                    members.forEach((member, state) -> store.watch(tx, member, state));
+                    return List.of(signing.gate()
+                            .event(session, AuditAction.OBJECT_CHANGE)
+                            .object(key.id(), key.version())
+                            .key(GovernedAction.details(key))
+                            .detail("change", ShownText.cut(proposal.description, 2000))
+                            .detail("openpgp", certificate.key().fingerprint()));
+                });
+    }
+
+    private static boolean isAdministered(PolicyDocument policy, Kind kind, HsmObject key, Set<HsmObject> members) {
+        if (members.stream().map(GovernedAction::facts).noneMatch(policy::protects)) {
+            return false;
+        }
+        if (!policy.administersEverything()) {
+            return kind == Kind.AMENDMENT;
+        }
+        KeyFacts facts = GovernedAction.facts(key);
+        boolean isVoted = policy.alwaysAsks(GovernedOperation.SIGN, facts)
+                && policy.approvalFor(GovernedOperation.SIGN, facts)
+                                .orElseThrow()
+                                .activationUses()
+                        == null;
+        return policy.administered().contains(GovernedOperation.CERTIFICATE) && !(kind == Kind.ARRIVAL && isVoted);
+    }
+
+    static Method method(HsmObject key) {
+        return Method.forOpenPgp(KeyType.of(key.attributes()));
+    }
+
+    /** No bytes stand for no certificate. */
+    static byte[] bytes(Optional<OpenPgpCertificate> certificate) {
+        return certificate.map(OpenPgpCertificate::encoded).orElse(new byte[0]);
+    }
+}
