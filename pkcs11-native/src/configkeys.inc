@@ -32,6 +32,8 @@
 {"audit.anchor.s3.key.file", ONE_PATH},
 {"audit.anchor.s3.region", NO_PATH},
 {"audit.anchor.s3.days", NO_PATH},
+{"backup.to", SEVERAL_PATHS},
+{"backup.days", NO_PATH},
 {"approval.wait", NO_PATH},
 {"approval.purpose", NO_PATH},
 {"proxy", NO_PATH},

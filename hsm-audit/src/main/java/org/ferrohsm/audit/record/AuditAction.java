@@ -135,6 +135,8 @@ public enum AuditAction {
 
     /** All tokens were written to a file. */
     BACKUP,
+    /** A place of continuous backups was added or removed, or has failed. */
+    BACKUP_PLACE,
     /** An evidence archive was collected; the request hash is that of its list of files. */
     EVIDENCE,
     /** A token is here again as a backup had it; the log that it was in ended there. */

@@ -81,6 +81,7 @@ record Entry(long seq, byte[] encoded, long time, @Nullable UUID boot, byte[] pr
             "TALLY",
             "ANCHOR_AWAY",
             "ANCHOR_BACK",
+            "BACKUP_PLACE",
             "OBJECT_DAMAGED",
             "COSIGNER_FAULT",
             "EVIDENCE",

@@ -65,7 +65,8 @@ final class Verbs {
             JWT_CHECK        presented    present     a JWT[ from {issuer}][, which was found {verdict}]
             SEAL_CHANGE      changed      change      the seals[: {change}]
             UNSEAL           unsealed     unseal      the store[ with {seal}]
-            BACKUP           made         make        a backup
+            BACKUP           made         make        a backup[ in {place}]
+            BACKUP_PLACE     configured   use         {place} for backups[: {change}]
             EVIDENCE         collected    collect     evidence for an audit
             RESTORE          restored     restore     a token from a backup
             LOG_CREATE       began        begin       this log

@@ -16,6 +16,7 @@ import org.ferrohsm.audit.log.LogEntries;
 import org.ferrohsm.audit.log.Pruning;
 import org.ferrohsm.audit.search.EventLog;
 import org.ferrohsm.core.admin.StoreOperations;
+import org.ferrohsm.core.backup.continuous.ContinuousBackups;
 import org.ferrohsm.core.governance.StorePolicyEnforcer;
 import org.ferrohsm.core.lifecycle.Lifecycle;
 import org.ferrohsm.core.maintenance.BackupService;
@@ -79,6 +80,7 @@ public final class HsmRuntime implements AutoCloseable {
         parts = new ServiceParts(config, computing, store, clock, nanos, policies);
         clientServices = new LazyClientServices(() -> parts.clientServices(this));
         protection = new ProtectionParts(this, parts.lifecycle.named(), store, clock);
+        parts.continuous.start();
         worker = parts.auditing.startWorker();
     }
 
@@ -346,6 +348,7 @@ public final class HsmRuntime implements AutoCloseable {
     /** Says that this process is the machine's daemon, and where to find whom it admits at any time. */
     public void servedBy(Supplier<DaemonSettings> settings) {
         protection.servedBy(settings);
+        parts.continuous.servedByDaemon();
     }
 
     public HealthService health() {
@@ -358,6 +361,10 @@ public final class HsmRuntime implements AutoCloseable {
 
     public BackupService backups() {
         return parts.maintenance.backups();
+    }
+
+    public ContinuousBackups continuousBackups() {
+        return parts.continuous;
     }
 
     public StorePolicyEnforcer pruningApprovals() {
@@ -377,6 +384,7 @@ public final class HsmRuntime implements AutoCloseable {
             parts.auditing.stopCounting();
         } finally {
             worker.close();
+            parts.continuous.flush();
             // As closing does, this moves SQLite's write-ahead log into the store's own file.
             store.discardOldRows();
         }
@@ -396,6 +404,7 @@ public final class HsmRuntime implements AutoCloseable {
             parts.modules.close();
             parts.cosigners.close();
             worker.close();
+            parts.continuous.close();
             parts.auditing.log().close();
             seals().close();
             store.close();

@@ -39,7 +39,7 @@ public record LaterRecords(String name, boolean isAnchor, OptionalLong last, Str
                 all.add(unread("in audit.anchors", true, e.getMessage()));
             }
         }
-        for (String word : List.<String>of()) {
+        for (String word : config.values().words(ConfigKey.BACKUP_TO)) {
             String name = "in backup.to";
             try {
                 Place place = BackupPlaces.of(config, word);

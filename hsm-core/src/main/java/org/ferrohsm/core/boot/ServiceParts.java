@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.boot;
 
+import java.io.OutputStream;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.util.List;
@@ -13,6 +14,9 @@ import org.ferrohsm.audit.log.AuditLog;
 import org.ferrohsm.audit.log.UsageLeases;
 import org.ferrohsm.core.access.ClientReview;
 import org.ferrohsm.core.apply.PolicyAdmission;
+import org.ferrohsm.core.backup.BackupFile;
+import org.ferrohsm.core.backup.Progress;
+import org.ferrohsm.core.backup.continuous.ContinuousBackups;
 import org.ferrohsm.core.config.ConfigKey;
 import org.ferrohsm.core.governance.Governance;
 import org.ferrohsm.core.governance.Modules;
@@ -71,10 +75,12 @@ import org.ferrohsm.crypto.engine.Engines;
 import org.ferrohsm.crypto.mechanism.MechanismTable;
 import org.ferrohsm.crypto.object.ObjectResolver;
 import org.ferrohsm.platform.Host;
+import org.ferrohsm.store.api.StoreReader;
 
 /** The services of one store, wired by hand. */
 final class ServiceParts {
     final AuditParts auditing;
+    final ContinuousBackups continuous;
     final Gate gate;
     final StateRoot stateRoot;
     final Coverage coverage;
@@ -118,7 +124,9 @@ final class ServiceParts {
         store.requireGenuineRotation();
         root = store.innerKey();
         SecureRandom random = engines.random();
+        BackupParts backups = new BackupParts(config, store, random);
         auditing = AuditParts.open(config, store, config.auditSettings(root, clock, nanos, random), engines);
+        continuous = backups.continuous(auditing, this::snapshot, clock);
         AuditLog audit = auditing.log();
         leases = auditing.leases();
         time = new GovernanceTime(clock, nanos, Host.boot());
@@ -206,6 +214,10 @@ final class ServiceParts {
         messageSigning = new MessageSigningService(gate, signing);
         health = new HealthService(unchecked, directory, stateRoot, coverage);
         maintenance = MaintenanceParts.of(config, store, tokens, governed, auditing, clock, nanos, random);
+    }
+
+    private BackupFile.Written snapshot(StoreReader tx, OutputStream out, Progress progress) {
+        return maintenance.backups().snapshot(tx, out, progress);
     }
 
     private List<String> ownership(UUID token, String person) {

@@ -29,7 +29,7 @@ final class TrialCopy {
     static HsmConfig configOf(LayeredStore store, HsmConfig given, SecureRandom random) {
         LogEntries entries = new LogEntries(store.innerKey().key(RootLabel.AUDIT), random);
         return store.read(tx -> entries.load(tx, ENTRY)).isPresent()
-                ? given.forTrial(Map.of(ConfigKey.AUDIT_ANCHORS, ""))
+                ? given.forTrial(Map.of(ConfigKey.AUDIT_ANCHORS, "", ConfigKey.BACKUP_TO, ""))
                 : given;
     }
 

@@ -154,7 +154,8 @@ public final class BackupService {
         saving.backedUp(snapshot.lastRecord);
     }
 
-    private BackupFile.Written snapshot(StoreReader tx, OutputStream out, Progress progress) {
+    /** Checks the rows of a transaction against the log, and writes a backup of them without its manifest. It asks for no approval. */
+    public BackupFile.Written snapshot(StoreReader tx, OutputStream out, Progress progress) {
         coverage.requireTokens(tx);
         for (TokenRow token : tx.tokens()) {
             coverage.verify(tx, token.id());

@@ -83,6 +83,7 @@ public record EntryKind(String pattern, Use use) {
     public static final List<EntryKind> OF_STORE = List.of(
             new EntryKind("root", DECIDES_UNRECORDED),
             new EntryKind("moved.*", DECIDES_UNRECORDED),
+            new EntryKind("audit.trial", DECIDES_UNRECORDED),
             new EntryKind("audit.head", RECORDED),
             new EntryKind("audit.head-mac", RECORDED),
             new EntryKind("audit.key", RECORDED),
@@ -99,6 +100,7 @@ public record EntryKind(String pattern, Use use) {
             new EntryKind("audit.webhook.*", ADVICE),
             new EntryKind("audit.unsaved", ADVICE),
             new EntryKind("audit.unsaved.*", ADVICE),
+            new EntryKind("audit.backup.*", ADVICE),
             new EntryKind("backups", ADVICE),
             new EntryKind("backups/*", ADVICE),
             new EntryKind("root.progress", ADVICE));

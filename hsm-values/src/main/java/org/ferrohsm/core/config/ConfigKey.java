@@ -133,6 +133,15 @@ public enum ConfigKey {
             "audit.anchor.s3.days",
             number(365, 1, 36_500).checkedOnUse(),
             "How many days objects in S3 are locked (mode COMPLIANCE)."),
+    BACKUP_TO(
+            "backup.to",
+            ValueRule.of(Kind.ANCHORS, ""),
+            "Where every change of the store is backed up, separated by spaces: a folder's path, or s3:URL. A bucket"
+                    + " uses audit.anchor.s3.key.file and audit.anchor.s3.region."),
+    BACKUP_DAYS(
+            "backup.days",
+            number(7, 0, 36_500),
+            "How many days a full backup and its increments stay in those places after a newer one has replaced them."),
     APPROVAL_WAIT(
             "approval.wait",
             number(0, 0, 86_400),

@@ -99,12 +99,13 @@ public final class ConfigValues {
         return config;
     }
 
-    /** A store in memory that replaces a lasting one does not inherit that store's keys and anchors. */
+    /** A store in memory that replaces a lasting one does not inherit that store's keys, anchors and backups. */
     private static void override(Map<ConfigKey, String> values, Map<ConfigKey, String> given) {
         if (MEMORY.equals(given.get(ConfigKey.STORE)) && !MEMORY.equals(values.get(ConfigKey.STORE))) {
             values.remove(ConfigKey.SEAL_KEY_FILE);
             values.remove(ConfigKey.AUDIT_KEY_FOLDER);
             values.remove(ConfigKey.AUDIT_ANCHORS);
+            values.remove(ConfigKey.BACKUP_TO);
         }
         values.putAll(given);
     }

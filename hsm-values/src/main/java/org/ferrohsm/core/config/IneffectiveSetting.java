@@ -25,7 +25,7 @@ public record IneffectiveSetting(ConfigKey key, String why) {
 
     /** Texts can be secret, so of these only their presence is compared. Other texts and paths may be for the command itself. */
     private static final Set<ConfigKey> SAFEGUARDS =
-            Set.of(ConfigKey.SEAL_ALLOW, ConfigKey.SEAL_ROOT, ConfigKey.AUDIT_ANCHORS);
+            Set.of(ConfigKey.SEAL_ALLOW, ConfigKey.SEAL_ROOT, ConfigKey.AUDIT_ANCHORS, ConfigKey.BACKUP_TO);
 
     /** Those that a program's configuration shows by itself. */
     public static List<IneffectiveSetting> ofProgram(ConfigValues config) {
@@ -137,6 +137,7 @@ public record IneffectiveSetting(ConfigKey key, String why) {
             case AUDIT_ANCHOR_SPOOL, AUDIT_ANCHOR_WHEN_AWAY -> without(config, ConfigKey.AUDIT_ANCHORS);
             case AUDIT_ANCHOR_GIT_REMOTE -> when(!anchors.contains("git:"), "without git: in audit.anchors");
             case AUDIT_ANCHOR_S3_DAYS -> when(!anchors.contains("s3:"), "without s3: in audit.anchors");
+            case BACKUP_DAYS -> without(config, ConfigKey.BACKUP_TO);
             case SERVE_KMS_KEY -> without(config, ConfigKey.SERVE_KMS_SOCKET);
             default ->
                 Stream.of(ConfigKey.REMOTE, ConfigKey.SERVE_ACME, ConfigKey.SERVE_OTLP)

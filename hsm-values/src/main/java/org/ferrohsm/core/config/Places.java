@@ -23,6 +23,10 @@ import org.ferrohsm.platform.Locations;
 final class Places {
     private static final String SQLITE = "sqlite:";
     private static final Pattern ANCHOR_IN_FILE = Pattern.compile("((?:file|git):)(.+)");
+
+    /** One letter before the colon is a drive. */
+    private static final Pattern SCHEME = Pattern.compile("[A-Za-z][A-Za-z0-9+]+:");
+
     private static final Pattern VARIABLE = Pattern.compile("\\$(\\{[^}]*}|[A-Za-z_]\\w*)");
     private static final Pattern KNOWN = Pattern.compile("\\$\\{(config|data|runtime|host)}");
 
@@ -68,7 +72,10 @@ final class Places {
         }
         if (kind == Kind.ANCHORS) {
             return Arrays.stream(value.split("\\s+", -1))
-                    .map(anchor -> anchor(wording, anchor))
+                    .map(word ->
+                            key == ConfigKey.BACKUP_TO && !SCHEME.matcher(word).lookingAt()
+                                    ? path(wording, word, word)
+                                    : anchor(wording, word))
                     .collect(Collectors.joining(" "));
         }
         return kind == Kind.PATH ? path(wording, written, value) : value;

@@ -19,6 +19,7 @@ public final class SafeSettings {
     private static final Set<ConfigKey> ADDRESSES = Set.of(
             ConfigKey.STORE,
             ConfigKey.AUDIT_ANCHORS,
+            ConfigKey.BACKUP_TO,
             ConfigKey.AUDIT_ANCHOR_GIT_REMOTE,
             ConfigKey.PROXY,
             ConfigKey.SERVE_LISTEN,
@@ -39,7 +40,9 @@ public final class SafeSettings {
         }
         if (ADDRESSES.contains(key)) {
             return addresses(
-                    key == ConfigKey.AUDIT_ANCHORS ? Arrays.asList(value.strip().split("\\s+", -1)) : List.of(value));
+                    key.rule().kind() == ValueRule.Kind.ANCHORS
+                            ? Arrays.asList(value.strip().split("\\s+", -1))
+                            : List.of(value));
         }
         // The service's settings have not been checked by this process.
         return switch (key.rule().kind()) {

@@ -15,13 +15,19 @@ final class ClearEntries {
     private static final Set<String> SECRETS_OF_LOG =
             Set.of("audit.key", "audit.signer", "audit.tree", "audit.summary");
 
+    /** With the envelope, an old root key cannot make a change look saved. */
+    private static final String BACKUP_STATE = "audit.backup.";
+
     private ClearEntries() {}
 
     static boolean include(UUID scope, String name) {
         return scope.equals(Scopes.STORE)
                 && (name.equals(RootKey.ENTRY)
                         || name.startsWith("moved.")
-                        || (Scopes.belongsToLog(scope, name) && !SECRETS_OF_LOG.contains(name) && !isCache(name)));
+                        || (Scopes.belongsToLog(scope, name)
+                                && !SECRETS_OF_LOG.contains(name)
+                                && !isCache(name)
+                                && !name.startsWith(BACKUP_STATE)));
     }
 
     /** The log's search index and open tally have the envelope, so that an old root key cannot forge them. A rotation drops them, and they are built again. */

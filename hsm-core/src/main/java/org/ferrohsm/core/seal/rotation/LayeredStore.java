@@ -30,6 +30,7 @@ public final class LayeredStore implements TokenStore {
     private final KnownKeys known;
     private final SecureRandom random;
     private final LongestHead longest = new LongestHead();
+    private volatile @Nullable Interceptor interceptor;
 
     // Not static: a thread may be in a transaction of one store and read another.
     @SuppressWarnings("ThreadLocalUsage")
@@ -124,7 +125,23 @@ public final class LayeredStore implements TokenStore {
 
     @Override
     public <T> T write(Function<? super StoreWriter, T> work) {
-        return writeLayered(work);
+        Interceptor around = interceptor;
+        return around == null ? writeLayered(work) : around.write(this::writeLayered, work);
+    }
+
+    /** From now on every write passes {@code around}, except those that only re-encrypt rows. */
+    public void intercept(Interceptor around) {
+        interceptor = around;
+    }
+
+    /** Can watch a write, and add to its transaction. */
+    public interface Interceptor {
+        <T> T write(Writes writes, Function<? super StoreWriter, T> work);
+    }
+
+    /** Runs and commits a write. */
+    public interface Writes {
+        <T> T write(Function<? super StoreWriter, T> work);
     }
 
     /** Either the result of a write with the keys that it left, or the root entry that kept it from starting. */

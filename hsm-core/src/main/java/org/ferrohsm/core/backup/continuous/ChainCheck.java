@@ -1,0 +1,117 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.core.backup.continuous;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.security.MessageDigest;
+import java.util.List;
+import org.ferrohsm.core.backup.ChainFile;
+import org.ferrohsm.core.backup.Increment;
+import org.ferrohsm.core.backup.place.Place;
+import org.ferrohsm.core.backup.place.PlaceException;
+import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.crypto.primitive.HostJce;
+
+/** Compares a place with what the store has sent to it. Each check gives up a chain that fails it, so that a new one begins. */
+final class ChainCheck {
+    private static final int PART = 1 << 13;
+
+    private final Place place;
+    private final PlaceRows rows;
+    private volatile boolean isKnownUnlocked;
+
+    ChainCheck(Place place, PlaceRows rows) {
+        this.place = place;
+        this.rows = rows;
+    }
+
+    /** Fails if the place would keep a co-signer's old shares. */
+    void requireUnlocked() throws PlaceException {
+        isKnownUnlocked = !place.isLocked();
+        if (!isKnownUnlocked) {
+            throw Fault.ACTION_PROHIBITED.because("the place " + place.name()
+                    + " has object lock, but a co-signer's old shares must be erased: set backup.to to a place"
+                    + " without it");
+        }
+    }
+
+    boolean isKnownUnlocked() {
+        return isKnownUnlocked;
+    }
+
+    /** The check before each increment, which costs the same however long the chain is. */
+    boolean hasEnd(Chain chain) throws IOException {
+        Chain.End end = chain.end();
+        return end.number() == 0 ? isListed(chain) : isIntact(chain, end.number(), end.file());
+    }
+
+    /** Whether all its files are there, with their sizes. */
+    boolean isListed(Chain chain) throws IOException {
+        List<Place.Item> items = place.list(chain.prefix()).stream()
+                .filter(item -> ChainFile.parse(item.name())
+                        .filter(file -> file.number() <= chain.end().number())
+                        .isPresent())
+                .toList();
+        if (items.size() == chain.end().number() + 1
+                && items.stream().mapToLong(Place.Item::size).sum()
+                        == chain.end().bytes()) {
+            return true;
+        }
+        rows.damaged(chain, "files of the chain " + chain.prefix() + " are missing or have another size");
+        return false;
+    }
+
+    /**
+     * Reads all of it, from the last file back to the first.
+     *
+     * @param beforeEach may end the check by throwing
+     */
+    boolean isWhole(Chain chain, Runnable beforeEach) throws IOException {
+        Digest expected = chain.end().file();
+        for (long number = chain.end().number(); number > 0; number--) {
+            beforeEach.run();
+            String name = chain.file(number).name();
+            byte[] file;
+            try (InputStream in = place.read(name)) {
+                file = in.readNBytes(Increment.MAX_BYTES + 1);
+            } catch (PlaceException e) {
+                return missing(chain, name, e);
+            }
+            if (!Digest.of(file).equals(expected)) {
+                return changed(chain, name);
+            }
+            expected = Digest.wrap(Increment.header(file, name).previous());
+        }
+        return isIntact(chain, 0, expected);
+    }
+
+    private boolean isIntact(Chain chain, long number, Digest expected) throws IOException {
+        String name = chain.file(number).name();
+        MessageDigest digest = HostJce.sha256();
+        long left = number == 0 ? chain.start().bytes() : Increment.MAX_BYTES;
+        try (InputStream in = place.read(name)) {
+            byte[] part = new byte[PART];
+            for (int read = in.read(part); read >= 0 && left >= 0; read = in.read(part)) {
+                digest.update(part, 0, read);
+                left -= read;
+            }
+        } catch (PlaceException e) {
+            return missing(chain, name, e);
+        }
+        return Digest.wrap(digest.digest()).equals(expected) || changed(chain, name);
+    }
+
+    private boolean missing(Chain chain, String name, PlaceException failure) throws PlaceException {
+        if (failure.kind() != PlaceException.Kind.NO_SUCH_FILE) {
+            throw failure;
+        }
+        rows.damaged(chain, "the file " + name + " is missing");
+        return false;
+    }
+
+    private boolean changed(Chain chain, String name) {
+        rows.damaged(chain, "the file " + name + " has been changed");
+        return false;
+    }
+}

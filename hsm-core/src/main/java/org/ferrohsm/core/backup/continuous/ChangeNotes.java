@@ -1,0 +1,183 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.core.backup.continuous;
+
+import java.security.SecureRandom;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.LongConsumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.ferrohsm.audit.record.AuditAction;
+import org.ferrohsm.audit.record.AuditEvent;
+import org.ferrohsm.audit.record.AuditRecord;
+import org.ferrohsm.core.seal.rotation.LayeredStore;
+import org.ferrohsm.core.token.Identities;
+import org.ferrohsm.core.token.Transactions;
+import org.ferrohsm.store.api.StoreWriter;
+
+/**
+ * Adds a {@link Note} to each transaction that changes rows. A transaction that only adds records to those of the same process needs
+ * none, so the use of a key costs nothing more.
+ */
+public final class ChangeNotes implements LayeredStore.Interceptor {
+    /** How many notes are kept for a place that is behind. After that it gets a full backup. */
+    static final int MOST_WAITING = 10_000;
+
+    /** Records that come with changes of counters, and not of keys or rights. */
+    private static final Set<String> USES = Stream.of(
+                    AuditAction.LOG_START,
+                    AuditAction.ENTRY_STATE,
+                    AuditAction.LOGIN,
+                    AuditAction.LOGOUT,
+                    AuditAction.KEY_USE_OPEN,
+                    AuditAction.KEY_USE_CLOSE,
+                    AuditAction.SIGN,
+                    AuditAction.VERIFY,
+                    AuditAction.ENCRYPT,
+                    AuditAction.DECRYPT,
+                    AuditAction.KEY_FETCH,
+                    AuditAction.COSIGN,
+                    AuditAction.MODULE_DECISION,
+                    AuditAction.RESULT_READ)
+            .map(AuditAction::name)
+            .collect(Collectors.toUnmodifiableSet());
+
+    private static final long NONE = -1;
+
+    final StateEntries entries;
+    private final boolean sends;
+    private final SecureRandom random;
+
+    /** The length of the log after this process's last commit, if the journal named this process then. */
+    private volatile long ownEnd = NONE;
+
+    private volatile LongConsumer onUrgent = number -> {};
+
+    private record Noted<T>(T result, long end, long urgent) {}
+
+    private ChangeNotes(StateEntries entries, boolean sends, SecureRandom random) {
+        this.entries = entries;
+        this.sends = sends;
+        this.random = random;
+    }
+
+    /**
+     * Makes {@code store} leave notes if this process sends backups, or another one does. Otherwise its writes stay as they are.
+     *
+     * @param sends whether this process has the setting {@code backup.to}
+     */
+    public static ChangeNotes attach(LayeredStore store, boolean sends, SecureRandom random) {
+        ChangeNotes notes = new ChangeNotes(new StateEntries(store.innerKey()), sends, random);
+        if (sends
+                || !new Transactions(store)
+                        .read(tx -> PlaceNames.load(notes.entries, tx))
+                        .isEmpty()) {
+            store.intercept(notes);
+        }
+        return notes;
+    }
+
+    /** From now on, {@code listener} gets the note's number after each commit that has changed keys or rights. */
+    void onUrgent(LongConsumer listener) {
+        onUrgent = listener;
+    }
+
+    @Override
+    public <T> T write(LayeredStore.Writes writes, Function<? super StoreWriter, T> work) {
+        Noted<T> noted = writes.write(tx -> {
+            NotingWriter writer = new NotingWriter(tx);
+            return note(tx, writer, work.apply(writer));
+        });
+        if (noted.end != NONE) {
+            ownEnd = noted.end;
+        }
+        if (noted.urgent != NONE) {
+            onUrgent.accept(noted.urgent);
+        }
+        return noted.result;
+    }
+
+    private <T> Noted<T> note(StoreWriter tx, NotingWriter writer, T result) {
+        boolean hasRecords = !writer.records.isEmpty();
+        if (!hasRecords && !writer.hasChangedRows()) {
+            return new Noted<>(result, NONE, NONE);
+        }
+        long first = hasRecords ? writer.records.get(0).seq() : count(tx);
+        long end = first + writer.records.size();
+        if (first == ownEnd && !writer.hasChangedRows()) {
+            return new Noted<>(result, end, NONE);
+        }
+        Optional<Journal> stored = Journal.load(entries, tx);
+        // Nobody may be sending any more, and notes must not pile up for ever.
+        if (!sends
+                && stored.filter(old -> old.last - old.removed < MOST_WAITING).isEmpty()) {
+            ownEnd = NONE;
+            return new Noted<>(result, NONE, NONE);
+        }
+        Journal journal = checked(tx, stored, first);
+        List<AuditRecord> records = writer.records.stream()
+                .map(row -> AuditRecord.parse(row.record()))
+                .toList();
+        long urgent = writer.hasChangedRows() && addNote(tx, journal, writer, first, records) ? journal.last : NONE;
+        if (hasRecords) {
+            journal.boot = records.get(0).boot();
+        }
+        journal.records = end;
+        journal.save(entries, tx);
+        return new Noted<>(result, hasRecords ? end : NONE, urgent);
+    }
+
+    /** Returns whether it is urgent. */
+    private boolean addNote(
+            StoreWriter tx, Journal journal, NotingWriter writer, long first, List<AuditRecord> records) {
+        long number = ++journal.last;
+        if (writer.isIncomplete) {
+            journal.gap = number;
+        } else {
+            new Note(journal.id, first, first + records.size(), List.copyOf(writer.rows.values()))
+                    .save(entries, tx, number);
+        }
+        if (records.stream().map(AuditRecord::event).anyMatch(ChangeNotes::isDealing)) {
+            journal.dealt = number;
+            journal.erased = writer.erases ? number : journal.erased;
+        }
+        boolean isUrgent = writer.isIncomplete
+                || writer.rows.keySet().stream().anyMatch(name -> name.kind() != Note.Kind.ENTRY)
+                || records.stream()
+                        .map(AuditRecord::event)
+                        .anyMatch(event -> event.result().equals(AuditEvent.OK) && !USES.contains(event.operation()));
+        if (isUrgent) {
+            journal.urgent = number;
+        }
+        return isUrgent;
+    }
+
+    /** The front's records of a dealing name its key, and those of a co-signer do not. */
+    static boolean isDealing(AuditEvent event) {
+        return event.is(AuditAction.KEY_SHARE) && event.object() == null;
+    }
+
+    /** Notes that others have written without notes, so that a full backup that begins afterwards can be continued. */
+    Journal settle(StoreWriter tx) {
+        long count = count(tx);
+        Journal journal = checked(tx, Journal.load(entries, tx), count);
+        journal.records = count;
+        journal.save(entries, tx);
+        return journal;
+    }
+
+    private Journal checked(StoreWriter tx, Optional<Journal> stored, long count) {
+        Journal journal = stored.orElseGet(() -> new Journal(Identities.next(random)));
+        if (stored.isPresent() && count != ownEnd && journal.missesWriter(tx, count)) {
+            journal.gap = ++journal.last;
+        }
+        return journal;
+    }
+
+    private static long count(StoreWriter tx) {
+        return tx.lastAudit().orElse(-1) + 1;
+    }
+}

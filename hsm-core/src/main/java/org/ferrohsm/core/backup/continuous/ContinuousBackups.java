@@ -1,0 +1,252 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.core.backup.continuous;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+import org.ferrohsm.core.backup.place.Place;
+import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.core.token.Identities;
+import org.ferrohsm.store.api.StoreReader;
+
+/**
+ * Sends a store's changes to the places of {@code backup.to}, and says how far each place is, whichever process has sent to it. A
+ * position is a length of the audit log. Only {@link #isOn} may be called in a transaction.
+ */
+public final class ContinuousBackups implements AutoCloseable {
+    private static final Duration TIME_TO_END = Duration.ofSeconds(30);
+
+    /** How often a waiting thread looks whether another process has sent what it waits for. */
+    private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
+    private final SenderParts parts;
+    private final List<String> names;
+    private final List<PlaceSender> senders;
+    private final Object progress = new Object();
+    private final AtomicLong steps = new AtomicLong();
+
+    private volatile boolean isRecorded;
+    private volatile boolean closed;
+
+    /** Sends nothing before {@link #start}. */
+    public ContinuousBackups(SenderParts parts, List<Place> places) {
+        this.parts = parts;
+        this.names = places.stream().map(Place::name).distinct().toList();
+        UUID process = Identities.next(parts.random());
+        this.senders = names.stream()
+                .map(name -> places.stream()
+                        .filter(place -> place.name().equals(name))
+                        .findFirst()
+                        .orElseThrow())
+                .map(place -> new PlaceSender(parts, place, names, process, this::recordSetting, this::stepped))
+                .toList();
+    }
+
+    public void start() {
+        if (isOn()) {
+            parts.entries().bind(parts.audit().id());
+            parts.notes().onUrgent(change -> senders.forEach(sender -> sender.want(0, change)));
+            senders.forEach(PlaceSender::start);
+        }
+    }
+
+    /** Whether this process has the setting. */
+    public boolean isOn() {
+        return !names.isEmpty();
+    }
+
+    /**
+     * Records that the setting has been removed, if it has. Only a daemon can tell: any other process may just lack it, and goes on
+     * leaving notes for those that have it.
+     */
+    public void servedByDaemon() {
+        if (!isOn()) {
+            record(List.of());
+        }
+    }
+
+    /** Nodes whose settings differ record theirs once, and not in turns. */
+    private void recordSetting() {
+        if (!isRecorded || parts.store().read(this::recorded).isEmpty()) {
+            record(names);
+            isRecorded = true;
+        }
+    }
+
+    private void record(List<String> setting) {
+        if (!parts.store().read(this::recorded).equals(setting)) {
+            parts.store().write(tx -> {
+                PlaceNames.record(parts.entries(), tx, parts.audit(), setting);
+                return true;
+            });
+        }
+    }
+
+    private List<String> recorded(StoreReader tx) {
+        return PlaceNames.load(parts.entries(), tx);
+    }
+
+    private void stepped() {
+        steps.incrementAndGet();
+        synchronized (progress) {
+            progress.notifyAll();
+        }
+    }
+
+    /** The position of the last commit. */
+    public long position() {
+        return parts.store().read(tx -> tx.lastAudit().orElse(-1) + 1);
+    }
+
+    /** Whether any one place has the log up to this position, with the rows as they were then. */
+    public boolean isSaved(long position) {
+        return parts.store()
+                .read(tx -> names.stream()
+                        .anyMatch(name -> state(tx, name)
+                                .saved(tx)
+                                .filter(end -> end.records() >= position)
+                                .isPresent()));
+    }
+
+    /** Sends at once, and waits at most this long for {@link #isSaved}. */
+    public boolean await(long position, Duration most) {
+        senders.forEach(sender -> sender.want(position, 0));
+        return isOn() && awaitUntil(() -> isSaved(position), most);
+    }
+
+    private boolean awaitUntil(BooleanSupplier isDone, Duration most) {
+        long deadline = System.nanoTime() + most.toNanos();
+        try {
+            while (true) {
+                long seen = steps.get();
+                if (isDone.getAsBoolean()) {
+                    return true;
+                }
+                long left = deadline - System.nanoTime();
+                if (left <= 0 || closed) {
+                    return false;
+                }
+                awaitStep(seen, Math.min(left, POLL_NANOS));
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
+    }
+
+    private void awaitStep(long seen, long nanos) throws InterruptedException {
+        long deadline = System.nanoTime() + nanos;
+        synchronized (progress) {
+            for (long left = nanos; left > 0 && steps.get() == seen; left = deadline - System.nanoTime()) {
+                TimeUnit.NANOSECONDS.timedWait(progress, left);
+            }
+        }
+    }
+
+    /** Whether a change of keys or rights is in no place yet. */
+    public boolean hasUnsent() {
+        return isOn()
+                && parts.store().read(tx -> {
+                    Optional<Journal> journal = Journal.load(parts.entries(), tx);
+                    return names.stream()
+                            .map(name -> state(tx, name).chain)
+                            .noneMatch(chain -> chain != null
+                                    && journal.filter(known -> known.id.equals(
+                                                            chain.start().journal())
+                                                    && known.urgent
+                                                            <= chain.end().change())
+                                            .isPresent());
+                });
+    }
+
+    /** The places of this process, or without the setting those that another has recorded. */
+    public List<PlaceStatus> places() {
+        return parts.store()
+                .read(tx -> (isOn() ? names : recorded(tx))
+                        .stream().map(name -> status(tx, name)).toList());
+    }
+
+    private PlaceState state(StoreReader tx, String name) {
+        return PlaceState.load(parts.entries(), tx, name);
+    }
+
+    private PlaceStatus status(StoreReader tx, String name) {
+        PlaceState state = state(tx, name);
+        Optional<PlaceSender> sender =
+                senders.stream().filter(each -> each.place.name().equals(name)).findFirst();
+        Optional<String> shared = Optional.of(state.problem).filter(text -> !text.isEmpty());
+        Optional<Chain.End> saved = state.saved(tx);
+        List<String> notices = new ArrayList<>();
+        if (!state.foreign.isEmpty()) {
+            notices.add("a copy of this store has written to " + state.foreign + " in " + name
+                    + ": stop the copy or give it another place, and delete that chain when you need no key from it");
+        }
+        if (!state.keptForSeals.isEmpty()) {
+            notices.add("the chain " + state.keptForSeals + " in " + name + " is kept because earlier seals open it:"
+                    + " delete it after `ferrohsm backup verify` has succeeded with the seal from your safe");
+        }
+        return new PlaceStatus(
+                name,
+                sender.flatMap(each -> each.place.folder()),
+                saved.map(Chain.End::records).orElse(0L),
+                saved.map(Chain.End::millis),
+                shared.map(text -> state.failingSince),
+                sender.flatMap(PlaceSender::problem).or(() -> shared),
+                List.copyOf(notices));
+    }
+
+    /** Names each place, and what keeps it from having everything. */
+    public String whyUnsaved() {
+        return places().stream()
+                .map(status -> status.problem().orElse("the backup to " + status.place() + " has not finished"))
+                .collect(Collectors.joining("; "));
+    }
+
+    /** Sends everything, for a process that is about to end. Warns if a change of keys or rights is in no place after a bounded time. */
+    public void flush() {
+        if (closed || !isOn()) {
+            return;
+        }
+        String why;
+        try {
+            long position = position();
+            long change = parts.store()
+                    .read(tx -> Journal.load(parts.entries(), tx))
+                    .map(journal -> journal.last)
+                    .orElse(0L);
+            senders.forEach(sender -> sender.want(position, change));
+            senders.forEach(PlaceSender::flush);
+            awaitUntil(() -> senders.stream().allMatch(PlaceSender::isFlushed), TIME_TO_END);
+            why = hasUnsent() ? whyUnsaved() : "";
+        } catch (HsmException e) {
+            why = String.valueOf(e.getMessage());
+        }
+        if (!why.isEmpty()) {
+            // Loggers no longer work while a Java program is ending.
+            System.err.println(
+                    "ferrohsm: the last changes may be in no backup, and the next program that opens the store"
+                            + " sends them: " + why);
+        }
+    }
+
+    /** Flushes, and stops sending. Idempotent. */
+    @Override
+    public void close() {
+        flush();
+        closed = true;
+        try {
+            for (PlaceSender sender : senders) {
+                sender.stop();
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

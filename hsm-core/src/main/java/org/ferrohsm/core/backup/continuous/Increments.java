@@ -1,0 +1,253 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.core.backup.continuous;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.ferrohsm.audit.log.AuditHead;
+import org.ferrohsm.audit.log.Segments;
+import org.ferrohsm.audit.record.AuditAction;
+import org.ferrohsm.audit.record.AuditRecord;
+import org.ferrohsm.audit.tlog.TreeHash;
+import org.ferrohsm.core.backup.Change;
+import org.ferrohsm.core.backup.Increment;
+import org.ferrohsm.core.backup.place.Place;
+import org.ferrohsm.core.backup.place.PlaceException;
+import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.core.seal.RootKey;
+import org.ferrohsm.store.api.AuditRow;
+import org.ferrohsm.store.api.Scopes;
+import org.ferrohsm.store.api.StoreReader;
+
+/**
+ * Adds increments to a place's chain. A place never overwrites a file, so of the nodes that try at once, one adds the next number and
+ * the others go on from its file.
+ */
+final class Increments {
+    /** More new records than this are sent as a full backup, which does not have to fit into memory. */
+    private static final int MOST_RECORDS = 100_000;
+
+    static final String NO_NOTES = "rows were changed without notes";
+
+    private final SenderParts parts;
+    private final Place place;
+    private final PlaceRows rows;
+    private final ChainCheck check;
+
+    /** Only a full backup can continue the chain. */
+    private static final class Gap extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+
+        Gap(String why) {
+            super(why, null, false, false);
+        }
+    }
+
+    private record Sealed(byte[] file, Chain.End end) {}
+
+    Increments(SenderParts parts, Place place, PlaceRows rows, ChainCheck check) {
+        this.parts = parts;
+        this.place = place;
+        this.rows = rows;
+        this.check = check;
+    }
+
+    /** Why no increment can follow, as far as the journal tells. */
+    static Optional<String> obstacle(StoreReader tx, Chain chain, Optional<Journal> stored, long records) {
+        Chain.End end = chain.end();
+        if (!chain.start().root().equals(Digest.of(RootKey.wrapped(tx)))) {
+            return Optional.of("the seals or the root key have changed");
+        }
+        Journal journal =
+                stored.filter(known -> known.id.equals(chain.start().journal())).orElse(null);
+        if (journal == null) {
+            return Optional.of(NO_NOTES);
+        }
+        if (journal.erased > chain.start().change()) {
+            return Optional.of("a dealing has erased a secret");
+        }
+        if (journal.gap > end.change() || journal.last < end.change() || journal.missesWriter(tx, records)) {
+            return Optional.of(NO_NOTES);
+        }
+        if (journal.removed > end.change()
+                || journal.last - end.change() > ChangeNotes.MOST_WAITING
+                || records - end.records() > MOST_RECORDS) {
+            return Optional.of("the place is too far behind");
+        }
+        return Optional.empty();
+    }
+
+    /** Sends what {@code chain} lacks, or notes in the store why that cannot be done. */
+    void send(Chain chain) throws IOException {
+        if (!check.hasEnd(chain)) {
+            return;
+        }
+        Optional<Sealed> next;
+        try {
+            next = parts.store()
+                    .read(tx -> chain.equals(rows.load(tx).chain) ? Optional.of(seal(tx, chain)) : Optional.empty());
+        } catch (Gap gap) {
+            rows.updateWith(chain, (tx, state) -> state.closed = String.valueOf(gap.getMessage()));
+            return;
+        }
+        if (next.isEmpty()) {
+            return;
+        }
+        String name = chain.file(next.get().end.number()).name();
+        try {
+            place.add(name, next.get().file);
+        } catch (PlaceException e) {
+            if (e.kind() != PlaceException.Kind.TAKEN) {
+                throw e;
+            }
+            adopt(chain, name);
+            return;
+        }
+        rows.extended(new Chain(chain.start(), next.get().end));
+    }
+
+    private Sealed seal(StoreReader tx, Chain chain) {
+        // This authenticates the head, and with it every record that leads to it.
+        parts.audit().id();
+        AuditHead head = StateEntries.head(tx);
+        Journal journal = Journal.load(parts.entries(), tx).orElseThrow(() -> new Gap(NO_NOTES));
+        obstacle(tx, chain, Optional.of(journal), head.count()).ifPresent(why -> {
+            throw new Gap(why);
+        });
+        if (journal.dealt > chain.end().change() && !check.isKnownUnlocked()) {
+            throw new Gap("the store has begun a dealing");
+        }
+        Chain.End end = chain.end();
+        Map<Note.Name, Note.Row> changed = new LinkedHashMap<>();
+        BitSet noted = new BitSet();
+        for (long number = end.change() + 1; number <= journal.last; number++) {
+            Note note = Note.load(parts.entries(), tx, journal, number)
+                    .filter(each -> each.firstRecord() >= end.records() && each.endRecord() <= head.count())
+                    .orElseThrow(() -> new Gap(NO_NOTES));
+            note.rows().forEach(row -> NotingWriter.add(changed, row));
+            noted.set((int) (note.firstRecord() - end.records()), (int) (note.endRecord() - end.records()));
+        }
+        Increment increment = new Increment(
+                new Increment.Header(
+                        head.log(),
+                        chain.start().backup(),
+                        end.number() + 1,
+                        end.file().bytes(),
+                        parts.clock().millis(),
+                        end.records(),
+                        head.count(),
+                        journal.last),
+                changes(tx, changed),
+                records(tx, end, head, noted),
+                tx.entry(Scopes.STORE, "audit.checkpoint")
+                        .map(text -> new String(text, UTF_8))
+                        .orElse(null),
+                StateEntries.encodedHead(tx));
+        byte[] file = increment.seal(parts.keys().get().current(), parts.random());
+        if (file.length > Increment.MAX_BYTES) {
+            throw new Gap("the changes are too large for an increment");
+        }
+        return new Sealed(file, after(end, increment, file));
+    }
+
+    private static List<Change> changes(StoreReader tx, Map<Note.Name, Note.Row> changed) {
+        List<Note.Row> ordered = new ArrayList<>(changed.values());
+        ordered.sort(Comparator.comparing(row -> row.name().kind()));
+        List<Change> changes = new ArrayList<>();
+        long bytes = 0;
+        for (Note.Row row : ordered) {
+            Change change = row.name().read(tx);
+            if (!Note.digest(change).equals(row.digest())) {
+                throw new Gap(NO_NOTES);
+            }
+            bytes += change instanceof Change.StoredObject object
+                    ? object.row().sealed().length
+                    : change instanceof Change.Entry entry ? entry.value().length : 0;
+            if (bytes > Increment.MAX_BYTES) {
+                throw new Gap("the changes are too large for an increment");
+            }
+            changes.add(change);
+        }
+        return changes;
+    }
+
+    /** A record of a token's new state must have a note, so whoever puts back an older journal cannot hide a change. */
+    private static List<AuditRow> records(StoreReader tx, Chain.End end, AuditHead head, BitSet noted) {
+        int count = (int) (head.count() - end.records());
+        List<AuditRow> records = count > 0 ? tx.audit(end.records(), count) : List.of();
+        if (Segments.first(tx) >= end.records()) {
+            throw new Gap("the log has been pruned");
+        }
+        Digest last = end.leaf();
+        for (int i = 0; i < records.size(); i++) {
+            AuditRow row = records.get(i);
+            AuditRecord record = AuditRecord.of(row).orElse(null);
+            if (record == null
+                    || row.seq() != end.records() + i
+                    || !Digest.wrap(record.previous()).equals(last)) {
+                throw damagedLog();
+            }
+            if (record.event().stateRoot() != null && !record.event().is(AuditAction.TOKEN_STATE) && !noted.get(i)) {
+                throw new Gap(NO_NOTES);
+            }
+            last = Digest.wrap(TreeHash.leaf(row.record()));
+        }
+        if (!last.equals(Digest.wrap(head.last()))) {
+            throw damagedLog();
+        }
+        return records;
+    }
+
+    private static Gap damagedLog() {
+        return new Gap("the log's new records are damaged");
+    }
+
+    private static Chain.End after(Chain.End end, Increment increment, byte[] file) {
+        Increment.Header header = increment.header();
+        return new Chain.End(
+                header.number(),
+                Digest.of(file),
+                end.bytes() + file.length,
+                header.millis(),
+                header.endRecord(),
+                Digest.wrap(AuditHead.parse(increment.head()).last()),
+                header.change());
+    }
+
+    /** Goes on from a file that another node has added, or a process that ended before it could note that. */
+    private void adopt(Chain chain, String name) throws IOException {
+        Chain.End end;
+        try (InputStream in = place.read(name);
+                RootKey root =
+                        parts.store().read(tx -> parts.keys().get().current().copy())) {
+            byte[] file = Increment.bytes(in, name);
+            Increment found = Increment.open(file, name, root);
+            if (!Digest.wrap(found.header().previous()).equals(chain.end().file())) {
+                rows.damaged(chain, "the increment " + name + " belongs somewhere else");
+                return;
+            }
+            end = after(chain.end(), found, file);
+        } catch (HsmException e) {
+            if (e.fault() != Fault.DATA_INVALID) {
+                throw e;
+            }
+            rows.damaged(chain, String.valueOf(e.getMessage()));
+            return;
+        }
+        if (parts.store().read(end::isIn)) {
+            rows.extended(new Chain(chain.start(), end));
+        } else {
+            rows.forked(chain);
+        }
+    }
+}

@@ -1,0 +1,115 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.core.backup.continuous;
+
+import java.io.DataInput;
+import java.io.DataOutput;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import org.ferrohsm.core.backup.Change;
+import org.ferrohsm.crypto.primitive.Binding;
+import org.ferrohsm.store.api.IndexColumn;
+import org.ferrohsm.store.api.ObjectRow;
+import org.ferrohsm.store.api.StoreReader;
+import org.ferrohsm.store.api.StoreWriter;
+import org.ferrohsm.store.api.TokenRow;
+
+/**
+ * The rows that one transaction changed, and the records that it wrote. It has a hash of each row instead of its content, so a note
+ * keeps no erased secret, and the sender still notices a row that was changed behind the writer's back.
+ */
+record Note(UUID journal, long firstRecord, long endRecord, List<Row> rows) implements StateEntries.Encodable {
+    /** In the order of an increment. */
+    enum Kind {
+        TOKEN,
+        ENTRY,
+        OBJECT
+    }
+
+    /** A row's name. {@code name} is an entry's name, an object's id, or empty for a token. */
+    record Name(Kind kind, UUID scope, String name) {
+        /** The row as the store has it. */
+        Change read(StoreReader tx) {
+            return switch (kind) {
+                case TOKEN -> new Change.Token(tx.token(scope).orElseGet(() -> new TokenRow(scope, 0, new byte[0])));
+                case ENTRY ->
+                    tx.entry(scope, name)
+                            .<Change>map(value -> new Change.Entry(scope, name, value))
+                            .orElseGet(() -> new Change.RemovedEntry(scope, name));
+                case OBJECT ->
+                    tx.object(scope, UUID.fromString(name))
+                            .<Change>map(Change.StoredObject::new)
+                            .orElseGet(() -> new Change.RemovedObject(scope, UUID.fromString(name)));
+            };
+        }
+    }
+
+    /** @param isNew whether it is an object that was added at the end of its token's order */
+    record Row(Name name, Digest digest, boolean isNew) implements StateEntries.Encodable {
+        @Override
+        public void write(DataOutput out) throws IOException {
+            out.writeUTF(name.kind.name());
+            StateEntries.write(out, name.scope);
+            out.writeUTF(name.name);
+            digest.write(out);
+            out.writeBoolean(isNew);
+        }
+
+        static Row read(DataInput in) throws IOException {
+            Name name = new Name(Kind.valueOf(in.readUTF()), StateEntries.uuid(in), in.readUTF());
+            return new Row(name, Digest.read(in), in.readBoolean());
+        }
+    }
+
+    static Digest digest(Change change) {
+        if (change instanceof Change.Entry entry) {
+            return Digest.of(entry.value());
+        }
+        if (change instanceof Change.Token token) {
+            return Digest.of(
+                    Binding.of("token").with(token.row().slot()).bytes(),
+                    token.row().sealed());
+        }
+        if (change instanceof Change.StoredObject object) {
+            ObjectRow row = object.row();
+            Binding fields = Binding.of("object").with(row.version()).with(row.isPrivate());
+            for (IndexColumn column : IndexColumn.values()) {
+                fields.with(row.indexes().containsKey(column))
+                        .with(row.indexes().getOrDefault(column, new byte[0]));
+            }
+            return Digest.of(fields.bytes(), row.sealed());
+        }
+        return Digest.NONE;
+    }
+
+    static Optional<Note> load(StateEntries entries, StoreReader tx, Journal journal, long number) {
+        return entries.load(
+                        tx,
+                        entry(number),
+                        in -> new Note(
+                                StateEntries.uuid(in), in.readLong(), in.readLong(), StateEntries.list(in, Row::read)))
+                .filter(note -> note.journal.equals(journal.id));
+    }
+
+    void save(StateEntries entries, StoreWriter tx, long number) {
+        entries.save(tx, entry(number), this);
+    }
+
+    static void remove(StateEntries entries, StoreWriter tx, long number) {
+        entries.remove(tx, entry(number));
+    }
+
+    private static String entry(long number) {
+        return "note." + number;
+    }
+
+    @Override
+    public void write(DataOutput out) throws IOException {
+        StateEntries.write(out, journal);
+        out.writeLong(firstRecord);
+        out.writeLong(endRecord);
+        StateEntries.write(out, rows);
+    }
+}

@@ -1,0 +1,216 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.core.backup.continuous;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.UUID;
+import java.util.function.Consumer;
+import org.ferrohsm.core.backup.Change;
+import org.ferrohsm.store.api.AuditRow;
+import org.ferrohsm.store.api.IndexColumn;
+import org.ferrohsm.store.api.ObjectPosition;
+import org.ferrohsm.store.api.ObjectRow;
+import org.ferrohsm.store.api.Scopes;
+import org.ferrohsm.store.api.StoreWriter;
+import org.ferrohsm.store.api.TokenRow;
+
+/** A transaction that remembers what it has changed. */
+final class NotingWriter implements StoreWriter {
+    /** A transaction with more rows is followed by a full backup. */
+    private static final int MOST_ROWS = 20_000;
+
+    final Map<Note.Name, Note.Row> rows = new LinkedHashMap<>();
+    final List<AuditRow> records = new ArrayList<>();
+
+    /** Whether {@link #rows} lacks something that has changed. */
+    boolean isIncomplete;
+
+    boolean erases;
+
+    private final StoreWriter tx;
+
+    NotingWriter(StoreWriter tx) {
+        this.tx = tx;
+    }
+
+    boolean hasChangedRows() {
+        return isIncomplete || !rows.isEmpty();
+    }
+
+    /** Keeps new objects in the order of their creation. */
+    static void add(Map<Note.Name, Note.Row> rows, Note.Row row) {
+        if (row.isNew()) {
+            rows.remove(row.name());
+        }
+        rows.merge(row.name(), row, (first, next) -> new Note.Row(next.name(), next.digest(), first.isNew()));
+    }
+
+    private void note(Note.Kind kind, UUID scope, String name, Change change, boolean isNew) {
+        if (rows.size() < MOST_ROWS) {
+            add(rows, new Note.Row(new Note.Name(kind, scope, name), Note.digest(change), isNew));
+        } else {
+            isIncomplete = true;
+        }
+    }
+
+    private void note(ObjectRow row, boolean isNew) {
+        note(Note.Kind.OBJECT, row.token(), row.id().toString(), new Change.StoredObject(row), isNew);
+    }
+
+    private void note(TokenRow row) {
+        note(Note.Kind.TOKEN, row.id(), "", new Change.Token(row), false);
+    }
+
+    @Override
+    public void putEntry(UUID scope, String name, byte[] value) {
+        tx.putEntry(scope, name, value);
+        if (!Scopes.belongsToLog(scope, name)) {
+            note(Note.Kind.ENTRY, scope, name, new Change.Entry(scope, name, value), false);
+        }
+    }
+
+    @Override
+    public void removeEntry(UUID scope, String name) {
+        if (!Scopes.belongsToLog(scope, name) && tx.entry(scope, name).isPresent()) {
+            note(Note.Kind.ENTRY, scope, name, new Change.RemovedEntry(scope, name), false);
+        }
+        tx.removeEntry(scope, name);
+    }
+
+    @Override
+    public void erasesSecret() {
+        tx.erasesSecret();
+        erases = true;
+    }
+
+    @Override
+    public void insertToken(TokenRow row) {
+        tx.insertToken(row);
+        note(row);
+    }
+
+    @Override
+    public void updateToken(TokenRow row) {
+        tx.updateToken(row);
+        note(row);
+    }
+
+    @Override
+    public void deleteToken(UUID token) {
+        tx.deleteToken(token);
+        isIncomplete = true;
+    }
+
+    @Override
+    public void deleteObjects(UUID token) {
+        tx.deleteObjects(token);
+        isIncomplete = true;
+    }
+
+    @Override
+    public void insertObject(ObjectRow row) {
+        tx.insertObject(row);
+        note(row, true);
+    }
+
+    @Override
+    public void insertObjects(List<ObjectRow> objects) {
+        tx.insertObjects(objects);
+        objects.forEach(row -> note(row, true));
+    }
+
+    @Override
+    public void updateObject(ObjectRow row) {
+        tx.updateObject(row);
+        note(row, false);
+    }
+
+    @Override
+    public void rewriteObject(ObjectRow row) {
+        tx.rewriteObject(row);
+        note(row, false);
+    }
+
+    @Override
+    public boolean deleteObject(UUID token, UUID object) {
+        note(Note.Kind.OBJECT, token, object.toString(), new Change.RemovedObject(token, object), false);
+        return tx.deleteObject(token, object);
+    }
+
+    @Override
+    public void appendAudit(AuditRow row) {
+        tx.appendAudit(row);
+        records.add(row);
+    }
+
+    @Override
+    public void startAudit(AuditRow first) {
+        tx.startAudit(first);
+        records.add(first);
+    }
+
+    @Override
+    public void dropAudit(long before) {
+        tx.dropAudit(before);
+    }
+
+    @Override
+    public Optional<byte[]> entry(UUID scope, String name) {
+        return tx.entry(scope, name);
+    }
+
+    @Override
+    public List<String> entryNames(UUID scope) {
+        return tx.entryNames(scope);
+    }
+
+    @Override
+    public List<TokenRow> tokens() {
+        return tx.tokens();
+    }
+
+    @Override
+    public Optional<TokenRow> token(UUID token) {
+        return tx.token(token);
+    }
+
+    @Override
+    public Optional<ObjectRow> object(UUID token, UUID object) {
+        return tx.object(token, object);
+    }
+
+    @Override
+    public OptionalLong objectVersion(UUID token, UUID object) {
+        return tx.objectVersion(token, object);
+    }
+
+    @Override
+    public List<ObjectPosition> findObjects(UUID token, Map<IndexColumn, byte[]> equals, long after, int limit) {
+        return tx.findObjects(token, equals, after, limit);
+    }
+
+    @Override
+    public void forEachObject(UUID token, Consumer<ObjectRow> visitor) {
+        tx.forEachObject(token, visitor);
+    }
+
+    @Override
+    public long countObjects(UUID token) {
+        return tx.countObjects(token);
+    }
+
+    @Override
+    public OptionalLong lastAudit() {
+        return tx.lastAudit();
+    }
+
+    @Override
+    public List<AuditRow> audit(long fromSeq, int limit) {
+        return tx.audit(fromSeq, limit);
+    }
+}

@@ -1,0 +1,205 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.core.backup.continuous;
+
+import java.io.DataInput;
+import java.io.DataOutput;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.ferrohsm.audit.record.AuditAction;
+import org.ferrohsm.audit.record.AuditEvent;
+import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.core.token.BackupHistory;
+import org.ferrohsm.store.api.StoreReader;
+import org.ferrohsm.store.api.StoreWriter;
+
+/** The transactions that change what the store knows of one place. Each checks that no other process was faster. */
+final class PlaceRows {
+    private static final int NOTES_REMOVED_AT_ONCE = 1000;
+
+    /**
+     * A chain that retention may delete.
+     *
+     * @param endedMillis when it was replaced; 0 for a full backup that never began a chain
+     */
+    record Earlier(Chain chain, long endedMillis) implements StateEntries.Encodable {
+        @Override
+        public void write(DataOutput out) throws IOException {
+            chain.write(out);
+            out.writeLong(endedMillis);
+        }
+
+        static Earlier read(DataInput in) throws IOException {
+            return new Earlier(Chain.read(in), in.readLong());
+        }
+    }
+
+    private final SenderParts parts;
+    private final StateEntries entries;
+    private final String place;
+    private final List<String> allPlaces;
+
+    PlaceRows(SenderParts parts, String place, List<String> allPlaces) {
+        this.parts = parts;
+        this.entries = parts.entries();
+        this.place = place;
+        this.allPlaces = allPlaces;
+    }
+
+    PlaceState load(StoreReader tx) {
+        return PlaceState.load(entries, tx, place);
+    }
+
+    PlaceState update(BiConsumer<StoreWriter, PlaceState> change) {
+        return parts.store().write(tx -> {
+            PlaceState state = load(tx);
+            change.accept(tx, state);
+            state.save(entries, tx);
+            return state;
+        });
+    }
+
+    /** Changes the state only if {@code chain} is still the place's chain, however long it is by now. */
+    void updateWith(Chain chain, BiConsumer<StoreWriter, PlaceState> change) {
+        update((tx, state) -> {
+            if (state.chain != null && state.chain.isSame(chain)) {
+                change.accept(tx, state);
+            }
+        });
+    }
+
+    /** Oldest first. */
+    List<Earlier> earlier(StoreReader tx) {
+        return entries.load(tx, earlierEntry(), in -> StateEntries.list(in, Earlier::read))
+                .orElseGet(ArrayList::new);
+    }
+
+    void changeEarlier(StoreWriter tx, Consumer<List<Earlier>> change) {
+        List<Earlier> earlier = earlier(tx);
+        change.accept(earlier);
+        entries.save(tx, earlierEntry(), out -> StateEntries.write(out, earlier));
+    }
+
+    private String earlierEntry() {
+        return PlaceState.entry(place) + ".earlier";
+    }
+
+    /** Notes that the place has one more increment. */
+    void extended(Chain longer) {
+        update((tx, state) -> {
+            Chain known = state.chain;
+            if (known == null || !known.isSame(longer)) {
+                changeEarlier(
+                        tx,
+                        all -> all.replaceAll(old -> old.chain.isSame(longer)
+                                        && old.chain.end().number()
+                                                < longer.end().number()
+                                ? new Earlier(longer, old.endedMillis)
+                                : old));
+            } else if (known.end().number() < longer.end().number()) {
+                state.chain = longer;
+                saved(tx, state, longer);
+            }
+        });
+    }
+
+    /** Notes a full backup before it is sent, so that retention finds it after a crash. */
+    void beginning(Chain chain) {
+        update((tx, state) -> {
+            state.isSetUp = true;
+            changeEarlier(tx, all -> {
+                all.removeIf(old -> old.chain.isSame(chain));
+                all.add(new Earlier(chain, 0));
+            });
+        });
+    }
+
+    /** Notes that the place has that full backup. */
+    void begun(Chain chain) {
+        update((tx, state) -> {
+            changeEarlier(tx, all -> all.removeIf(old -> old.chain.isSame(chain)));
+            retire(tx, state);
+            state.chain = chain;
+            BackupHistory.add(tx, chain.start().backup(), chain.start().millis());
+            saved(tx, state, chain);
+        });
+    }
+
+    /** Gives up a chain that cannot be restored to its end. Its beginning may still be of use, so it stays as long as any other. */
+    void damaged(Chain chain, String what) {
+        updateWith(chain, (tx, state) -> {
+            retire(tx, state);
+            record(tx, Fault.DATA_INVALID, what + ", so a new chain begins");
+        });
+    }
+
+    /** Gives up a chain that another store has continued, and never deletes it. */
+    void forked(Chain chain) {
+        updateWith(chain, (tx, state) -> {
+            state.chain = null;
+            leave(tx, state, chain);
+        });
+    }
+
+    void leave(StoreWriter tx, PlaceState state, Chain chain) {
+        state.foreign = chain.prefix();
+        record(tx, Fault.DATA_INVALID, "a copy of this store has continued the chain " + chain.prefix());
+    }
+
+    void record(StoreWriter tx, Fault fault, String reason) {
+        parts.audit()
+                .append(
+                        tx,
+                        AuditEvent.of(AuditAction.BACKUP_PLACE)
+                                .failed(fault)
+                                .detail("place", place)
+                                .detail("reason", reason)
+                                .build());
+    }
+
+    private void retire(StoreWriter tx, PlaceState state) {
+        Chain old = state.chain;
+        if (old != null) {
+            changeEarlier(tx, all -> all.add(new Earlier(old, parts.clock().millis())));
+        }
+        state.chain = null;
+        state.closed = "";
+        state.triedMillis = 0;
+    }
+
+    private void saved(StoreWriter tx, PlaceState state, Chain chain) {
+        parts.onSaved().accept(tx, chain.end().records());
+        Journal.load(entries, tx)
+                .filter(journal -> journal.id.equals(chain.start().journal()))
+                .ifPresent(
+                        journal -> removeNotes(tx, journal, state, chain.end().change()));
+    }
+
+    /** Removes the notes that all places have. A place that is too far behind does not count. */
+    private void removeNotes(StoreWriter tx, Journal journal, PlaceState own, long sent) {
+        long now = parts.clock().millis();
+        long needed = Stream.concat(
+                        Stream.of(own),
+                        allPlaces.stream()
+                                .filter(name -> !name.equals(place))
+                                .map(name -> PlaceState.load(entries, tx, name)))
+                .flatMap(state -> Stream.concat(
+                        Optional.ofNullable(state.chain).stream()
+                                .map(chain -> chain.end().change()),
+                        state.hasWorker(now) ? Stream.of(state.workerChange) : Stream.empty()))
+                .filter(change -> change >= journal.removed && sent - change < ChangeNotes.MOST_WAITING)
+                .reduce(sent, Math::min);
+        long end = Math.min(Math.min(needed, journal.last), journal.removed + NOTES_REMOVED_AT_ONCE);
+        if (end > journal.removed) {
+            while (journal.removed < end) {
+                Note.remove(entries, tx, ++journal.removed);
+            }
+            journal.save(entries, tx);
+        }
+    }
+}

@@ -1,0 +1,126 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.core.backup.continuous;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import org.ferrohsm.core.backup.ChainFile;
+import org.ferrohsm.core.backup.continuous.PlaceRows.Earlier;
+import org.ferrohsm.core.backup.place.Place;
+import org.ferrohsm.core.backup.place.PlaceException;
+
+/**
+ * Deletes a place's old chains, after it has read back the current one. It goes by the store's own list and not by what it finds in the
+ * place, so it never touches the files of another store or of an earlier log.
+ */
+final class Retention {
+    /** How many chains are kept besides one for each day. A node of an older release can cause a new one every minute. */
+    private static final int SPARE_CHAINS = 48;
+
+    private final SenderParts parts;
+    private final Place place;
+    private final PlaceRows rows;
+    private final ChainCheck check;
+
+    Retention(SenderParts parts, Place place, PlaceRows rows, ChainCheck check) {
+        this.parts = parts;
+        this.place = place;
+        this.rows = rows;
+        this.check = check;
+    }
+
+    /** @param beforeEach may end the work by throwing */
+    void apply(Chain current, Runnable beforeEach) throws IOException {
+        List<Earlier> earlier = parts.store().read(rows::earlier);
+        long erased = parts.store()
+                .read(tx -> Journal.load(parts.entries(), tx))
+                .map(journal -> journal.erased)
+                .orElse(0L);
+        if (!check.isWhole(current, beforeEach)) {
+            return;
+        }
+        long now = parts.clock().millis();
+        List<Earlier> due = new ArrayList<>();
+        List<Earlier> young = new ArrayList<>();
+        String keptForSeals = "";
+        for (Earlier old : earlier) {
+            if (old.endedMillis() == 0 || hasErasedSecret(old.chain(), current, erased)) {
+                due.add(old);
+            } else if (isLastWithItsSeals(old, earlier, current)) {
+                if (place.list(old.chain().prefix()).isEmpty()) {
+                    due.add(old);
+                } else {
+                    keptForSeals = old.chain().prefix();
+                }
+            } else if (now - old.endedMillis() >= parts.keep().toMillis()) {
+                due.add(old);
+            } else {
+                young.add(old);
+            }
+        }
+        young.stream()
+                .sorted(Comparator.comparingLong(
+                        old -> old.endedMillis() - old.chain().start().millis()))
+                .limit(Math.max(0, young.size() - SPARE_CHAINS - parts.keep().toDays()))
+                .forEach(due::add);
+        for (Earlier old : due) {
+            // Increments went on in the old chain while the new full backup was written.
+            if (old.chain().end().records() <= current.end().records()) {
+                delete(old.chain(), beforeEach);
+            }
+        }
+        String kept = keptForSeals;
+        rows.updateWith(current, (tx, state) -> {
+            state.triedMillis = now;
+            state.keptForSeals = kept;
+        });
+    }
+
+    private static boolean hasErasedSecret(Chain old, Chain current, long erased) {
+        return erased > 0
+                && current.start().change() >= erased
+                && (old.start().change() < erased
+                        || !old.start().journal().equals(current.start().journal()));
+    }
+
+    /** What is in the owner's safe may open no later chain. */
+    private static boolean isLastWithItsSeals(Earlier old, List<Earlier> all, Chain current) {
+        List<Digest> seals = old.chain().start().seals();
+        return !current.start().seals().containsAll(seals)
+                && all.subList(all.indexOf(old) + 1, all.size()).stream()
+                        .noneMatch(later -> later.endedMillis() != 0
+                                && later.chain().start().seals().containsAll(seals));
+    }
+
+    /** Deletes from the end, so what an interruption or a lock leaves is still a chain. */
+    private void delete(Chain chain, Runnable beforeEach) throws IOException {
+        List<ChainFile> files = place.list(chain.prefix()).stream()
+                .map(item -> ChainFile.parse(item.name()))
+                .flatMap(Optional::stream)
+                .sorted(Comparator.comparingLong(ChainFile::number).reversed())
+                .toList();
+        // A process may have added one more file, and ended before it could note that.
+        boolean isForeign =
+                !files.isEmpty() && files.get(0).number() > chain.end().number() + 1;
+        try {
+            for (ChainFile file : isForeign ? List.<ChainFile>of() : files) {
+                beforeEach.run();
+                place.delete(file.name());
+            }
+        } catch (PlaceException e) {
+            if (e.kind() == PlaceException.Kind.LOCKED) {
+                return;
+            }
+            throw e;
+        }
+        rows.update((tx, state) -> {
+            rows.changeEarlier(tx, all -> all.removeIf(old -> old.chain().isSame(chain)));
+            if (isForeign) {
+                rows.leave(tx, state, chain);
+            }
+        });
+    }
+}

@@ -1,0 +1,52 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.core.boot;
+
+import java.security.SecureRandom;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import org.ferrohsm.core.backup.continuous.ChangeNotes;
+import org.ferrohsm.core.backup.continuous.ContinuousBackups;
+import org.ferrohsm.core.backup.continuous.SenderParts;
+import org.ferrohsm.core.backup.place.Place;
+import org.ferrohsm.core.config.ConfigKey;
+import org.ferrohsm.core.seal.rotation.LayeredStore;
+import org.ferrohsm.core.token.Transactions;
+import org.ferrohsm.core.token.UnsavedKeys;
+
+/** Wires the continuous backups of a store. It has to be made before anything is written. */
+final class BackupParts {
+    private final HsmConfig config;
+    private final LayeredStore store;
+    private final SecureRandom random;
+    private final List<Place> places;
+    private final ChangeNotes notes;
+
+    BackupParts(HsmConfig config, LayeredStore store, SecureRandom random) {
+        this.config = config;
+        this.store = store;
+        this.random = random;
+        places = config.values().words(ConfigKey.BACKUP_TO).stream()
+                .map(name -> BackupPlaces.of(config, name))
+                .toList();
+        notes = ChangeNotes.attach(store, !places.isEmpty(), random);
+    }
+
+    ContinuousBackups continuous(AuditParts auditing, SenderParts.Snapshots snapshots, Clock clock) {
+        return new ContinuousBackups(
+                new SenderParts(
+                        new Transactions(store),
+                        store::keys,
+                        notes,
+                        auditing.log(),
+                        auditing.checkpoints(),
+                        snapshots,
+                        (tx, records) -> UnsavedKeys.saved(tx, records - 1),
+                        config::stagingFolder,
+                        Duration.ofDays(config.values().number(ConfigKey.BACKUP_DAYS)),
+                        clock,
+                        random),
+                places);
+    }
+}
