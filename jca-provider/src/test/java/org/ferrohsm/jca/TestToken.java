@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.function.BiConsumer;
+import java.util.stream.LongStream;
 import org.ferrohsm.audit.record.AuditAction;
 import org.ferrohsm.audit.record.AuditRecord;
 import org.ferrohsm.core.boot.HsmAudit;
@@ -30,6 +31,7 @@ import org.ferrohsm.core.governance.approval.Request;
 import org.ferrohsm.core.governance.approval.Verdict;
 import org.ferrohsm.core.profile.Profile;
 import org.ferrohsm.core.secret.SecretBytes;
+import org.ferrohsm.core.session.Application;
 import org.ferrohsm.core.session.Session;
 import org.ferrohsm.core.token.Holder;
 import org.ferrohsm.core.token.Role;
@@ -105,13 +107,24 @@ public final class TestToken {
         });
     }
 
+    /** Has the security officer of the token {@code label} trust a wrapping key. */
+    public void trust(String label, String uniqueId) {
+        asOfficer(label, (runtime, session) -> runtime.officer().trust(session, uniqueId, true));
+    }
+
     private void asOfficer(BiConsumer<HsmRuntime, Session> work) {
+        asOfficer(LABEL, work);
+    }
+
+    private void asOfficer(String label, BiConsumer<HsmRuntime, Session> work) {
         try (HsmRuntime runtime = HsmRuntime.open(TestTokens.withCheapPins(HsmConfig.load(Map.of(), settings())))) {
-            Session session = runtime.sessions()
-                    .open(
-                            runtime.newApplication("officer"),
-                            runtime.slots().slotIds(true)[0],
-                            Ckf.CKF_SERIAL_SESSION | Ckf.CKF_RW_SESSION);
+            Application officer = runtime.newApplication("officer");
+            long slot = LongStream.of(runtime.slots().slotIds(true))
+                    .filter(each ->
+                            runtime.slots().tokenInfo(officer, each).label().equals(label))
+                    .findFirst()
+                    .orElseThrow();
+            Session session = runtime.sessions().open(officer, slot, Ckf.CKF_SERIAL_SESSION | Ckf.CKF_RW_SESSION);
             try (SecretBytes soPin = TestTokens.pin(SO_PIN)) {
                 runtime.sessions().login(session, Cku.CKU_SO, soPin);
             }
