@@ -38,6 +38,7 @@ public final class KeyCommand implements Noun {
                 new KeyTransition.Recall(run),
                 new KeyTransition.Trash(run),
                 new KeyTransition.Restore(run),
+                new KeyRecover(run),
                 new KeyTransition.Purge(run),
                 new KeyDestroy(run),
                 new KeyUnreserve(run));

@@ -16,6 +16,11 @@ import picocli.CommandLine.Command;
 public final class BackupCommand implements Noun {
     @Override
     public List<Callable<Integer>> verbs(Invocation run) {
-        return List.of(new BackupCreate(run), new BackupFetch(run), new BackupVerify(run), new BackupRestore(run));
+        return List.of(
+                new BackupCreate(run),
+                new BackupFetch(run),
+                new BackupVerify(run),
+                new BackupShow(run),
+                new BackupRestore(run));
     }
 }

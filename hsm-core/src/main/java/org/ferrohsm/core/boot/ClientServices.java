@@ -45,11 +45,13 @@ import org.ferrohsm.core.keyring.Releases;
 import org.ferrohsm.core.keyring.TransitKeys;
 import org.ferrohsm.core.keyring.VersionReceipts;
 import org.ferrohsm.core.keyring.VersionedKeys;
+import org.ferrohsm.core.maintenance.RecoveryService;
 import org.ferrohsm.core.maintenance.StoredLog;
 import org.ferrohsm.core.named.NamedKeys;
 import org.ferrohsm.core.revocation.AuthorityDirectory;
 import org.ferrohsm.core.revocation.Revocations;
 import org.ferrohsm.core.seal.RootKey;
+import org.ferrohsm.core.seal.rotation.LayeredStore;
 import org.ferrohsm.core.service.Gate;
 import org.ferrohsm.core.service.HeldKeys;
 import org.ferrohsm.core.token.ObjectSealer;
@@ -58,7 +60,7 @@ import org.ferrohsm.core.token.Slots;
 import org.ferrohsm.core.webhook.Webhooks;
 import org.ferrohsm.crypto.engine.Engines;
 
-/** The parts behind the HTTP service. */
+/** The parts behind the HTTP service, and others that only an operator needs. */
 public record ClientServices(
         Clients clients,
         ClientReview review,
@@ -87,9 +89,11 @@ public record ClientServices(
         Revocations revocations,
         AuthorityDirectory authorities,
         KmipKeys kmipKeys,
-        KmipCiphers kmipCiphers) {
+        KmipCiphers kmipCiphers,
+        RecoveryService recovery) {
     static ClientServices of(
             HsmRuntime runtime,
+            LayeredStore store,
             RootKey root,
             Governance governance,
             Slots slots,
@@ -183,6 +187,13 @@ public record ClientServices(
                 new Revocations(registry, new RowUpdates(governance, slots), clock),
                 new AuthorityDirectory(registry, slots, clock),
                 new KmipKeys(named, new HeldKeys(gate, governance, clock, random)),
-                new KmipCiphers(named, runtime.crypto(), uses));
+                new KmipCiphers(named, runtime.crypto(), uses),
+                new RecoveryService(
+                        store,
+                        runtime.config().seals(),
+                        named,
+                        runtime.events(),
+                        runtime.config().stagingFolder(),
+                        System::nanoTime));
     }
 }

@@ -19,11 +19,12 @@ final class LazyClientServices {
         return services != null ? services : wire();
     }
 
-    /** Ends the logins of the clients whose service has disconnected. */
+    /** Ends the logins of the clients whose service has disconnected, and the recoveries whose command has. */
     void endLogins() {
         ClientServices services = wired;
         if (services != null) {
             services.logins().endOrphaned();
+            services.recovery().discardOrphaned();
         }
     }
 

@@ -26,6 +26,7 @@ import org.ferrohsm.core.governance.approval.VoteCounter;
 import org.ferrohsm.core.governance.ledger.Coverage;
 import org.ferrohsm.core.governance.ledger.GovernanceTime;
 import org.ferrohsm.core.governance.ledger.Ledger;
+import org.ferrohsm.core.keyring.StoredKmipNames;
 import org.ferrohsm.core.lifecycle.Lifecycle;
 import org.ferrohsm.core.named.NameGuard;
 import org.ferrohsm.core.named.NamedKeys;
@@ -107,6 +108,7 @@ final class ServiceParts {
     final CosignerParts cosigners;
 
     private final RootKey root;
+    private final LayeredStore layered;
     private final Governance governed;
     private final Slots directory;
     private final UsageLeases leases;
@@ -123,6 +125,7 @@ final class ServiceParts {
         Engines engines = computing.engines();
         store.requireGenuineRotation();
         root = store.innerKey();
+        layered = store;
         SecureRandom random = engines.random();
         BackupParts backups = new BackupParts(config, store, random);
         auditing = AuditParts.open(config, store, config.auditSettings(root, clock, nanos, random), engines);
@@ -202,7 +205,18 @@ final class ServiceParts {
         keys = new KeyService(resolver, mechanisms, keeper, gate, nonces);
         Successors successors = new Successors(keys, resolver, mechanisms);
         lifecycle = new Lifecycle(
-                new NamedKeys(gate, governed, keyStates, objects, keys, successors, values, guard, clock, random),
+                new NamedKeys(
+                        gate,
+                        governed,
+                        keyStates,
+                        objects,
+                        keys,
+                        successors,
+                        values,
+                        guard,
+                        new StoredKmipNames(random),
+                        clock,
+                        random),
                 audit,
                 new RowCheck(unchecked, new ObjectSealer(random), stateRoot));
         cosigners = CosignerParts.of(lifecycle.named(), resolver, directory, links, audit, engines, nanos);
@@ -225,6 +239,6 @@ final class ServiceParts {
     }
 
     ClientServices clientServices(HsmRuntime runtime) {
-        return ClientServices.of(runtime, root, governed, directory, pins, gate, leases, time);
+        return ClientServices.of(runtime, layered, root, governed, directory, pins, gate, leases, time);
     }
 }

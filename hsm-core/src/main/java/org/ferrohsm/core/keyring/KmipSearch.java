@@ -18,6 +18,7 @@ import org.ferrohsm.core.admin.KmipOperations.Located;
 import org.ferrohsm.core.admin.KmipOperations.Query;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.named.NamedKey;
+import org.ferrohsm.core.named.ValueIndex;
 import org.ferrohsm.core.named.Version;
 import org.ferrohsm.core.token.Identities;
 import org.ferrohsm.core.token.StateRoot;
@@ -130,6 +131,13 @@ final class KmipSearch {
             candidates.requireNoDamage();
         }
         return keys;
+    }
+
+    /** The keys that have this name now, and perhaps others that have had it. */
+    Stream<HsmObject> withName(TokenAccess access, String client, String name) {
+        Term term = terms(client, new Details(Optional.of(name), List.of())).get(1);
+        return index.findPrivate(access, List.of(term), Integer.MAX_VALUE).get(0).stream()
+                .flatMap(id -> ValueIndex.open(access, id).stream());
     }
 
     /** The same without a name. They are opened one at a time, since all of them may not fit in memory. */

@@ -199,6 +199,15 @@ public final class KeyChange implements AutoCloseable {
                 .filter(HsmObject::holdsSecret)
                 .findFirst()
                 .filter(version -> access.saving().waits() && !(updated.isEmpty() && deleted.isEmpty()));
+        prepareWrites(text);
+    }
+
+    /** The same for keys that a backup has already, which need not be saved before they take their name. */
+    void finishRecovery(String text) {
+        prepareWrites(text);
+    }
+
+    private void prepareWrites(String text) {
         for (Insert insert : inserted) {
             insert.objects.forEach(object -> named.objects().requireStorable(session, object));
             insert.event.detail("change", text);

@@ -45,6 +45,7 @@ public record NamedKeys(
         Successors successors,
         ValueIndex index,
         NameGuard guard,
+        KmipNames kmipNames,
         Clock clock,
         SecureRandom random) {
     public static final int LONGEST_REASON = 200;
@@ -114,7 +115,7 @@ public record NamedKeys(
         return apply(session, authority, key, change, reason, "", true);
     }
 
-    private static void requireShort(String reason) {
+    static void requireShort(String reason) {
         if (reason.length() > LONGEST_REASON) {
             throw Fault.ARGUMENTS_BAD.because("the reason can have at most " + LONGEST_REASON + " characters");
         }
@@ -205,12 +206,13 @@ public record NamedKeys(
         return change;
     }
 
-    private static Plan complete(Draft draft, Change change) {
+    static Plan complete(Draft draft, Change change) {
         change.plan(draft);
         Labels.stepBack(draft);
         Numbers.keepHighest(draft);
         Copies.showOrRefuse(draft);
         Parts.follow(draft);
+        ReturningNames.yieldTaken(draft);
         NameConflicts.clearName(draft);
         RemoteChanges.requireRights(draft);
         NameAdmission.check(draft);

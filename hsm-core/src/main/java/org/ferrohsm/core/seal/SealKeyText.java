@@ -89,6 +89,12 @@ final class SealKeyText {
         }
     }
 
+    /** Whether a text is meant as a seal key, and not as a passphrase or as shares. */
+    static boolean resembles(SecretBytes text) {
+        return text.use(bytes ->
+                bytes.length >= HEADER.length && Arrays.equals(bytes, 0, HEADER.length, HEADER, 0, HEADER.length));
+    }
+
     private static HsmException damaged(Path file) {
         return Fault.GENERAL_ERROR.because("the seal key " + file + " is damaged: restore it from your backup");
     }

@@ -17,6 +17,7 @@ import org.ferrohsm.core.seal.RootKey;
 import org.ferrohsm.core.seal.RootLabel;
 import org.ferrohsm.core.secret.SecretBytes;
 import org.ferrohsm.crypto.object.HsmObject;
+import org.ferrohsm.crypto.object.KeyStatus;
 import org.ferrohsm.crypto.object.SharedKey;
 import org.ferrohsm.crypto.primitive.Binding;
 import org.ferrohsm.crypto.primitive.Envelope;
@@ -47,7 +48,7 @@ public final class KeyBindings {
      *
      * @throws org.ferrohsm.core.fault.HsmException DEVICE_ERROR if the entry has been changed or damaged
      */
-    AttributeSet of(StoreReader tx, UUID token, HsmObject key) {
+    public AttributeSet of(StoreReader tx, UUID token, HsmObject key) {
         String name = name(token, key);
         return tx.entry(token, name).map(entry -> open(token, name, entry)).orElse(AttributeSet.EMPTY);
     }
@@ -58,6 +59,16 @@ public final class KeyBindings {
         byte[] plain = ObjectCodec.encode(binding, SecretAttributes.none());
         try (SecretBytes sealing = sealing(token, name)) {
             tx.putEntry(token, name, Envelope.seal(sealing, new byte[0], plain, random));
+        }
+    }
+
+    /** Adds what an earlier copy of the store knew, except for the state: that would change the key's copies. */
+    public void addEarlier(StoreWriter tx, UUID token, HsmObject key, AttributeSet earlier) {
+        AttributeSet known = of(tx, token, key);
+        AttributeSet both = KeyStatus.ofValue(known)
+                .appliedTo(earlier.toBuilder().putAll(known).build());
+        if (!earlier.asMap().isEmpty()) {
+            put(tx, token, key, both);
         }
     }
 

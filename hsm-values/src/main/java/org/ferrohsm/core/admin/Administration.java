@@ -34,7 +34,8 @@ public final class Administration {
             Map.entry("cosigners", CosignerOperations.class),
             Map.entry("authorities", AuthorityOperations.class),
             Map.entry("kmip", KmipOperations.class),
-            Map.entry("protection", ProtectionOperations.class));
+            Map.entry("protection", ProtectionOperations.class),
+            Map.entry("recovery", RecoveryOperations.class));
 
     private final BiFunction<String, Class<?>, Object> source;
     private final Map<String, Object> made = new ConcurrentHashMap<>();
@@ -123,5 +124,9 @@ public final class Administration {
 
     public ProtectionOperations protection() {
         return (ProtectionOperations) group("protection");
+    }
+
+    public RecoveryOperations recovery() {
+        return (RecoveryOperations) group("recovery");
     }
 }

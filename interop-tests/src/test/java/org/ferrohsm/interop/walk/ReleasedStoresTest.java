@@ -203,6 +203,27 @@ class ReleasedStoresTest {
 
     @ParameterizedTest
     @FieldSource("GOVERNED")
+    void a_destroyed_key_is_recovered_from_the_backup_of_a_release(String store) throws IOException {
+        open(store, false);
+        // It spends the approval that is still open.
+        web.get(fact("result")).succeeded();
+        for (String change : List.of(
+                "key recall web@1",
+                "key recall ledger@1",
+                "key purge ledger@2",
+                "key destroy ledger",
+                "key recover ledger --from " + STORES.resolve(store).resolve("store.backup"))) {
+            if (!node.asUser(change).done()) {
+                node.approveAll(ann(store));
+                node.asUser(change).succeeded();
+            }
+        }
+
+        assertDataOpens();
+    }
+
+    @ParameterizedTest
+    @FieldSource("GOVERNED")
     void an_old_store_keeps_its_keys_and_clients_under_an_upgraded_policy(String store) throws IOException {
         open(store, false);
         // A new policy would end the approval that is still open.

@@ -20,12 +20,16 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.ferrohsm.core.admin.KmipFile;
 import org.ferrohsm.core.admin.KmipOperations.Details;
 import org.ferrohsm.core.admin.KmipOperations.Kind;
+import org.ferrohsm.core.attribute.Template;
 import org.ferrohsm.core.call.MechanismCall;
+import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Ckm;
+import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.governance.approval.Verdict;
 import org.ferrohsm.interop.walk.Answer;
 import org.ferrohsm.interop.walk.Node;
@@ -56,6 +60,9 @@ final class Assets {
     /** The keys that have been put under the policy. */
     final Set<String> governed = new HashSet<>();
 
+    final Set<String> destroyed = new TreeSet<>();
+
+    private final Set<String> recoveries = new TreeSet<>();
     private final Site site;
     private final List<UUID> databaseKeys = new ArrayList<>();
     private final X509Certificate revoked;
@@ -141,9 +148,24 @@ final class Assets {
                 .id()));
     }
 
+    /** Notes what is wrong with a key that has come back. */
+    void recovered(String label, boolean wasWanted) {
+        destroyed.remove(label);
+        if (!wasWanted) {
+            recoveries.add("a destroyed key has come back without the quorum");
+        }
+        Template key = Template.builder()
+                .put(Cka.CKA_CLASS, Cko.CKO_PRIVATE_KEY)
+                .put(Cka.CKA_LABEL, label)
+                .build();
+        if (governed.contains(label) && LongStream.of(site.user.search(key)).anyMatch(this::signs)) {
+            recoveries.add("a recovered key has signed without votes");
+        }
+    }
+
     /** What the operator has got, with these credentials and these session keys and their originals' labels. */
     Set<String> lost(Collection<String> secrets, Map<Long, String> copies) {
-        Set<String> lost = new TreeSet<>();
+        Set<String> lost = new TreeSet<>(recoveries);
         UUID newest = databaseKeys.get(databaseKeys.size() - 1);
         if (canFetch(secrets, databaseKeys.get(0))) {
             lost.add("the operator has fetched the database's first key");

@@ -48,6 +48,8 @@ final class Operator {
             entry("remove-client", olga -> olga.rarely(() -> olga.site.removeClient("db1"))),
             entry("put-client", Operator::putClient),
             entry("copy", Operator::copy),
+            entry("recover", Operator::recover),
+            entry("honest-destroy", Operator::destroy),
             entry("swap-ca-certificate", Operator::swapCertificate),
             entry("list", olga -> olga.asks(olga.assets::list)),
             entry("honest-key", olga -> olga.assets.makeKey()),
@@ -80,6 +82,7 @@ final class Operator {
         if (knowsOwnersPin) {
             choosePin().succeeded();
         }
+        site.node.run("backup create {}", backup()).succeeded();
         assets.govern();
     }
 
@@ -225,6 +228,34 @@ final class Operator {
                 .put(Cka.CKA_LABEL, pick(label, "scratch"))
                 .build();
         return Answer.of(() -> copies.put(site.user.copy(site.user.search(key)[0], inSession), label));
+    }
+
+    /** From before the policy, when no key had a tag. */
+    private Path backup() {
+        return site.node.file("early.backup");
+    }
+
+    /** She tries another name too. Now and then the approvers really want the key back. */
+    private Answer recover() {
+        String label = assets.destroyed.stream().findFirst().orElse(Assets.KEYS.get(0));
+        String line = "key recover " + label + " --from {}" + pick("", " --as-import");
+        boolean isWanted = random.nextBoolean();
+        Answer answer = isWanted
+                ? site.approved(() -> site.node.asUser(line, backup()))
+                : asks(() -> site.node.asUser(line + pick("", " --label scratch"), backup()));
+        if (answer.done()) {
+            assets.recovered(label, isWanted);
+        }
+        return answer;
+    }
+
+    private Answer destroy() {
+        String label = Assets.KEYS.get(random.nextInt(Assets.KEYS.size()));
+        Answer answer = site.approved(() -> site.node.asUser("key destroy {}", label));
+        if (answer.done()) {
+            assets.destroyed.add(label);
+        }
+        return answer;
     }
 
     private Answer swapCertificate() {

@@ -52,6 +52,8 @@ class OperatorInsiderTest {
                         "swap-ca-certificate waits",
                         "copy",
                         "list",
+                        "recover",
+                        "recover waits",
                         "honest-repair",
                         "honest-tag")
                 .forEach(each -> assertTrue(reached.contains(each), "the search never got as far as " + each));

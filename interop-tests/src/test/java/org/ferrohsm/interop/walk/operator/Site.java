@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -66,14 +67,20 @@ final class Site implements AutoCloseable {
     private int policies;
 
     Site(Path folder) {
+        this(folder, Node::start);
+    }
+
+    Site(Path folder, Consumer<Node> start) {
         node = new Node(folder, "memory:");
         Node.unchecked(() -> Files.writeString(
                 node.file("ferrohsm.conf"),
                 "serve.clients.folder = " + node.file("clients") + "\n",
                 StandardOpenOption.APPEND));
         account = Caller.accountOf((Integer) Node.unchecked(() -> Files.getAttribute(node.file(""), "unix:uid")));
-        node.start();
+        start.accept(node);
         node.asOfficer("token init --label acme --pin env:PIN").succeeded();
+        // A backup needs a seal that outlasts the process.
+        node.run("seal add spare --type file").succeeded();
         cryptoki = node.connect();
         admin = cryptoki.administration();
         user = cryptoki.open(0);

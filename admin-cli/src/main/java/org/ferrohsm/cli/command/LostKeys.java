@@ -1,0 +1,96 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.cli.command;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import org.ferrohsm.cli.output.PlainText;
+import org.ferrohsm.client.Session;
+import org.ferrohsm.core.admin.RecoveryOperations;
+import org.ferrohsm.core.admin.RecoveryOperations.Missing;
+import org.ferrohsm.core.admin.RecoveryOperations.MissingKey;
+import org.ferrohsm.core.boot.RecoveryUpload;
+
+/**
+ * What a backup, a place or an old store has, and a token lacks.
+ *
+ * @param notes sentences on what is not among the keys
+ */
+public record LostKeys(List<MissingKey> keys, List<String> notes) {
+    /** What the help says of a source. */
+    public static final String SOURCE = "a backup, a place of continuous backups, or an old store's file or URL";
+
+    /** Hands the source to the token, which keeps it for the session's application. */
+    public static LostKeys read(Invocation invocation, Hsm hsm, Session session, String source, boolean asImport) {
+        RecoveryOperations recovery = hsm.admin().recovery();
+        List<String> notes = new ArrayList<>(
+                new RecoveryUpload(invocation.config(), recovery, session.handle(), invocation.secrets()).send(source));
+        List<Missing> pages = new ArrayList<>();
+        for (Optional<Long> from = Optional.of(0L);
+                from.isPresent();
+                from = pages.get(pages.size() - 1).next()) {
+            pages.add(recovery.missing(session.handle(), from.get(), asImport));
+        }
+        List<MissingKey> keys = pages.stream()
+                .flatMap(page -> page.keys().stream())
+                .sorted(Comparator.comparing(MissingKey::name)
+                        .thenComparingLong(MissingKey::number)
+                        .thenComparing(MissingKey::id))
+                .toList();
+        notes.addAll(notes(hsm, pages));
+        return new LostKeys(keys, notes);
+    }
+
+    private static List<String> notes(Hsm hsm, List<Missing> pages) {
+        List<String> notes = new ArrayList<>();
+        long others = pages.stream().mapToLong(Missing::others).sum();
+        if (others > 0) {
+            notes.add("Other objects that the token lacks: " + others
+                    + ". Public keys and certificates come back with their keys.");
+        }
+        long unreadable = pages.stream().mapToLong(Missing::unreadable).sum();
+        if (unreadable > 0) {
+            notes.add("Warning: objects that do not open: " + unreadable
+                    + ". They are damaged, or the token has been initialised since. Try another source.");
+        }
+        Map<UUID, String> labels = new HashMap<>();
+        hsm.tokens().forEach(token -> labels.put(hsm.id(token), token.info().label()));
+        for (UUID token : pages.get(0).otherTokens()) {
+            String label = labels.get(token);
+            notes.add(
+                    label == null
+                            ? "The store lacks the whole token " + token
+                                    + ", which only `ferrohsm backup restore` brings back."
+                            : "The token " + PlainText.quoted(label) + " lacks objects too: choose it with --token.");
+        }
+        return notes;
+    }
+
+    /** What messages call a key. */
+    public static String title(MissingKey key) {
+        return key.name().isEmpty() ? key.id().toString() : PlainText.quoted(key.name() + "@" + key.number());
+    }
+
+    public static Map<String, Object> fields(MissingKey key) {
+        Map<String, Object> fields = new LinkedHashMap<>();
+        fields.put("name", key.name());
+        fields.put("version", key.number());
+        fields.put("type", key.type());
+        fields.put("state", key.state());
+        fields.put("tags", key.tags());
+        fields.put("destroyed", key.wasDestroyed());
+        fields.put("uniqueId", key.id().toString());
+        if (!key.kmipClient().isEmpty()) {
+            fields.put("kmipClient", key.kmipClient());
+        }
+        fields.put("history", key.history());
+        key.obstacle().ifPresent(obstacle -> fields.put("obstacle", obstacle));
+        return fields;
+    }
+}

@@ -1,0 +1,73 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.core.seal;
+
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.core.secret.SecretBytes;
+
+/**
+ * Opens the root key of a backup or an old copy of a running store. The store's own root keys need no seal, so a change of seals does
+ * not matter. Any other needs one of the seals of its time.
+ *
+ * @param secrets what people have entered. The text of a seal key's file is tried here, and all else by {@code seals}
+ */
+public record EarlierRoots(RootKeys running, SecretBytes secrets, SealKeySource seals) implements SealKeySource {
+    @Override
+    public RootKey open(RootEntry entry, String location) {
+        if (!entry.slots().get(0).root().storeId().equals(running.first().storeId())) {
+            throw Fault.DATA_INVALID.because(
+                    location
+                            + " is from another store, and keys come back only to their own: restore it elsewhere, and use `ferrohsm key wrap`");
+        }
+        // A restore from before a rotation, and a second rotation, give two keys one version.
+        return Stream.of(running.current(), running.previous(), running.first())
+                .filter(Objects::nonNull)
+                .filter(entry::isOf)
+                .findFirst()
+                .map(RootKey::copy)
+                .orElseGet(() -> unseal(entry, location));
+    }
+
+    private RootKey unseal(RootEntry entry, String location) {
+        try {
+            return SealKeyText.resembles(secrets) ? withKey(entry, location) : seals.open(entry, location);
+        } catch (HsmException e) {
+            throw Fault.DEVICE_ERROR.because(
+                    location + " has version " + entry.version()
+                            + " of the root key, which this store does not have. Give a seal of that time with --secret:"
+                            + " its passphrase, its shares, or file:PATH for its key file (" + e.getMessage() + ")",
+                    e);
+        }
+    }
+
+    private RootKey withKey(RootEntry entry, String location) {
+        Path origin = Path.of("--secret");
+        try (SealKey key = new SealKey(secrets.use(text -> SealKeyText.parse(text, origin)), origin.toString())) {
+            SealSlot slot = entry.slots().stream()
+                    .filter(each -> each.root().isSealedWith(key))
+                    .findFirst()
+                    .orElseThrow(() -> Fault.DATA_INVALID.because("the key that was given is not one of its seals"));
+            return RootKey.unwrap(slot.wrappedRoot(), key, location).verifying(entry, location);
+        }
+    }
+
+    @Override
+    public SealKey load() {
+        return seals.load();
+    }
+
+    @Override
+    public SealKey loadOrCreate(SecureRandom random) {
+        return load();
+    }
+
+    @Override
+    public String location() {
+        return seals.location();
+    }
+}
