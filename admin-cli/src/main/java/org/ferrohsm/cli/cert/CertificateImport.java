@@ -5,6 +5,7 @@ package org.ferrohsm.cli.cert;
 import java.security.cert.CertificateEncodingException;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +25,7 @@ import org.ferrohsm.core.admin.NamedKeyOperations.Plan;
 import org.ferrohsm.core.attribute.Template;
 import org.ferrohsm.core.call.CertificateTemplate;
 import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.core.fault.HsmException;
 import org.jspecify.annotations.Nullable;
 
 /** Stores the certificates of a file. Everything is checked before the first is stored, and a second run stores only what is missing. */
@@ -38,7 +40,7 @@ final class CertificateImport {
     private final Session session;
     private final KeyChanges changes;
     private final CertificateBundle bundle;
-    private final List<Template> additions = new ArrayList<>();
+    private final List<CertificatePlace> additions = new ArrayList<>();
     private final List<Step> steps = new ArrayList<>();
     private final List<String> statements = new ArrayList<>();
     private int stored;
@@ -86,20 +88,53 @@ final class CertificateImport {
         }
     }
 
+    /** A key's chain is stored in one transaction, so that a failure leaves no part of it. */
     private void store() {
-        for (int from = 0; from < additions.size(); from += KeyOperations.MAX_IMPORTED) {
-            int to = Math.min(additions.size(), from + KeyOperations.MAX_IMPORTED);
-            hsm.admin().keys().importObjects(session.handle(), additions.subList(from, to));
-            hasChanged = true;
-        }
+        create(additions.stream()
+                .filter(place -> steps.stream().noneMatch(step -> brings(step, place)))
+                .toList());
         for (Step step : steps) {
-            Plan done = changes.apply(step.change()).plan();
+            Plan done = apply(step);
             if (done.effects().isEmpty()) {
                 statements.add(PRESENT + step.what());
             } else {
                 statements.addAll(List.of(STORED + step.what(), KeyChanges.done(done)));
                 hasChanged = true;
             }
+        }
+    }
+
+    private Plan apply(Step step) {
+        List<CertificatePlace> issuers =
+                additions.stream().filter(place -> brings(step, place)).toList();
+        if (!issuers.isEmpty()) {
+            try {
+                return hsm.admin().keys().importChain(session.handle(), step.change());
+            } catch (HsmException e) {
+                if (e.fault() != Fault.FUNCTION_NOT_SUPPORTED) {
+                    throw e;
+                }
+                // The daemon is of an older release.
+                create(issuers);
+                additions.removeAll(issuers);
+            }
+        }
+        return changes.apply(step.change()).plan();
+    }
+
+    private static boolean brings(Step step, CertificatePlace issuer) {
+        byte[] encoded = X509Text.encoded(issuer.certificate());
+        return step.change().kind() == NamedChange.Kind.CERTIFY
+                && step.change().chain().stream().anyMatch(each -> Arrays.equals(each, encoded));
+    }
+
+    private void create(List<CertificatePlace> places) {
+        List<Template> templates =
+                places.stream().map(CertificateImport::template).toList();
+        for (int from = 0; from < templates.size(); from += KeyOperations.MAX_IMPORTED) {
+            int to = Math.min(templates.size(), from + KeyOperations.MAX_IMPORTED);
+            hsm.admin().keys().importObjects(session.handle(), templates.subList(from, to));
+            hasChanged = true;
         }
     }
 
@@ -138,7 +173,7 @@ final class CertificateImport {
                             .inPlaceOfCurrent(),
                     rest);
         } else {
-            additions.add(template(place));
+            additions.add(place);
             statements.add(STORED + rest);
         }
     }

@@ -41,7 +41,10 @@ public final class BackupFindings {
                         "")));
         boolean isStalled = unsaved.waits()
                 && unsaved.places().stream().allMatch(place -> place.problem().isPresent());
-        unsaved.places().forEach(place -> findings.add(place(place, isStalled)));
+        for (BackupPlace place : unsaved.places()) {
+            findings.add(place(place, isStalled));
+            place.notices().forEach(notice -> findings.add(Finding.warning(CHECK, notice, "")));
+        }
         return findings;
     }
 

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import org.ferrohsm.audit.log.AuditLog;
 import org.ferrohsm.audit.record.AuditEvent;
@@ -40,6 +41,9 @@ final class Execution {
 
     /** It is spent on the deed. */
     record Spend() implements Mode {}
+
+    /** It is spent on the deed, which also changes the book. */
+    record SpendOnBook(BiFunction<StoreWriter, GovernanceState, List<AuditEvent.Builder>> change) implements Mode {}
 
     /** It is only handed to {@code approved}. Nothing is done or counted, but a request is opened if there is none. */
     record Preview(Consumer<RequestRecord> approved) implements Mode {}
@@ -130,7 +134,10 @@ final class Execution {
             return Optional.empty();
         }
         counters.count(tx, state);
-        List<AuditEvent.Builder> made = work.run(tx);
+        List<AuditEvent.Builder> made = new ArrayList<>(work.run(tx));
+        if (mode instanceof SpendOnBook book) {
+            made.addAll(book.change.apply(tx, state));
+        }
         if (!foreignApprovers.isEmpty()) {
             made.get(0).detail("approved-by", String.join(",", foreignApprovers));
         }
@@ -141,7 +148,7 @@ final class Execution {
             done.addAll(i < earlierUses.size() ? earlierUses.get(i) : List.of());
         }
         done.addAll(events);
-        if (digest != null || !limits.isEmpty()) {
+        if (digest != null || !limits.isEmpty() || mode instanceof SpendOnBook) {
             ledger.save(tx, state, done);
         } else {
             done.forEach(event -> audit.append(tx, event.build()));

@@ -44,6 +44,7 @@ public final class GovernedUse implements Lease {
     private @Nullable SignedInput input;
 
     private boolean isDescribed;
+    private boolean isDeferred;
     private boolean isCertificate;
 
     public GovernedUse(Governance governance, GovernedAction action) {
@@ -157,7 +158,21 @@ public final class GovernedUse implements Lease {
 
     @Override
     public void used() {
-        used(tx -> List.of());
+        if (isDeferred) {
+            approval();
+        } else {
+            used(tx -> List.of());
+        }
+    }
+
+    /** Makes {@link #used()} only check the approval. The result must stay in the core until {@link RowUpdates} has spent that. */
+    public GovernedUse deferred() {
+        isDeferred = true;
+        return this;
+    }
+
+    void usedFor(Execution.SpendOnBook change) {
+        governance.perform(action, endInput(), message, newest, change, tx -> List.of(action.event(action.action())));
     }
 
     /**

@@ -52,12 +52,26 @@ public record RowUpdates(Governance governance, Slots slots) {
         return outcome.result;
     }
 
-    private Optional<HsmException> make(StoreWriter tx, Registry.Rows rows, Update update) {
-        Governance.Work work = writer -> {
+    /** Makes a change that follows from a {@linkplain GovernedUse#deferred deferred} use of a key, and spends its approval with it. */
+    public void makeWith(GovernedUse use, TokenKeys keys, Function<Registry.Rows, Optional<Update>> planner) {
+        use.usedFor(new Execution.SpendOnBook((tx, state) -> {
+            slots.requireSame(tx, keys.token(), keys.initialisation());
+            Registry.Rows rows =
+                    new Registry.Rows(tx, state, keys.initialisation().number());
+            return planner.apply(rows).map(update -> work(rows, update).run(tx)).orElse(List.of());
+        }));
+    }
+
+    private static Governance.Work work(Registry.Rows rows, Update update) {
+        return writer -> {
             update.rows.forEach((name, content) -> Registry.put(writer, rows, name, content));
             update.beside.forEach((name, content) -> rows.state().putBeside(writer, name, content));
             return List.of(update.event);
         };
+    }
+
+    private Optional<HsmException> make(StoreWriter tx, Registry.Rows rows, Update update) {
+        Governance.Work work = work(rows, update);
         GovernedAction action = update.action;
         Optional<ActivePolicy> policy = action == null ? Optional.empty() : Governance.policy(tx, rows.state());
         if (action != null && policy.isPresent()) {

@@ -237,9 +237,15 @@ final class Certificates {
         for (X509Certificate issuer : new LinkedHashSet<>(issuers)) {
             if (chains.holding(issuer).stream()
                     .allMatch(each -> Version.isHidden(each) || draft.change.deletes(each))) {
-                stored.add(insert(build(issuer, NO_ID, "")));
+                stored.add(insert(draft.namesIssuers ? named(issuer) : build(issuer, NO_ID, "")));
             }
         }
+    }
+
+    private HsmObject named(X509Certificate issuer) {
+        HsmObject object = build(issuer, NO_ID, issuer.getSubjectX500Principal().getName());
+        draft.change.alsoWrite(draft.named.guard().admit(draft.session, AuditAction.OBJECT_CREATE, null, object));
+        return object;
     }
 
     private HsmObject build(X509Certificate certificate, byte[] id, String label) {

@@ -83,6 +83,9 @@ final class Draft implements AutoCloseable {
     /** The certificate that a key is given, and its issuers. */
     List<X509Certificate> chain = List.of();
 
+    /** Whether issuers that are stored with it get their subjects as labels. */
+    boolean namesIssuers;
+
     /** Known once the change is complete. */
     CertificateChanges certificates = new CertificateChanges();
 

@@ -94,6 +94,19 @@ public record NamedKeys(
         return apply(session, change, "", false);
     }
 
+    /** Gives a key its certificate, and stores the missing issuers under their subjects in the same transaction. */
+    public Applied importChain(Session session, NamedChange change) {
+        if (change.kind() != NamedChange.Kind.CERTIFY) {
+            throw Fault.ARGUMENTS_BAD.because("the change must give a key its certificate");
+        }
+        Change naming = new Change(draft -> {
+            draft.namesIssuers = true;
+            Change.of(change).plan(draft);
+        });
+        return retrying(
+                () -> apply(session, Authority.USER, keyOf(session, change), naming, change.reason(), "", true));
+    }
+
     private Applied apply(Session session, NamedChange change, String digest, boolean waits) {
         Supplier<Applied> once = () -> apply(
                 session, Authority.USER, keyOf(session, change), Change.of(change), change.reason(), digest, waits);

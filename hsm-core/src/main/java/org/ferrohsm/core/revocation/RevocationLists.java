@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.ferrohsm.audit.record.AuditAction;
 import org.ferrohsm.core.admin.AuthorityOperations.ListHash;
@@ -93,21 +94,29 @@ public record RevocationLists(Revocations revocations, CryptoService crypto) {
                 .flatMap(hash -> rebuilt(ca, state, unsigned, OptionalLong.empty(), hash).stream())
                 .findFirst()
                 .orElseThrow(RevocationLists::outdated);
-        byte[] signature = new DescribedSigning(crypto, draft.description)
+        DescribedSigning.Signed signed = new DescribedSigning(crypto, draft.description)
                 .sign(
                         ca.session(),
                         MechanismCall.of(draft.signature.mechanism()),
                         ca.session().access().stored(ca.key()),
                         draft.unsigned);
-        byte[] list = draft.signature.assemble(draft.unsigned, signature);
-        if (!take(ca, list, "signed").isPublished) {
-            throw outdated();
-        }
+        byte[] list = draft.signature.assemble(draft.unsigned, signed.signature());
+        Function<CaRows, Planned<Taken>> publishing = taking(ca, list, "signed").andThen(planned -> {
+            if (!planned.result().isPublished) {
+                throw outdated();
+            }
+            return planned;
+        });
+        // In one transaction, so that no approval is spent on a list that is not published.
+        signed.use()
+                .ifPresentOrElse(
+                        use -> revocations.changeWith(use, ca, publishing::apply),
+                        () -> revocations.change(ca, publishing));
         return list;
     }
 
     public long merge(CaKey ca, byte[] list) {
-        return take(ca, list, "imported").missing;
+        return revocations.change(ca, taking(ca, list, "imported")).missing;
     }
 
     private State state(CaKey ca) {
@@ -201,11 +210,11 @@ public record RevocationLists(Revocations revocations, CryptoService crypto) {
     private record Taken(long missing, boolean isPublished) {}
 
     /** Makes a signed list's entries final. It is published unless that would take an entry or a number back, or verifiers would match it to other certificates. */
-    private Taken take(CaKey ca, byte[] der, String how) {
+    private static Function<CaRows, Planned<Taken>> taking(CaKey ca, byte[] der, String how) {
         ListContent list = ListContent.read(der);
         ca.requireSigned(der, "the revocation list");
         ListIssuer issuer = ListIssuer.ofList(der);
-        return revocations.change(ca, rows -> {
+        return rows -> {
             SortedMap<BigInteger, Revocation> revoked = rows.revoked();
             boolean isNewer = list.number().compareTo(rows.summary().number()) > 0;
             Set<BigInteger> published = rows.published();
@@ -245,7 +254,7 @@ public record RevocationLists(Revocations revocations, CryptoService crypto) {
                             .detail("entries", list.entries().size())
                             .detail("source", how),
                     null);
-        });
+        };
     }
 
     private static HsmException outdated() {

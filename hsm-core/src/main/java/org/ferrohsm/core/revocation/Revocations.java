@@ -20,6 +20,7 @@ import org.ferrohsm.core.admin.AuthorityOperations.RevocationReason;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.governance.GovernedAction;
+import org.ferrohsm.core.governance.GovernedUse;
 import org.ferrohsm.core.governance.Registry;
 import org.ferrohsm.core.governance.RowUpdates;
 import org.ferrohsm.core.governance.RowUpdates.Planned;
@@ -167,6 +168,13 @@ public record Revocations(Registry registry, RowUpdates updates, Clock clock) {
 
     <T> T change(CaKey ca, Function<CaRows, Planned<T>> planner) {
         return updates.make(ca.session().access().keys(), rows -> planner.apply(new CaRows(rows, ca.id())));
+    }
+
+    void changeWith(GovernedUse use, CaKey ca, Function<CaRows, Planned<?>> planner) {
+        updates.makeWith(
+                use,
+                ca.session().access().keys(),
+                rows -> planner.apply(new CaRows(rows, ca.id())).update());
     }
 
     private static AuditEvent.Builder about(CaKey ca, AuditAction action, IssuedRow row) {

@@ -33,6 +33,7 @@ public final class KeySaving {
     private static final int LONGEST_LABEL = 200;
     private static final int MOST_NAMED = 20;
     private static final int MOST_EXAMINED = 2000;
+    private static final String ADVICE = ". Mend that and try again, or set backup.wait = 0";
     private static final String NOT_MADE = "no key was stored";
 
     /** Marks an opened key that needs no further check. */
@@ -42,21 +43,21 @@ public final class KeySaving {
     public record Count(long keys, Optional<Long> since, long ofClients, List<UnsavedNote> named) {}
 
     private final Transactions store;
-    private final BackupPlaces places;
+    private final Places places;
     private final Duration wait;
     private final Clock clock;
 
     /** The record that the last wait was for, if it was in vain. A place that hangs reports no failure of its own. */
     private final AtomicLong missed = new AtomicLong(NOTHING);
 
-    public KeySaving(Transactions store, BackupPlaces places, Duration wait, Clock clock) {
+    public KeySaving(Transactions store, Places places, Duration wait, Clock clock) {
         this.store = store;
         this.places = places;
         this.wait = wait;
         this.clock = clock;
     }
 
-    public BackupPlaces places() {
+    public Places places() {
         return places;
     }
 
@@ -197,6 +198,10 @@ public final class KeySaving {
         if (waits()) {
             requireSaved(List.of(key), () -> false);
             RunningCall.checkpoint();
+        } else if (!wait.isZero() && !places.states().isEmpty()) {
+            // This process lacks the setting, but the store's others have it.
+            throw Reason.NOT_SAVED.because(
+                    "the key cannot be used until a place of backup.to has it: " + problems() + ADVICE);
         } else {
             // The operator has chosen not to wait. Whoever still does must not withdraw a key that is in use.
             store.write(tx -> {
@@ -272,13 +277,12 @@ public final class KeySaving {
 
     private HsmException notSaved(String outcome) {
         return Reason.NOT_SAVED.because("no place of backup.to was reached within " + wait.toSeconds() + " s, so "
-                + outcome + ": " + problems() + ". Mend that and try again, or set backup.wait = 0");
+                + outcome + ": " + problems() + ADVICE);
     }
 
     private String problems() {
         return places.states().stream()
-                .map(place -> place.name()
-                        + place.problem().map(why -> " (" + why + ")").orElse(" has not answered"))
+                .map(place -> place.problem().orElse("the backup to " + place.name() + " has not finished"))
                 .collect(Collectors.joining("; "));
     }
 }

@@ -85,6 +85,9 @@ public interface KeyOperations {
     /** Imports one of many named keys. It does not wait for a place of {@code backup.to}, so {@link #awaitSaved} must follow the last. */
     NamedKeyOperations.Plan importNamed(long session, NamedChange change);
 
+    /** Makes a change of the kind CERTIFY. The issuers that the token lacks get their subjects as labels. */
+    NamedKeyOperations.Plan importChain(long session, NamedChange change);
+
     /** Waits until a place of {@code backup.to} has all new keys of the token, and fails after {@code backup.wait}. */
     void awaitSaved(long session);
 

@@ -75,8 +75,13 @@ public interface StoreOperations {
     /** A key that a KMIP client has made, and that is in no backup. */
     record UnsavedKey(UUID id, String client, String label) {}
 
-    /** A place of {@code backup.to}. {@code isBesideStore} says that it is on the store's own file system. */
-    record BackupPlace(String name, boolean isBesideStore, Optional<String> problem, Optional<Long> failingSince) {}
+    /** A place of {@code backup.to}. {@code isBesideStore} says that it is on the store's own file system, and {@code notices} are about chains that only the owner can delete. */
+    record BackupPlace(
+            String name,
+            boolean isBesideStore,
+            Optional<String> problem,
+            Optional<Long> failingSince,
+            List<String> notices) {}
 
     /**
      * The private and secret keys of all tokens that are in no backup.

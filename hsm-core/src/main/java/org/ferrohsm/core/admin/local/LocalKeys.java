@@ -43,6 +43,15 @@ record LocalKeys(LocalAdministration hsm) implements KeyOperations {
     }
 
     @Override
+    public NamedKeyOperations.Plan importChain(long session, NamedChange change) {
+        return hsm.runtime()
+                .lifecycle()
+                .named()
+                .importChain(hsm.session(session), change)
+                .plan();
+    }
+
+    @Override
     public void awaitSaved(long session) {
         hsm.session(session).access().saving().requireAllSaved(hsm.token(session));
     }

@@ -41,7 +41,8 @@ final class UnsavedViews {
                                                 .flatMap(folder -> store.map(file -> shareFileSystem(folder, file)))
                                                 .orElse(false),
                                 place.problem(),
-                                place.since()))
+                                place.since(),
+                                place.notices()))
                         .toList());
     }
 

@@ -7,10 +7,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** The places of {@code backup.to}, as those see them who wait for one. No method may be called in a transaction. */
-public interface BackupPlaces {
+/** The places of {@code backup.to}, as those see them who wait for one.  */
+public interface Places {
     /** Without {@code backup.to}. */
-    BackupPlaces NONE = new BackupPlaces() {
+    Places NONE = new Places() {
         @Override
         public boolean isSet() {
             return false;
@@ -33,10 +33,13 @@ public interface BackupPlaces {
     };
 
     /** A place. {@code problem} says why the last attempt to write to it failed, and {@code since} when such failures began. */
-    record State(String name, Optional<Path> folder, Optional<String> problem, Optional<Long> since) {}
+    record State(
+            String name, Optional<Path> folder, Optional<String> problem, Optional<Long> since, List<String> notices) {}
 
+    /** Whether this process has the setting. It can be asked in a transaction. */
     boolean isSet();
 
+    /** Without the setting, those that other processes send to. */
     List<State> states();
 
     /** Whether a place has the store as it was at this record of the log, at the latest after {@code most}. */
