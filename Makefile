@@ -103,7 +103,7 @@ release: deb cross-packages  ## makes target/release: all packages, SBOMs, check
 
 # What runs afterwards is somebody's project, which has nothing but that repository.
 .PHONY: publish
-publish: dist  ## puts the jars and the BOM into the Maven repository REPOSITORY (a URL; target/repository), and uses them
+publish: dist  ## checks the jars by Maven Central's rules, puts them into REPOSITORY (a URL; target/repository), and uses them
 	@export JAVA_HOME="$(JDK)" LC_ALL=C.UTF-8 url="$(REPOSITORY)"; \
 		[ -n "$$url" ] || url="$(OWN_REPOSITORY)"; \
 		scripts/publish.sh "$$url" && interop-tests/consumer/run.sh "$$url"

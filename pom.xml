@@ -1,7 +1,8 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <project xmlns="http://maven.apache.org/POM/4.0.0"
          xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
-         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd"
+         child.project.url.inherit.append.path="false">
   <modelVersion>4.0.0</modelVersion>
 
   <groupId>org.ferrohsm</groupId>
@@ -16,6 +17,13 @@
       <url>https://www.apache.org/licenses/LICENSE-2.0</url>
     </license>
   </licenses>
+  <!-- The owner gives these three to `make publish`, which writes them into the published POM: see CONTRIBUTING.md. -->
+  <url>${ferrohsm.project.url}</url>
+  <scm child.scm.connection.inherit.append.path="false" child.scm.url.inherit.append.path="false">
+    <url>${ferrohsm.source.url}</url>
+  </scm>
+  <developers>
+  </developers>
 
   <modules>
     <module>ferrohsm-bom</module>
@@ -33,6 +41,8 @@
     <module>ferrohsm-embedded</module>
     <module>jca-provider</module>
     <module>ferrohsm-test</module>
+    <module>spring-starter</module>
+    <module>spring-starter-test</module>
     <module>pkcs11-bridge</module>
     <module>pkcs11-helper</module>
     <module>admin-cli</module>
@@ -45,6 +55,8 @@
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-12-28T00:00:00Z</project.build.outputTimestamp>
+    <ferrohsm.project.url/>
+    <ferrohsm.source.url/>
     <!-- Where the tests find the JVM they run on: `make test` runs them on 17 and again on 25. -->
     <test.java.home>${java.home}</test.java.home>
     <test.jvm.args/>
@@ -77,6 +89,7 @@
     <bouncycastle.version>1.87</bouncycastle.version>
     <grpc.version>1.85.1</grpc.version>
     <jackson.version>2.23.0</jackson.version>
+    <jackson-annotations.version>2.21</jackson-annotations.version>
     <jetty.version>12.1.15</jetty.version>
     <jmh.version>1.37</jmh.version>
     <!-- Steps are counted by a listener that Endive marks as unstable: after an upgrade, the vectors must still agree. -->
@@ -99,6 +112,8 @@
     <postgresql.version>42.7.15</postgresql.version>
     <slf4j.version>2.0.17</slf4j.version>
     <spring-boot.version>4.1.2</spring-boot.version>
+    <!-- The starter also has a health indicator for this one, whose interface is in another package. -->
+    <spring-boot-3.version>3.5.16</spring-boot-3.version>
     <sqlite-jdbc.version>3.54.1.0</sqlite-jdbc.version>
     <sshd.version>2.20.0</sshd.version>
     <!-- The last with the Jackson that the rest has. -->
@@ -497,6 +512,18 @@
   </dependencies>
 
   <build>
+    <resources>
+      <resource>
+        <directory>src/main/resources</directory>
+      </resource>
+      <resource>
+        <directory>${maven.multiModuleProjectDirectory}</directory>
+        <includes>
+          <include>LICENSE</include>
+        </includes>
+        <targetPath>META-INF</targetPath>
+      </resource>
+    </resources>
     <pluginManagement>
       <plugins>
         <plugin>

@@ -17,6 +17,13 @@
       <url>https://www.apache.org/licenses/LICENSE-2.0</url>
     </license>
   </licenses>
+  <!-- The owner gives these three to `make publish`, which writes them into the published POM: see CONTRIBUTING.md. -->
+  <url>${ferrohsm.project.url}</url>
+  <scm>
+    <url>${ferrohsm.source.url}</url>
+  </scm>
+  <developers>
+  </developers>
 
   <dependencyManagement>
     <dependencies>
@@ -34,6 +41,16 @@
       <dependency>
         <groupId>org.ferrohsm</groupId>
         <artifactId>ferrohsm-test</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.ferrohsm</groupId>
+        <artifactId>ferrohsm-spring-boot-starter</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.ferrohsm</groupId>
+        <artifactId>ferrohsm-spring-boot-starter-test</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

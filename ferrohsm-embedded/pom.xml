@@ -11,6 +11,7 @@
   </parent>
 
   <artifactId>ferrohsm-embedded</artifactId>
+  <name>FerroHSM embedded tokens</name>
   <description>Runs tokens in a Java application's process, with libraries that the application never sees</description>
 
   <properties>

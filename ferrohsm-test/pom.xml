@@ -11,6 +11,7 @@
   </parent>
 
   <artifactId>ferrohsm-test</artifactId>
+  <name>FerroHSM test tokens</name>
   <description>Throw-away tokens for an application's tests, with a JUnit extension</description>
 
   <properties>
@@ -43,6 +44,30 @@
       <groupId>org.ferrohsm</groupId>
       <artifactId>hsm-local</artifactId>
       <scope>provided</scope>
+      <!-- A token in memory has no database, no native code and no policy. -->
+      <exclusions>
+        <exclusion>
+          <groupId>org.xerial</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>org.postgresql</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>software.amazon.cryptools</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>run.endive</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>org.xerial</groupId>
+      <artifactId>sqlite-jdbc</artifactId>
+      <scope>test</scope>
     </dependency>
   </dependencies>
 
@@ -87,8 +112,6 @@
             </goals>
             <configuration>
               <includeScope>provided</includeScope>
-              <!-- A token in memory has no database, no native code and no policy. -->
-              <excludeGroupIds>org.xerial,org.postgresql,software.amazon.cryptools,run.endive</excludeGroupIds>
               <outputDirectory>${nested.folder}</outputDirectory>
               <outputFile>${nested.folder}/index</outputFile>
               <prefix>.</prefix>

@@ -11,6 +11,7 @@
   </parent>
 
   <artifactId>hsm-audit</artifactId>
+  <name>FerroHSM audit log</name>
   <description>The audit log and its verifier, which cannot reach a token or the network</description>
 
   <properties>

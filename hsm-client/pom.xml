@@ -11,6 +11,7 @@
   </parent>
 
   <artifactId>hsm-client</artifactId>
+  <name>FerroHSM client</name>
   <description>The Java interface to tokens, and its implementation over the daemon's socket</description>
 
   <dependencies>

@@ -11,6 +11,7 @@
   </parent>
 
   <artifactId>hsm-core</artifactId>
+  <name>FerroHSM core</name>
   <description>The token model: the only module that sees key material</description>
 
   <properties>

@@ -11,6 +11,7 @@
   </parent>
 
   <artifactId>hsm-crypto</artifactId>
+  <name>FerroHSM cryptography</name>
   <description>Mechanisms, object schemas and the engines that compute: no store and no network</description>
 
   <properties>

@@ -11,6 +11,7 @@
   </parent>
 
   <artifactId>hsm-local</artifactId>
+  <name>FerroHSM local client</name>
   <description>The client's interface, implemented by a token model in the same process</description>
 
   <dependencies>

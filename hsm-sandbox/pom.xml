@@ -11,6 +11,7 @@
   </parent>
 
   <artifactId>hsm-sandbox</artifactId>
+  <name>FerroHSM sandbox</name>
   <description>Runs the WebAssembly modules of policies in a process of its own</description>
 
   <dependencies>

@@ -11,6 +11,7 @@
   </parent>
 
   <artifactId>hsm-values</artifactId>
+  <name>FerroHSM values</name>
   <description>Constants, faults, attributes, parameters and configuration, shared by the token and its clients</description>
 
   <properties>

@@ -260,7 +260,11 @@ java-only.run = LC_ALL=C.UTF-8 JAVA_HOME=$(JDK) scripts/java-only.sh -Pno-error-
 
 frameworks.about = restarts Spring Boot, Tomcat, Vert.x and WSS4J applications (or APPLICATIONS) ten times, and looks for leaks
 frameworks.run = export JAVA_HOME="$(JDK)" LC_ALL=C.UTF-8 url="$(OWN_REPOSITORY)"; \
-	scripts/publish.sh "$$url" -Dmaven.javadoc.skip && interop-tests/frameworks/run.sh "$$url" $(APPLICATIONS)
+	scripts/publish.sh "$$url" && interop-tests/frameworks/run.sh "$$url" $(APPLICATIONS)
+
+packaging.about = packages applications with jlink, Shade and Spring Boot, and rotates a TLS key under load (ONLY names some tests)
+packaging.run = export JAVA_HOME="$(JDK)" SECOND_JAVA_HOME="$(JDK25)" LC_ALL=C.UTF-8 PUBLISHED="$(OWN_REPOSITORY)"; \
+	scripts/publish.sh "$$PUBLISHED" && $(PYTHON) $(call unittests,consumer)
 
 softhsm2-suites.about = as root: runs the SoftHSM2 tests of Fabric, smallstep, ocicrypt, Boulder and GnuTLS (or SUITES) on the drop-in's package
 softhsm2-suites.needs = deb

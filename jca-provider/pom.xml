@@ -11,6 +11,7 @@
   </parent>
 
   <artifactId>ferrohsm-jca</artifactId>
+  <name>FerroHSM JCA provider</name>
   <description>The JCA/JCE provider FerroHSM</description>
 
   <properties>

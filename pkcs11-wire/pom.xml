@@ -11,6 +11,7 @@
   </parent>
 
   <artifactId>pkcs11-wire</artifactId>
+  <name>FerroHSM wire protocol</name>
   <description>The messages of the wire: read and written, by the daemon and by its Java clients</description>
 
   <properties>

@@ -11,6 +11,7 @@
   </parent>
 
   <artifactId>token-store</artifactId>
+  <name>FerroHSM store</name>
   <description>Opaque sealed rows: the store's api, SQLite, PostgreSQL and in-memory</description>
 
   <dependencies>

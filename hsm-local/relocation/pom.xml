@@ -13,6 +13,7 @@
 
   <artifactId>hsm-embedded</artifactId>
   <packaging>pom</packaging>
+  <name>FerroHSM local client (relocation)</name>
   <description>Sends projects that depend on these coordinates to hsm-local</description>
 
   <distributionManagement>

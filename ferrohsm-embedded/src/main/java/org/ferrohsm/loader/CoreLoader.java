@@ -2,15 +2,21 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.loader;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 import java.io.BufferedInputStream;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
+import org.ferrohsm.client.Packaging;
+import org.ferrohsm.core.fault.Fault;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,6 +24,10 @@ import org.jspecify.annotations.Nullable;
  * everything else from the {@link Libraries}. It keeps no file open, so nobody has to close it.
  */
 final class CoreLoader extends ClassLoader {
+    /** The name of one of FerroHSM's classes in a class file. The sandbox runs in another process. */
+    private static final Pattern OWN_CLASS =
+            Pattern.compile("org/ferrohsm/(?!sandbox/)[a-z0-9/]+/[A-Z][\\w$]*+(?!\\.)");
+
     static {
         registerAsParallelCapable();
     }
@@ -41,6 +51,31 @@ final class CoreLoader extends ClassLoader {
                 }
             }
         }
+        if (isRepackaged()) {
+            requireClasses();
+        }
+    }
+
+    private static boolean isRepackaged() {
+        return Objects.equals(
+                CoreLoader.class.getProtectionDomain().getCodeSource(),
+                Fault.class.getProtectionDomain().getCodeSource());
+    }
+
+    /** A build tool cannot see which classes the nested jars use. One that it has removed would be missed only in mid-call. */
+    private void requireClasses() {
+        entries.entrySet().stream()
+                .filter(entry -> entry.getKey().endsWith(".class"))
+                .flatMap(entry -> OWN_CLASS
+                        .matcher(new String(entry.getValue(), ISO_8859_1))
+                        .results())
+                .map(match -> match.group() + ".class")
+                .distinct()
+                .filter(file -> !entries.containsKey(file) && application.getResource(file) == null)
+                .findFirst()
+                .ifPresent(file -> {
+                    throw Fault.GENERAL_ERROR.because(Packaging.classMissing(file));
+                });
     }
 
     @Override

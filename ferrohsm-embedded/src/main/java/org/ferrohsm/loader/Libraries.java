@@ -24,6 +24,9 @@ import org.ferrohsm.platform.UnpackedFiles;
 final class Libraries {
     private static final String LOADER_JAR = "loader.jar";
 
+    /** From this version of Java on, they are in java.base. */
+    private static final int FIRST_WITH_CURVES = 22;
+
     private Libraries() {}
 
     /** The class loader of {@code jars}. */
@@ -32,6 +35,12 @@ final class Libraries {
             throw Fault.GENERAL_ERROR.because(
                     "this JVM runs without the module java.sql: start it with --add-modules=java.sql,"
                             + " or -J--add-modules=java.sql if it is keytool or jarsigner");
+        }
+        if (Runtime.version().feature() < FIRST_WITH_CURVES
+                && ModuleLayer.boot().findModule("jdk.crypto.ec").isEmpty()) {
+            throw Fault.GENERAL_ERROR.because(
+                    "this JVM runs without the module jdk.crypto.ec, which has Java's elliptic"
+                            + " curves: give jlink --add-modules jdk.crypto.ec");
         }
         List<String> versions = jars.stream().map(Jar::name).sorted().toList();
         String name = "ferrohsm-libraries-" + Integer.toHexString(versions.hashCode());
@@ -61,13 +70,26 @@ final class Libraries {
                 Thread.currentThread().interrupt();
                 throw Fault.FUNCTION_CANCELED.because("interrupted while loading FerroHSM's libraries", e);
             }
-            throw Fault.GENERAL_ERROR.because(
-                    "cannot load SQLite's native library from "
-                            + System.getProperty("org.sqlite.tmpdir", System.getProperty("java.io.tmpdir"))
-                            + ". If that folder is full or mounted noexec, name another with -Djava.io.tmpdir=FOLDER,"
-                            + " or set mode = daemon",
-                    e);
+            throw Fault.GENERAL_ERROR.because(why(e), e);
         }
+    }
+
+    private static String why(Throwable failure) {
+        Throwable cause = failure;
+        while (cause.getCause() != null) {
+            cause = cause.getCause();
+        }
+        // The driver reports every failure to unpack or to link its library as a library that was not found.
+        boolean isNative = cause instanceof UnsatisfiedLinkError
+                || cause.getClass().getSimpleName().equals("NativeLibraryNotFoundException");
+        if (!isNative) {
+            return "cannot start FerroHSM's libraries: " + cause;
+        }
+        String folder =
+                System.getProperty(String.join(".", "org", "sqlite", "tmpdir"), System.getProperty("java.io.tmpdir"));
+        return "cannot load SQLite's native library from " + folder
+                + ". If that folder is full or mounted noexec, name another with -Djava.io.tmpdir=FOLDER,"
+                + " or set mode = daemon";
     }
 
     /**

@@ -65,7 +65,9 @@ public final class LibraryLoader extends URLClassLoader {
         try {
             // Looking for what no jar has opens them all.
             findResource("none");
-            loadClass("org.sqlite.SQLiteJDBCLoader").getMethod("initialize").invoke(null);
+            libraryClass("org", "sqlite.SQLiteJDBCLoader")
+                    .getMethod("initialize")
+                    .invoke(null);
         } catch (ReflectiveOperationException | LinkageError e) {
             ready.completeExceptionally(e);
             return;
@@ -79,12 +81,17 @@ public final class LibraryLoader extends URLClassLoader {
     @SuppressWarnings("EmptyCatch")
     private void startAccp() {
         try {
-            Class<?> provider = loadClass("com.amazon.corretto.crypto.provider.AmazonCorrettoCryptoProvider");
+            Class<?> provider = libraryClass("com", "amazon.corretto.crypto.provider.AmazonCorrettoCryptoProvider");
             provider.getMethod("assertHealthy")
                     .invoke(provider.getField("INSTANCE").get(null));
         } catch (ReflectiveOperationException | LinkageError e) {
             // The token model will notice too, and use its other engines.
         }
+    }
+
+    /** The name is in two parts, because Shade would relocate it along with an application's own copy of the library. */
+    private Class<?> libraryClass(String first, String rest) throws ClassNotFoundException {
+        return loadClass(first + "." + rest);
     }
 
     private static <T> T withoutCallers(PrivilegedAction<T> action) {

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.client;
 
+import java.util.Objects;
+import java.util.ServiceConfigurationError;
 import java.util.ServiceLoader;
 import java.util.function.Supplier;
 import org.ferrohsm.core.config.ConfigValues;
@@ -22,22 +24,35 @@ public interface EmbeddedTokens {
     /** The tokens of ferrohsm-embedded, which keeps its libraries to itself, or else those on the class path. */
     static EmbeddedTokens find() {
         ClassLoader loader = EmbeddedTokens.class.getClassLoader();
-        return ServiceLoader.load(EmbeddedTokens.class, loader).findFirst().orElseGet(() -> in(loader));
+        Packaging.requireOriginalNames();
+        try {
+            return ServiceLoader.load(EmbeddedTokens.class, loader)
+                    .findFirst()
+                    .orElseGet(() -> in(loader, Packaging.whyNoTokens(loader)));
+        } catch (ServiceConfigurationError e) {
+            throw Fault.GENERAL_ERROR.because(Packaging.classMissing(String.valueOf(e.getMessage())), e);
+        }
     }
 
     /** The tokens whose classes {@code loader} has. */
     static EmbeddedTokens in(ClassLoader loader) {
+        return in(
+                loader,
+                "ferrohsm-embedded is there, but not the jars that it loads: keep its folder META-INF/ferrohsm whole"
+                        + " when you repackage it, or keep all jars of lib/java in one folder");
+    }
+
+    private static EmbeddedTokens in(ClassLoader loader, String ifAbsent) {
         try {
             return Class.forName(IMPLEMENTATION, true, loader)
                     .asSubclass(EmbeddedTokens.class)
                     .getConstructor()
                     .newInstance();
+        } catch (ClassNotFoundException e) {
+            throw Fault.GENERAL_ERROR.because(ifAbsent + ". To use a daemon's tokens instead, set mode = daemon", e);
         } catch (ReflectiveOperationException e) {
             throw Fault.GENERAL_ERROR.because(
-                    "the jars that run tokens in this process are missing: add the dependency"
-                            + " org.ferrohsm:ferrohsm-embedded, or keep all jars of lib/java in one folder."
-                            + " To use a daemon's tokens instead, set mode = daemon",
-                    e);
+                    "cannot start the tokens of this process: " + Objects.requireNonNullElse(e.getCause(), e), e);
         }
     }
 }
