@@ -6,12 +6,17 @@ import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
+import org.ferrohsm.core.backup.Progress;
 import org.ferrohsm.core.backup.continuous.ChangeNotes;
 import org.ferrohsm.core.backup.continuous.ContinuousBackups;
 import org.ferrohsm.core.backup.continuous.SenderParts;
 import org.ferrohsm.core.backup.place.Place;
+import org.ferrohsm.core.backup.restore.Selection;
+import org.ferrohsm.core.backup.restore.Until;
 import org.ferrohsm.core.config.ConfigKey;
+import org.ferrohsm.core.seal.EarlierRoots;
 import org.ferrohsm.core.seal.rotation.LayeredStore;
+import org.ferrohsm.core.secret.SecretBytes;
 import org.ferrohsm.core.token.Transactions;
 import org.ferrohsm.core.token.UnsavedKeys;
 
@@ -42,11 +47,23 @@ final class BackupParts {
                         auditing.log(),
                         auditing.checkpoints(),
                         snapshots,
+                        this::tryChain,
                         (tx, records) -> UnsavedKeys.saved(tx, records - 1),
                         config::stagingFolder,
                         Duration.ofDays(config.values().number(ConfigKey.BACKUP_DAYS)),
                         clock,
                         random),
                 places);
+    }
+
+    private void tryChain(Place place, String chainPrefix, Progress progress) {
+        try (SecretBytes none = SecretBytes.adopt(new byte[0])) {
+            BackupTrial.run(
+                    place,
+                    new Selection(chainPrefix, Until.END, false),
+                    new EarlierRoots(store.keys(), none, config.unsealer()),
+                    config.stagingFolder(),
+                    progress);
+        }
     }
 }

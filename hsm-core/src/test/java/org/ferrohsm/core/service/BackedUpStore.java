@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.ferrohsm.audit.record.AuditAction;
@@ -31,7 +32,10 @@ import org.ferrohsm.core.boot.HsmRuntime;
 import org.ferrohsm.core.boot.TestTokens;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.session.Session;
+import org.ferrohsm.store.Stores;
+import org.ferrohsm.store.api.StoreWriter;
 import org.ferrohsm.store.api.TokenRow;
+import org.ferrohsm.store.api.TokenStore;
 
 /** A store with continuous backups in a folder, which tests open again and again. */
 final class BackedUpStore {
@@ -81,6 +85,29 @@ final class BackedUpStore {
     static void save(HsmFixture fixture) {
         var backups = fixture.hsm.continuousBackups();
         assertTrue(backups.await(backups.position(), PATIENCE), backups::whyUnsaved);
+    }
+
+    /** Leaves an empty folder, once these processes have sent everything. */
+    void unmount(HsmFixture... senders) throws IOException {
+        Stream.of(senders).forEach(each -> each.hsm.continuousBackups().flush());
+        Files.move(place, place.resolveSibling("disk"));
+        Files.createDirectory(place);
+    }
+
+    /** Fails if anything was written to that folder. */
+    void mount() throws IOException {
+        Files.delete(place);
+        Files.move(place.resolveSibling("disk"), place);
+    }
+
+    /** Writes as the administrator of the database. */
+    void tamper(Consumer<StoreWriter> change) {
+        try (TokenStore raw = Stores.open("sqlite:" + home.resolve("store.db"))) {
+            raw.write(tx -> {
+                change.accept(tx);
+                return true;
+            });
+        }
     }
 
     List<ChainFile> files() {

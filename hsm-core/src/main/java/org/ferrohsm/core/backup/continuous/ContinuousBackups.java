@@ -184,6 +184,9 @@ public final class ContinuousBackups implements AutoCloseable {
         Optional<String> shared = Optional.of(state.problem).filter(text -> !text.isEmpty());
         Optional<Chain.End> saved = state.saved(tx);
         List<String> notices = new ArrayList<>();
+        if (!state.failedTrial.isEmpty()) {
+            notices.add("no chain is deleted in " + name + ", because " + state.failedTrial);
+        }
         if (!state.foreign.isEmpty()) {
             notices.add("a copy of this store has written to " + state.foreign + " in " + name
                     + ": stop the copy or give it another place, and delete that chain when you need no key from it");

@@ -29,6 +29,7 @@ final class PlaceSender {
     private static final int TAKEOVER_STEPS = 2;
     private static final int RECORDS_PER_INCREMENT = 20_000;
     private static final int MOST_INCREMENTS = 5000;
+    private static final int MOST_LOST_PER_MINUTE = 5;
 
     /** Without it, a small store would begin a chain after every few keys. */
     private static final long LEAST_OUTWEIGHING = 16 << 20;
@@ -55,9 +56,13 @@ final class PlaceSender {
     private volatile @Nullable String problem;
     private volatile @Nullable Long stepBegan;
 
+    /** Whether a flush waits for this step. */
     private boolean ending;
+
     private int stepsBehind;
     private long listedMillis;
+    private long lostMillis;
+    private int lostChains;
     private boolean hasRecordedProblem;
 
     private record View(
@@ -224,13 +229,29 @@ final class PlaceSender {
         Chain chain = view.state.chain;
         Optional<String> why = chain == null ? view.obstacle : whyNewChain(view, chain, now);
         if (why.isPresent()) {
-            return worker.beginChain(view.state, why.get(), ending);
+            return chain == null ? replaceLost(view, why.get(), now) : worker.beginChain(view.state, why.get(), ending);
         }
         if (Math.abs(now - view.state.triedMillis) < TRIED_EVERY) {
             worker.nothingDue();
             return false;
         }
         return worker.applyRetention(view.state, ending);
+    }
+
+    /** A place that loses every file would otherwise get one full backup after the other. */
+    private boolean replaceLost(View view, String why, long now) {
+        if (Math.abs(now - lostMillis) >= MINUTE) {
+            lostMillis = now;
+            lostChains = 0;
+        }
+        boolean isRetry = worker.failure().isPresent();
+        if (!isRetry && lostChains >= MOST_LOST_PER_MINUTE) {
+            throw Fault.DEVICE_ERROR.because(
+                    "the place " + place.name() + " keeps losing or changing files: find out what else writes to it");
+        }
+        boolean hasBegun = worker.beginChain(view.state, why, ending);
+        lostChains += hasBegun && !isRetry ? 1 : 0;
+        return hasBegun;
     }
 
     private Optional<String> whyNewChain(View view, Chain chain, long now) {

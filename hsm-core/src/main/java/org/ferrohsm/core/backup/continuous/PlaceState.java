@@ -52,6 +52,9 @@ final class PlaceState implements StateEntries.Encodable {
     /** The newest chain that retention keeps for its seals; empty if there is none. */
     String keptForSeals = "";
 
+    /** Why the last trial restore failed; empty if it did not. */
+    String failedTrial = "";
+
     private PlaceState(String place) {
         this.place = place;
     }
@@ -91,6 +94,7 @@ final class PlaceState implements StateEntries.Encodable {
         out.writeLong(failingSince);
         out.writeUTF(foreign);
         out.writeUTF(keptForSeals);
+        out.writeUTF(failedTrial);
     }
 
     private PlaceState read(DataInput in) throws IOException {
@@ -105,6 +109,7 @@ final class PlaceState implements StateEntries.Encodable {
         failingSince = in.readLong();
         foreign = in.readUTF();
         keptForSeals = in.readUTF();
+        failedTrial = in.readUTF();
         return this;
     }
 }

@@ -12,7 +12,7 @@ import java.util.Optional;
  * @param folder empty for a bucket, and in a process that does not send to the place
  * @param records how many records of the log it has, with the rows as they were then
  * @param savedMillis when that was the store's state; empty while it has no whole chain
- * @param notices sentences about chains that only the owner can delete
+ * @param notices sentences about chains that retention leaves to the owner
  */
 public record PlaceStatus(
         String place,

@@ -3,22 +3,28 @@
 package org.ferrohsm.core.backup.continuous;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import org.ferrohsm.audit.record.AuditText;
 import org.ferrohsm.core.backup.ChainFile;
 import org.ferrohsm.core.backup.continuous.PlaceRows.Earlier;
 import org.ferrohsm.core.backup.place.Place;
 import org.ferrohsm.core.backup.place.PlaceException;
+import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.core.fault.HsmException;
 
 /**
- * Deletes a place's old chains, after it has read back the current one. It goes by the store's own list and not by what it finds in the
+ * Deletes a place's old chains, after it has read back the current one and restored it on trial. It goes by the store's own list and not by what it finds in the
  * place, so it never touches the files of another store or of an earlier log.
  */
 final class Retention {
     /** How many chains are kept besides one for each day. A node of an older release can cause a new one every minute. */
     private static final int SPARE_CHAINS = 48;
+
+    private static final Duration YOUNG = Duration.ofHours(1);
 
     private final SenderParts parts;
     private final Place place;
@@ -66,6 +72,9 @@ final class Retention {
                         old -> old.endedMillis() - old.chain().start().millis()))
                 .limit(Math.max(0, young.size() - SPARE_CHAINS - parts.keep().toDays()))
                 .forEach(due::add);
+        if (due.stream().anyMatch(old -> old.endedMillis() != 0) && !passesTrial(current, now, beforeEach)) {
+            return;
+        }
         for (Earlier old : due) {
             // Increments went on in the old chain while the new full backup was written.
             if (old.chain().end().records() <= current.end().records()) {
@@ -76,7 +85,28 @@ final class Retention {
         rows.updateWith(current, (tx, state) -> {
             state.triedMillis = now;
             state.keptForSeals = kept;
+            state.failedTrial = "";
         });
+    }
+
+    private boolean passesTrial(Chain chain, long now, Runnable beforeEach) {
+        try {
+            parts.trials().run(place, chain.prefix(), (done, total) -> beforeEach.run());
+            return true;
+        } catch (HsmException e) {
+            beforeEach.run();
+            String why = AuditText.bounded("a trial restore of " + chain.prefix() + " failed: " + e.getMessage());
+            rows.updateWith(chain, (tx, state) -> {
+                state.triedMillis = now;
+                state.failedTrial = why;
+                // If a young chain fails, the next one would too, and so on without end.
+                if (e.fault() == Fault.DATA_INVALID && now - chain.start().millis() > YOUNG.toMillis()) {
+                    state.closed = "a trial restore has failed";
+                }
+                rows.record(tx, e.fault(), why);
+            });
+            return false;
+        }
     }
 
     private static boolean hasErasedSecret(Chain old, Chain current, long erased) {

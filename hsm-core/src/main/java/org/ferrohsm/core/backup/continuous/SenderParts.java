@@ -13,6 +13,7 @@ import org.ferrohsm.audit.log.AuditLog;
 import org.ferrohsm.audit.log.Checkpoints;
 import org.ferrohsm.core.backup.BackupFile;
 import org.ferrohsm.core.backup.Progress;
+import org.ferrohsm.core.backup.place.Place;
 import org.ferrohsm.core.seal.RootKeys;
 import org.ferrohsm.core.token.Transactions;
 import org.ferrohsm.store.api.StoreReader;
@@ -33,6 +34,7 @@ public record SenderParts(
         AuditLog audit,
         Checkpoints checkpoints,
         Snapshots snapshots,
+        Trials trials,
         ObjLongConsumer<StoreWriter> onSaved,
         Supplier<Path> staging,
         Duration keep,
@@ -42,6 +44,12 @@ public record SenderParts(
     @FunctionalInterface
     public interface Snapshots {
         BackupFile.Written write(StoreReader tx, OutputStream out, Progress progress);
+    }
+
+    /** Restores a chain to a scratch store, and fails as a restore would. */
+    @FunctionalInterface
+    public interface Trials {
+        void run(Place place, String chainPrefix, Progress progress);
     }
 
     StateEntries entries() {
