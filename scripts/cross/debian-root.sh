@@ -24,10 +24,12 @@ for folder in bin sbin lib; do
     mkdir -p "$root/usr/$folder"
     ln -s "usr/$folder" "$root/$folder"
 done
+mkdir -p "$root/var/lib/dpkg"
 for package in "$apt"/cache/archives/*.deb; do
     dpkg-deb --fsys-tarfile "$package" | tar -C "$root" --keep-directory-symlink -xf -
-    dpkg-deb --show --showformat '${Package} ${source:Version}\n' "$package"
-done >"$root/packages"
+    dpkg-deb --field "$package"
+    printf 'Status: install ok installed\n\n'
+done >"$root/var/lib/dpkg/status"
 # Otherwise a compiler would follow these links to this machine's files.
 find "$root" -type l -lname '/*' | while IFS= read -r link; do
     ln -sfnr "$root$(readlink "$link")" "$link"

@@ -73,7 +73,7 @@ arm_libraries() {
     static=../$arm_root/usr/lib/aarch64-linux-gnu
     make -s -C pkcs11-native all OUT="../$cross/native/debian-arm64" JAVA_HOME="$(scripts/build-java.sh)" \
         CC="aarch64-linux-gnu-gcc --sysroot=../$arm_root" OPENSSL="$static/libssl.a $static/libcrypto.a" \
-        OPENSSL_SOURCE="$(sed -n 's/^libssl-dev //p' "$arm_root/packages")"
+        OPENSSL_SOURCE="$(dpkg-query "--admindir=$arm_root/var/lib/dpkg" --show --showformat '${source:Version}' libssl-dev)"
 }
 
 # use_openssl TARGET: sets openssl, the folder of a static one

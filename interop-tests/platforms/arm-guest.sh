@@ -1,0 +1,38 @@
+#!/bin/sh
+# SPDX-FileCopyrightText: The FerroHSM authors
+# SPDX-License-Identifier: Apache-2.0
+#
+# The first process of the machine that arm.sh boots. It installs the Debian packages and tries them, and then the archive.
+set -eu
+trap 'busybox poweroff -f' EXIT
+export PATH=/usr/sbin:/usr/bin HOME=/root LC_ALL=C.UTF-8 PIN=24681357
+results=/trial/results.tsv
+java=/usr/lib/jvm/ferrohsm-runtime/bin/java
+
+busybox mount -t proc proc /proc
+busybox mount -t sysfs sysfs /sys
+busybox mount -t devtmpfs dev /dev
+mkdir -p /dev/shm
+busybox mount -t tmpfs shm /dev/shm
+ln -s /proc/self/fd /dev/fd
+ln -s /proc/self/fd/0 /dev/stdin
+busybox ip link set lo up
+busybox hostname arm
+# What the scripts of Debian's own packages would have done.
+cp /usr/share/base-passwd/passwd.master /etc/passwd
+cp /usr/share/base-passwd/group.master /etc/group
+echo '127.0.0.1 localhost arm' >/etc/hosts
+ln -s mawk /usr/bin/awk
+ldconfig
+
+echo "== Debian packages on $(uname -srm)"
+dpkg --install /trial/packages/*.deb 2>&1 | grep -v 'files list file'
+[ "$(dpkg-query --show --showformat '${db:Status-Status}' ferrohsm)" = installed ]
+CHECKS='--import /trial/from-host --export /trial/from-guest' /trial/programs/linux.sh /usr/lib/ferrohsm gnu "$results" "$java"
+
+echo '== The archive'
+mkdir /opt/ferrohsm -p
+tar -C /opt/ferrohsm --strip-components 1 -xf /trial/packages/*.tar.gz
+/trial/programs/linux.sh /opt/ferrohsm gnu "$results"
+
+tar -C /trial -cz results.tsv from-guest | base64 | sed 's/^/result: /'
