@@ -165,6 +165,7 @@ public final class Doctor extends Verb {
             List<Finding> findings =
                     new ArrayList<>(KeyFindings.of(token, hsm.admin().keys().review(session.handle())));
             findings.addAll(NameFindings.clashes(hsm, session, token));
+            findings.addAll(KeyFindings.unfetchable(hsm, session, token));
             return findings;
         } catch (HsmException e) {
             return List.of(problem("slot:" + token.slot() + " keys", e));

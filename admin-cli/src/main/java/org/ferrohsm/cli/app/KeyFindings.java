@@ -3,11 +3,14 @@
 package org.ferrohsm.cli.app;
 
 import java.util.List;
+import org.ferrohsm.cli.command.Hsm;
 import org.ferrohsm.cli.command.StoredKey;
 import org.ferrohsm.cli.doctor.Finding;
 import org.ferrohsm.cli.doctor.Finding.Status;
 import org.ferrohsm.cli.input.Token;
+import org.ferrohsm.client.Session;
 import org.ferrohsm.core.admin.KeyOperations;
+import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.service.KeyConcern;
 
 /** What the doctor says of keys that were made under fewer rules than hold now (docs/operate/upgrading.md). */
@@ -21,6 +24,21 @@ final class KeyFindings {
                 : concerns.stream()
                         .map(concern -> finding(check, token, concern))
                         .toList();
+    }
+
+    static List<Finding> unfetchable(Hsm hsm, Session session, Token token) {
+        try {
+            return hsm.admin().clients().unfetchableKeys(session.handle()).stream()
+                    .map(problem -> new Finding(
+                            "slot:" + token.slot() + " kmip",
+                            Status.WARNING,
+                            problem,
+                            "correct the policy or the client before its server next starts, or destroy the keys"))
+                    .toList();
+        } catch (HsmException e) {
+            // The daemon is of an earlier release, or this user may not list its clients.
+            return List.of();
+        }
     }
 
     private static Finding finding(String check, Token token, KeyOperations.Concern concern) {

@@ -5,7 +5,9 @@ package org.ferrohsm.cli.client;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import org.ferrohsm.cli.command.FetchWarnings;
 import org.ferrohsm.cli.command.Hsm;
 import org.ferrohsm.cli.command.Invocation;
 import org.ferrohsm.cli.command.SoPinOption;
@@ -105,6 +107,9 @@ public final class ClientAdd extends Verb {
         try (Hsm hsm = invocation.open()) {
             Session session = pin.login(invocation, hsm, choice.in(hsm));
             UnknownNames.in(invocation, hsm, session).check(client);
+            if (replace) {
+                new FetchWarnings(invocation, hsm, session).byChangeOf(name, Optional.of(client));
+            }
             boolean hadCredentials = replace && hasCredentials(hsm, session);
             hsm.admin().clients().put(session.handle(), client, replace);
             if (hadCredentials && !hasCredentials(hsm, session)) {

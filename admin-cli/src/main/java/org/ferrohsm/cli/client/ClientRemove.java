@@ -3,12 +3,15 @@
 package org.ferrohsm.cli.client;
 
 import java.util.Map;
+import java.util.Optional;
+import org.ferrohsm.cli.command.FetchWarnings;
 import org.ferrohsm.cli.command.Hsm;
 import org.ferrohsm.cli.command.Invocation;
 import org.ferrohsm.cli.command.SoPinOption;
 import org.ferrohsm.cli.command.TokenOption;
 import org.ferrohsm.cli.command.Verb;
 import org.ferrohsm.cli.output.ExitCode;
+import org.ferrohsm.client.Session;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -32,9 +35,9 @@ public final class ClientRemove extends Verb {
     @Override
     protected ExitCode run() {
         try (Hsm hsm = invocation.open()) {
-            hsm.admin()
-                    .clients()
-                    .remove(pin.login(invocation, hsm, choice.in(hsm)).handle(), name);
+            Session session = pin.login(invocation, hsm, choice.in(hsm));
+            new FetchWarnings(invocation, hsm, session).byChangeOf(name, Optional.empty());
+            hsm.admin().clients().remove(session.handle(), name);
         }
         invocation.output().statement("Removed the client " + name + ".", Map.of("client", name));
         return ExitCode.OK;

@@ -143,7 +143,7 @@ public final class UnknownNames {
         return Spelling.nearest(name, known, name.length() < LONG_NAME ? 1 : 2);
     }
 
-    private static Optional<PolicyDocument> policy(Hsm hsm, Session session) {
+    static Optional<PolicyDocument> policy(Hsm hsm, Session session) {
         return hsm.admin().governance().policy(session.handle()).map(policy -> PolicyReader.read(policy.text()));
     }
 }

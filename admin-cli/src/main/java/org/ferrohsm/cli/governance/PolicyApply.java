@@ -4,6 +4,7 @@ package org.ferrohsm.cli.governance;
 
 import java.util.List;
 import java.util.Map;
+import org.ferrohsm.cli.command.FetchWarnings;
 import org.ferrohsm.cli.command.Hsm;
 import org.ferrohsm.cli.command.Invocation;
 import org.ferrohsm.cli.command.SoPinOption;
@@ -55,6 +56,7 @@ public final class PolicyApply extends Verb {
             PolicyCheck.warn(invocation, hsm, read, List.of(token));
             Session session = pin.login(invocation, hsm, token);
             UnknownNames.in(invocation, hsm, session).check(read);
+            new FetchWarnings(invocation, hsm, session).byPolicy(read);
             if (code.isEmpty()) {
                 hsm.admin().governance().applyPolicy(session.handle(), text);
             } else {

@@ -27,6 +27,7 @@ import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.governance.Registry;
 import org.ferrohsm.core.governance.people.Requesters;
+import org.ferrohsm.core.governance.policy.FetchRules;
 import org.ferrohsm.core.seal.CredentialWrap;
 import org.ferrohsm.core.service.Gate;
 import org.ferrohsm.core.session.Session;
@@ -97,7 +98,10 @@ public final class Clients {
                                 + " has evidence, so it can have no other rights than \"release\" and \"encrypt\", or it would not need any: add a second client");
             }
             String what =
-                    "change " + describe(client) + inheritance(before.client().rights(), client);
+                    "change " + describe(client) + inheritance(before.client().rights(), client)
+                            + FetchRules.loss(before.client(), Optional.of(client))
+                                    .map(loss -> "; " + loss)
+                                    .orElse("");
             return replacement(before, client, before.evidence(), what, true)
                     .granting(ClientWording.grants(rows, pins, Optional.of(before), client));
         }

@@ -15,6 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.ferrohsm.audit.record.AuditAction;
 import org.ferrohsm.audit.record.AuditEvent;
+import org.ferrohsm.core.admin.ClientOperations.Client;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.governance.approval.Digests;
@@ -28,6 +29,7 @@ import org.ferrohsm.core.governance.module.ModuleCode;
 import org.ferrohsm.core.governance.people.Approver;
 import org.ferrohsm.core.governance.people.Passkey;
 import org.ferrohsm.core.governance.people.People;
+import org.ferrohsm.core.governance.policy.FetchRules;
 import org.ferrohsm.core.governance.policy.GovernedOperation;
 import org.ferrohsm.core.governance.policy.PolicyDocument;
 import org.ferrohsm.core.governance.policy.PolicyReader;
@@ -42,6 +44,9 @@ import org.ferrohsm.store.api.StoreWriter;
 public final class Administration {
     private static final String PEOPLE_PURPOSE = "ferrohsm-people-v1";
 
+    /** A request's description has room for so many. */
+    private static final int MOST_LOSSES = 2;
+
     private final Governance governance;
 
     public Administration(Governance governance) {
@@ -51,11 +56,17 @@ public final class Administration {
     /**
      * Puts a policy in force once its quorum, or that of the policy before, has approved it.
      *
+     * @param clients those of the token, so that approvers learn who loses keys
      * @param check runs in the transaction that puts it in force
      * @throws HsmException ARGUMENTS_BAD if it is not one that this token can have; FUNCTION_REJECTED until it is approved
      */
     public void apply(
-            UUID token, Requester requester, byte[] text, List<ModuleCode> modules, Consumer<StoreReader> check) {
+            UUID token,
+            Requester requester,
+            byte[] text,
+            List<ModuleCode> modules,
+            List<Client> clients,
+            Consumer<StoreReader> check) {
         PolicyDocument policy = PolicyReader.read(text);
         governance.modules().check(token, policy, modules);
         change(token, (tx, state) -> {
@@ -71,7 +82,11 @@ public final class Administration {
                     AuditAction.POLICY_CHANGE,
                     GovernedOperation.POLICY,
                     FirstPolicy.describe(
-                            "put version " + policy.version() + " of the policy in force",
+                            "put version " + policy.version() + " of the policy in force"
+                                    + FetchRules.losses(present.map(ActivePolicy::policy), policy, clients).stream()
+                                            .limit(MOST_LOSSES)
+                                            .map(loss -> "; " + loss)
+                                            .collect(Collectors.joining()),
                             governance.slots(),
                             tx,
                             state));

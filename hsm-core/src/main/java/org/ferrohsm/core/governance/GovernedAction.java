@@ -12,7 +12,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.ferrohsm.audit.record.AuditAction;
 import org.ferrohsm.audit.record.AuditEvent;
 import org.ferrohsm.audit.record.KeyDetails;
@@ -24,6 +23,7 @@ import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.governance.approval.ShownText;
 import org.ferrohsm.core.governance.approval.Subject;
 import org.ferrohsm.core.governance.policy.Ask;
+import org.ferrohsm.core.governance.policy.FetchRules;
 import org.ferrohsm.core.governance.policy.GovernedOperation;
 import org.ferrohsm.core.governance.policy.KeyFacts;
 import org.ferrohsm.crypto.object.HsmObject;
@@ -242,12 +242,7 @@ public record GovernedAction(
         more.forEach(each -> asks.add(Ask.called(operation, facts(each))));
         given.operations().forEach(each -> asks.add(new Ask(each, used, given.why())));
         if (operation == GovernedOperation.FETCH && key != null) {
-            AttributeSet attributes = key.attributes();
-            Stream.concat(
-                            Stream.of(GovernedOperation.EXPORT),
-                            ImpliedOperations.EVERYTHING.operations().stream()
-                                    .filter(use -> attributes.flag(use.use().orElseThrow())))
-                    .forEach(each -> asks.add(new Ask(each, used, Ask.Why.FETCHED)));
+            asks.addAll(FetchRules.implied(used, key.attributes()::flag));
         }
         HsmObject leaving = operation == GovernedOperation.EXPORT ? key : other;
         if (leaving != null) {

@@ -62,6 +62,11 @@ final class KmipDetails {
         return encoded;
     }
 
+    /** Whether these are the details of a symmetric key that the token only keeps as bytes. */
+    static boolean statesAlgorithm(Details details) {
+        return details.attributes().stream().anyMatch(each -> each.name().equals(KmipOperations.STATED_ALGORITHM));
+    }
+
     /** Whether {@code all} has everything that is in {@code some}. */
     static boolean includes(Details all, Details some) {
         return (some.name().isEmpty() || some.name().equals(all.name()))

@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
 import org.ferrohsm.core.access.ClientCall;
+import org.ferrohsm.core.admin.ClientOperations.Client;
 import org.ferrohsm.core.admin.ClientOperations.Right;
 import org.ferrohsm.core.admin.KeySpec;
 import org.ferrohsm.core.admin.KeyType;
@@ -27,6 +28,7 @@ import org.ferrohsm.core.ck.Ckk;
 import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.Reason;
+import org.ferrohsm.core.governance.ActivePolicy;
 import org.ferrohsm.core.governance.GovernedAction;
 import org.ferrohsm.core.named.Authority;
 import org.ferrohsm.core.named.Change;
@@ -34,6 +36,7 @@ import org.ferrohsm.core.named.KmipChanges;
 import org.ferrohsm.core.named.NamedKey;
 import org.ferrohsm.core.named.NamedKeys;
 import org.ferrohsm.core.service.HeldKeys;
+import org.ferrohsm.core.session.Session;
 import org.ferrohsm.core.token.Identities;
 import org.ferrohsm.crypto.engine.RunningCall;
 import org.ferrohsm.crypto.object.HsmObject;
@@ -94,13 +97,13 @@ public final class KmipKeys {
         KmipView view = new KmipView(caller, named);
         caller.require(Right.CREATE);
         caller.require(Right.FETCH);
-        boolean isAes = kind == Kind.SYMMETRIC_KEY;
+        boolean isBytes = kind == (KmipDetails.statesAlgorithm(details) ? Kind.SYMMETRIC_KEY : Kind.SECRET_DATA);
+        boolean isAes = kind == Kind.SYMMETRIC_KEY && !isBytes;
         boolean fits = isAes
                 ? new KeySpec(KeyType.AES, (long) Byte.SIZE * value.length).canBeGenerated()
-                : kind == Kind.SECRET_DATA && value.length > 0 && value.length <= LONGEST_SECRET;
+                : isBytes && value.length > 0 && value.length <= LONGEST_SECRET;
         if (!fits) {
-            throw Fault.KEY_SIZE_RANGE.because(
-                    "only AES keys of 128, 192 or 256 bits and secrets of 1 byte to 32 KiB can be registered");
+            throw Fault.KEY_SIZE_RANGE.because("only keys and secrets of 1 byte to 32 KiB can be registered");
         }
         Template.Builder secret = sealed().put(Cka.CKA_CLASS, Cko.CKO_SECRET_KEY)
                 .put(Cka.CKA_KEY_TYPE, isAes ? Ckk.CKK_AES : Ckk.CKK_GENERIC_SECRET)
@@ -177,6 +180,11 @@ public final class KmipKeys {
                             caller.client().name(),
                             caller.credential().id()));
         });
+    }
+
+    /** See {@link UnfetchableKeys}. */
+    public List<String> unfetchable(Session session, Optional<ActivePolicy> policy, List<Client> clients) {
+        return UnfetchableKeys.of(session, policy, clients, named.clock().instant());
     }
 
     public void changeState(ClientCall caller, UUID id, State state, String reason) {

@@ -95,7 +95,11 @@ record KmipView(ClientCall caller, NamedKeys named) {
     static Optional<Kind> kind(HsmObject key) {
         return switch (KeyType.ofFamily(key.keyType())) {
             case AES -> Optional.of(Kind.SYMMETRIC_KEY);
-            case HMAC -> Optional.of(Kind.SECRET_DATA);
+            case HMAC ->
+                Optional.of(
+                        KmipDetails.statesAlgorithm(KmipDetails.of(key.attributes()))
+                                ? Kind.SYMMETRIC_KEY
+                                : Kind.SECRET_DATA);
             case RSA -> Optional.of(key.holdsSecret() ? Kind.PRIVATE_KEY : Kind.PUBLIC_KEY);
             default -> Optional.empty();
         };

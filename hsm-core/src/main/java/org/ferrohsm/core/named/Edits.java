@@ -4,6 +4,7 @@ package org.ferrohsm.core.named;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.ferrohsm.audit.record.AuditAction;
 import org.ferrohsm.core.admin.NamedChange;
 import org.ferrohsm.core.admin.NamedKeyOperations.Action;
@@ -18,6 +19,7 @@ import org.ferrohsm.core.governance.policy.KeyFacts;
 import org.ferrohsm.core.governance.policy.PolicyDocument;
 import org.ferrohsm.core.named.Reservations.Reservation;
 import org.ferrohsm.crypto.object.HsmObject;
+import org.ferrohsm.crypto.object.KeyState;
 import org.ferrohsm.crypto.object.KmipKey;
 import org.ferrohsm.crypto.object.PolicyTags;
 import org.ferrohsm.crypto.object.VersionId;
@@ -34,7 +36,10 @@ final class Edits {
         HsmObject newest = named.get(named.size() - 1);
         draft.subject = Optional.of(newest.id());
         boolean isCurrent = draft.key.current().map(Version::id).equals(Optional.of(newest.id()));
-        boolean whole = targets.isWholeKey() || isCurrent;
+        // To a KMIP client, the destroyed keys that had its Name are no versions of this one.
+        boolean leavesTrash = all.size() > 1
+                && isClientsTrash(draft, all.stream().filter(key -> !key.id().equals(newest.id())), newest);
+        boolean whole = targets.isWholeKey() || (isCurrent && !leavesTrash);
         // Java names an older version by its label, which is no new name.
         Optional<String> name =
                 edit.label().filter(label -> !label.equals(whole ? draft.key.name() : Version.labelOf(named.get(0))));
@@ -81,6 +86,10 @@ final class Edits {
                 && target.current().isPresent()
                 && !target.name().equals(draft.key.name())
                 && target.versions().stream().anyMatch(version -> !draft.change.deletes(version.key()));
+        succeeds |= objects.size() == 1
+                && target.damage().isEmpty()
+                && !target.versions().isEmpty()
+                && isClientsTrash(draft, target.versions().stream().map(Version::key), objects.get(0));
         if (!succeeds) {
             Numbers.requireFree(draft, target);
         }
@@ -88,7 +97,9 @@ final class Edits {
             throw Reason.LABEL_TAKEN.because("a public key with that label already exists");
         }
         boolean arrives = objects.get(0).holdsSecret();
-        Optional<Reservation> reserved = arrives ? NameAdmission.admit(draft, target, false) : Optional.empty();
+        Optional<Reservation> reserved = arrives
+                ? NameAdmission.admit(draft, target, false, objects.get(0).attributes())
+                : Optional.empty();
         if (reserved.isPresent() && objects.size() > 1) {
             throw Reason.POLICY_DENIED.because("the policy protects the name " + GovernedAction.quoted(name)
                     + ", which can only take a key with one version");
@@ -106,6 +117,13 @@ final class Edits {
         if (succeeds || reserved.isPresent()) {
             makeNewest(draft, target, objects.get(0), reserved);
         }
+    }
+
+    /** Whether a KMIP client changes {@code own}, and has destroyed all these keys. */
+    private static boolean isClientsTrash(Draft draft, Stream<HsmObject> keys, HsmObject own) {
+        return draft.authority == Authority.KMIP
+                && keys.allMatch(key -> key.ownStatus().state() == KeyState.TRASHED
+                        && KmipKey.client(key.attributes()).equals(KmipKey.client(own.attributes())));
     }
 
     /** Whether a program has just put this key beside the current version, under the same label and without a number. */
@@ -133,7 +151,7 @@ final class Edits {
         } else {
             draft.replaced = Optional.of(other);
         }
-        makeNewest(draft, draft.key, newVersion, NameAdmission.admit(draft, draft.key, false));
+        makeNewest(draft, draft.key, newVersion, NameAdmission.admit(draft, draft.key, false, newVersion.attributes()));
     }
 
     private static void makeNewest(Draft draft, NamedKey key, HsmObject object, Optional<Reservation> reserved) {

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.named;
 
+import java.time.Instant;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.UUID;
@@ -16,6 +17,9 @@ import org.ferrohsm.core.admin.NamedKeyOperations.Action;
 import org.ferrohsm.core.attribute.AttributeSet;
 import org.ferrohsm.core.attribute.AttributeValue;
 import org.ferrohsm.core.fault.Reason;
+import org.ferrohsm.core.governance.GovernedAction;
+import org.ferrohsm.core.governance.policy.FetchRules;
+import org.ferrohsm.core.governance.policy.PolicyDocument;
 import org.ferrohsm.core.profile.StateRules;
 import org.ferrohsm.crypto.object.HsmObject;
 import org.ferrohsm.crypto.object.KeyState;
@@ -41,7 +45,31 @@ public final class KmipChanges {
             } else {
                 new Additions(draft).register(material);
             }
+            draft.steps(Action.ADD)
+                    .forEach(step ->
+                            requireFetchable(draft, step.object(), step.object().attributes()));
         });
+    }
+
+    /** Why the policy would deny a held key with these attributes to its client. */
+    public static Optional<String> fetchDenial(PolicyDocument policy, AttributeSet key, Instant now) {
+        return KmipKey.isHeld(key)
+                ? FetchRules.denial(policy, KmipKey.client(key), GovernedAction.facts(key), key::flag, now)
+                : Optional.empty();
+    }
+
+    /** The client would encrypt its data with the key, and miss it only at its next start. */
+    private static void requireFetchable(Draft draft, HsmObject key, AttributeSet after) {
+        draft.policy
+                .flatMap(active ->
+                        fetchDenial(active.policy(), after, draft.named.clock().instant()))
+                .ifPresent(reason -> {
+                    throw draft.refuse(
+                            draft.has(Action.ADD) ? AuditAction.OBJECT_CREATE : AuditAction.OBJECT_CHANGE,
+                            key,
+                            Reason.POLICY_DENIED.because("the policy would not let the client fetch this key (" + reason
+                                    + "): add a rule for \"fetch\" that covers it"));
+                });
     }
 
     /** Does nothing to a key that already has the state, so that a client can retry. */
@@ -119,6 +147,9 @@ public final class KmipChanges {
             // An older version keeps its place among the others.
             label.filter(name -> draft.key.current().map(Version::id).equals(Optional.of(key.id())))
                     .ifPresent(name -> Edits.edit(draft, NamedChange.rename(Target.object(key.id()), name)));
+            if (draft.has(Action.RENAME)) {
+                requireFetchable(draft, key, draft.change.after(key));
+            }
         });
     }
 }

@@ -11,6 +11,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.ferrohsm.audit.record.AuditAction;
 import org.ferrohsm.core.admin.NamedKeyOperations.Action;
+import org.ferrohsm.core.attribute.AttributeSet;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.fault.Reason;
 import org.ferrohsm.core.governance.ActivePolicy;
@@ -28,8 +29,9 @@ final class NameAdmission {
      * Admits a key to a name, and returns what protects that.
      *
      * @param succeeds whether it follows the current version, for which the change has the approval of a rotation
+     * @param arriving the key's attributes, or at least those that say whose it is
      */
-    static Optional<Reservation> admit(Draft draft, NamedKey target, boolean succeeds) {
+    static Optional<Reservation> admit(Draft draft, NamedKey target, boolean succeeds, AttributeSet arriving) {
         String name = target.name();
         Optional<Reservation> covering = reservation(draft, reserved -> reserved.covering(name));
         if (covering.filter(reserved -> !reserved.name().equals(name)).isPresent()) {
@@ -40,7 +42,9 @@ final class NameAdmission {
                     + GovernedAction.quoted(covering.get().name()) + ", so no other key can have the label "
                     + GovernedAction.quoted(name) + ": choose another");
         }
-        if (covering.isPresent() && !succeeds) {
+        boolean isReused = draft.authority == Authority.KMIP
+                && covering.filter(reserved -> reserved.isReusableFor(arriving)).isPresent();
+        if (covering.isPresent() && !succeeds && !isReused) {
             requireAdministration(
                     draft, "the policy protects the name " + GovernedAction.quoted(name) + ", so its next key");
         }

@@ -13,6 +13,7 @@ import org.ferrohsm.core.governance.policy.PolicyDocument;
 import org.ferrohsm.core.token.KeyRecords;
 import org.ferrohsm.core.token.KeyRecords.By;
 import org.ferrohsm.crypto.object.HsmObject;
+import org.ferrohsm.crypto.object.KmipKey;
 import org.ferrohsm.crypto.object.PolicyTags;
 import org.ferrohsm.crypto.object.SharedKey;
 import org.ferrohsm.crypto.object.VersionId;
@@ -54,7 +55,7 @@ record NameRelease(StoreWriter tx, UUID token, KeyRecords records, PolicyDocumen
                 known.map(record -> record.number(VersionId.HIGHEST, 0)).orElse(0L));
         AttributeSet newest = known.filter(record -> !isProtected(key)
                         || (isProtected(record) && VersionId.of(record).number() > number))
-                .orElseGet(() -> Restrictions.identity(key));
+                .orElseGet(() -> recordOf(key));
         records.put(
                 tx,
                 token,
@@ -117,10 +118,16 @@ record NameRelease(StoreWriter tx, UUID token, KeyRecords records, PolicyDocumen
                             token,
                             By.NAME,
                             name,
-                            Restrictions.identity(after).toBuilder()
+                            recordOf(after).toBuilder()
                                     .put(VersionId.HIGHEST, known.number(VersionId.HIGHEST, 0))
                                     .build()));
         }
+    }
+
+    private static AttributeSet recordOf(AttributeSet key) {
+        return Restrictions.identity(key).toBuilder()
+                .putAll(KmipKey.ownership(key))
+                .build();
     }
 
     private static byte[] nameOf(AttributeSet key) {

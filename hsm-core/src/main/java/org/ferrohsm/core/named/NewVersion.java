@@ -118,7 +118,7 @@ final class NewVersion {
                     .filter(current -> !draft.addsOlder)
                     .reduce((older, newer) -> newer);
         }
-        Optional<Reservation> reserved = NameAdmission.admit(draft, key, draft.replaced.isPresent());
+        Optional<Reservation> reserved = NameAdmission.admit(draft, key, draft.replaced.isPresent(), draft.settings);
         inherited = draft.replaced.isPresent() ? Set.of() : NameAdmission.tagsOf(draft, reserved);
     }
 

@@ -22,6 +22,7 @@ import org.ferrohsm.core.governance.policy.PolicyDocument;
 import org.ferrohsm.core.token.KeyRecords;
 import org.ferrohsm.core.token.KeyRecords.By;
 import org.ferrohsm.crypto.object.HsmObject;
+import org.ferrohsm.crypto.object.KmipKey;
 import org.ferrohsm.crypto.object.PolicyTags;
 import org.ferrohsm.crypto.object.VersionId;
 
@@ -33,8 +34,16 @@ final class Reservations {
      * @param tags those of its newest protected version, present or gone
      * @param highest the highest number of a version that is gone
      * @param isCertain false if a private key has the name, and only a login would show whether it is protected
+     * @param client the KMIP client that has created that version, or empty
+     * @param isHeld whether that client could fetch it
      */
-    record Reservation(String name, Set<String> tags, long highest, boolean isCertain) {}
+    record Reservation(String name, Set<String> tags, long highest, boolean isCertain, String client, boolean isHeld) {
+
+        /** Whether a KMIP client gains nothing by giving this key the name: the last one was its own, and no better hidden from it. */
+        boolean isReusableFor(AttributeSet key) {
+            return KmipKey.is(key) && client.equals(KmipKey.client(key)) && (isHeld || !KmipKey.isHeld(key));
+        }
+    }
 
     /** Why an object does not belong where it is. Unless it is certain, a login may show that it does. */
     record Objection(String text, boolean isCertain) {}
@@ -63,11 +72,22 @@ final class Reservations {
                 .reduce((one, other) ->
                         VersionId.of(other).number() < VersionId.of(one).number() ? one : other);
         if (newest.isPresent() || policy.ruleNaming(name).isPresent()) {
-            return Optional.of(new Reservation(name, newest.map(PolicyTags::of).orElse(Set.of()), highest, true));
+            return Optional.of(new Reservation(
+                    name,
+                    newest.map(PolicyTags::of).orElse(Set.of()),
+                    highest,
+                    true,
+                    newest.map(KmipKey::client).orElse(""),
+                    newest.filter(KmipKey::isHeld).isPresent()));
         }
         return holders.hasUnread()
                 ? Optional.of(new Reservation(
-                        name, Set.of(), highest, policy.protects(new KeyFacts(Set.of(), Cko.CKO_PRIVATE_KEY, name))))
+                        name,
+                        Set.of(),
+                        highest,
+                        policy.protects(new KeyFacts(Set.of(), Cko.CKO_PRIVATE_KEY, name)),
+                        "",
+                        false))
                 : Optional.empty();
     }
 

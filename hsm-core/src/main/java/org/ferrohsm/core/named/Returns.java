@@ -66,7 +66,7 @@ final class Returns {
      */
     void plan(List<LostKey> lost, Rows source) {
         Numbers.requireNoVersionLabel(draft, key.name());
-        Optional<Reservation> reserved = NameAdmission.admit(draft, key, false);
+        Optional<Reservation> reserved = NameAdmission.admit(draft, key, false, AttributeSet.EMPTY);
         Set<String> tags = NameAdmission.tagsOf(draft, reserved);
         LostKey newest = lost.get(lost.size() - 1);
         draft.addsOlder = !becomesCurrent(newest, reserved);

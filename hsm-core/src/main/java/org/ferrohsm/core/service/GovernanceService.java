@@ -10,6 +10,7 @@ import java.util.TreeSet;
 import java.util.UUID;
 import java.util.function.Consumer;
 import org.ferrohsm.audit.record.AuditAction;
+import org.ferrohsm.core.admin.ClientOperations.Client;
 import org.ferrohsm.core.ck.Ckm;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.governance.ActivePolicy;
@@ -93,12 +94,17 @@ public final class GovernanceService {
 
     /** See {@link Administration#apply}; the SO proposes it. */
     public void apply(Session session, byte[] text, ModuleCode... modules) {
+        apply(session, text, List.of(modules), List.of());
+    }
+
+    /** The same for a token with these clients, so that the request can say which of them lose keys. */
+    public void apply(Session session, byte[] text, List<ModuleCode> modules, List<Client> clients) {
         requirePolicyProposer(session);
         keys.admit(
                 session,
                 check(text),
                 stillClean -> administration.apply(
-                        session.access().token(), Gate.requester(session), text, List.of(modules), stillClean));
+                        session.access().token(), Gate.requester(session), text, modules, clients, stillClean));
     }
 
     /** A first policy names its own approvers, so whoever applies it can gain a veto over the store's seals and backups. */

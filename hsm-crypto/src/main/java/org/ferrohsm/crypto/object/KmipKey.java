@@ -60,6 +60,11 @@ public final class KmipKey {
         return marks.build();
     }
 
+    /** The attributes that say whose key it is, and whether it is held. Empty for other keys. */
+    public static AttributeSet ownership(AttributeSet key) {
+        return is(key) ? marks(client(key), isHeld(key)) : AttributeSet.EMPTY;
+    }
+
     /** Those of the {@code marks} that a public key gets. */
     public static AttributeSet ofPublicKey(AttributeSet marks) {
         return marks.without(HELD).without(Cka.CKA_ALWAYS_SENSITIVE).without(Cka.CKA_NEVER_EXTRACTABLE);

@@ -300,6 +300,9 @@ public interface ClientOperations {
     /** For the daemon's officers. */
     List<IdentityInfo> identities(long session);
 
+    /** For the daemon's officers, with a user's login: a sentence for each group of held keys that their client cannot fetch. It reads all keys. */
+    List<String> unfetchableKeys(long session);
+
     /** For the SO: lets other tokens have an identity that this one no longer uses. */
     void releaseIdentity(long session, String id);
 

@@ -15,6 +15,9 @@ import java.util.UUID;
 public interface KmipOperations {
     int MAX_ATTRIBUTES = 64;
 
+    /** A SYMMETRIC_KEY that is registered with this attribute can have any length. The token keeps its bytes, and never uses it. */
+    String STATED_ALGORITHM = ":algorithm";
+
     /** AES keys, secrets without a use, and the halves of an RSA key. */
     enum Kind {
         SYMMETRIC_KEY,

@@ -23,6 +23,7 @@ import static org.ferrohsm.rest.kmip.Messages.registerSecret;
 import static org.ferrohsm.rest.kmip.Messages.usage;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -94,6 +95,74 @@ class KmipReplayTest extends KmipSiteTest {
         assertRefused(ResultReason.INVALID_FIELD, () -> old.register("principal", random(16)));
         assertEquals(List.of(id), old.locate(query));
         assertArrayEquals(value, old.get(id));
+    }
+
+    @Test
+    void pg_tde_and_percona_mysql_before_2025_say_that_their_keys_are_not_compressed() {
+        KmipClient client = connect(4, LIBKMIP);
+        byte[] value = random(16);
+        Item register = register(value, named("compressed"));
+        blockOf(register).children.add(1, enumeration(Tag.KEY_COMPRESSION_TYPE, 1));
+
+        assertArrayEquals(value, client.get(client.add(register)));
+    }
+
+    @Test
+    void rook_registers_a_passphrase_as_a_key_and_gets_it_back_as_that() {
+        KmipClient client = connect(4);
+        // Its releases say 256 bits, and a proposed change the true length.
+        for (int bits : new int[] {256, 1024}) {
+            byte[] passphrase = random(128);
+            Item block = structure(
+                    Tag.KEY_BLOCK,
+                    enumeration(Tag.KEY_FORMAT_TYPE, 2),
+                    structure(Tag.KEY_VALUE, bytes(Tag.KEY_MATERIAL, passphrase)),
+                    enumeration(Tag.CRYPTOGRAPHIC_ALGORITHM, 3),
+                    integer(Tag.CRYPTOGRAPHIC_LENGTH, bits));
+            Item group = attribute("Object Group", "rook" + bits);
+            String id = client.add(item(
+                    Operation.REGISTER,
+                    enumeration(Tag.OBJECT_TYPE, SYMMETRIC_KEY),
+                    structure(Tag.TEMPLATE_ATTRIBUTE, usage(0x40), group),
+                    structure(Tag.SYMMETRIC_KEY, block)));
+
+            assertItem(
+                    block,
+                    client.call(Operation.GET, id(id)).get(Tag.SYMMETRIC_KEY).get(Tag.KEY_BLOCK));
+            assertEquals(List.of(id), client.locate(ofType(SYMMETRIC_KEY), group));
+            assertEquals(List.of(), client.locate(ofType(SECRET_DATA), group));
+            client.destroy(id);
+        }
+    }
+
+    @Test
+    void a_key_for_xts_is_kept_but_never_used() {
+        KmipClient client = connect(4);
+        byte[] value = random(64);
+        String id = client.add(register(value));
+        client.activate(id);
+
+        assertArrayEquals(value, client.get(id));
+        assertEquals(512, client.values(id, "Cryptographic Length").get(0).asInteger());
+        assertThrows(KmipClient.Refused.class, () -> client.encrypt(id, random(16), random(16)));
+    }
+
+    @Test
+    void a_search_can_leave_out_fields_of_a_structure() {
+        KmipClient client = connect(4);
+        Item namespace = new Item(0x420003, Item.Type.TEXT_STRING, "volumes".getBytes(UTF_8));
+        Item data = new Item(0x420002, Item.Type.TEXT_STRING, "vol7".getBytes(UTF_8));
+        for (String name : List.of("Application Specific Information", "x-place")) {
+            String id = client.add(createAes(attribute(name, structure(Tag.ATTRIBUTE_VALUE, namespace, data))));
+
+            assertEquals(List.of(id), client.locate(attribute(name, structure(Tag.ATTRIBUTE_VALUE, namespace))));
+            assertEquals(List.of(id), client.locate(attribute(name, structure(Tag.ATTRIBUTE_VALUE, namespace, data))));
+            assertEquals(List.of(), client.locate(attribute(name, structure(Tag.ATTRIBUTE_VALUE, id("other")))));
+        }
+    }
+
+    private static Item blockOf(Item register) {
+        return register.get(Tag.REQUEST_PAYLOAD).get(Tag.SYMMETRIC_KEY).get(Tag.KEY_BLOCK);
     }
 
     @Test

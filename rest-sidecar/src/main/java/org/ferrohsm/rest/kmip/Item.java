@@ -141,6 +141,15 @@ final class Item {
                 .orElseThrow(() -> ResultReason.MISSING_DATA.because(Tag.describe(tag) + " has no " + wanted));
     }
 
+    /** Whether it equals {@code part}, or is a structure that has all of its fields. */
+    boolean includes(Item part) {
+        return tag == part.tag
+                && type == part.type
+                && Arrays.equals(value, part.value)
+                && part.children.stream()
+                        .allMatch(wanted -> children.stream().anyMatch(child -> child.includes(wanted)));
+    }
+
     /** Refuses all other children, which might ask for something that would not be done. */
     Item only(Set<Tag> known) {
         for (Item child : as(Type.STRUCTURE).children) {

@@ -14,7 +14,7 @@ import org.ferrohsm.core.admin.KmipOperations.ManagedObject;
 /** The values of objects, in the formats of KMIP 1.4, 2.1.3. */
 final class KeyBlocks {
     private static final int RAW = 1;
-    private static final int OPAQUE = 2;
+    static final int OPAQUE = 2;
     private static final int PKCS_1 = 3;
     private static final int PKCS_8 = 4;
     private static final int X_509 = 5;
@@ -25,7 +25,13 @@ final class KeyBlocks {
 
     /** Returns the value in a block, and adds its attributes to the template. */
     static byte[] read(Item block, Template template) {
-        block.only(Set.of(Tag.KEY_FORMAT_TYPE, Tag.KEY_VALUE, Tag.CRYPTOGRAPHIC_ALGORITHM, Tag.CRYPTOGRAPHIC_LENGTH));
+        // Compression applies only to points on a curve, but the library of pg_tde sends it with every key.
+        block.only(Set.of(
+                Tag.KEY_FORMAT_TYPE,
+                Tag.KEY_COMPRESSION_TYPE,
+                Tag.KEY_VALUE,
+                Tag.CRYPTOGRAPHIC_ALGORITHM,
+                Tag.CRYPTOGRAPHIC_LENGTH));
         block.find(Tag.CRYPTOGRAPHIC_ALGORITHM)
                 .ifPresent(given -> template.add(
                         KmipAttribute.ALGORITHM, Item.enumeration(Tag.ATTRIBUTE_VALUE, given.asEnumeration())));
@@ -46,7 +52,7 @@ final class KeyBlocks {
     static Item write(Fetched fetched, Optional<Integer> asked) {
         ManagedObject object = fetched.object();
         int format = asked.orElseGet(() -> switch (object.kind()) {
-            case SYMMETRIC_KEY -> RAW;
+            case SYMMETRIC_KEY -> stored(object, KmipAttribute.SECRET_FORMAT, RAW);
             case SECRET_DATA -> stored(object, KmipAttribute.SECRET_FORMAT, OPAQUE);
             case PRIVATE_KEY, PUBLIC_KEY -> PKCS_1;
         });
@@ -54,9 +60,9 @@ final class KeyBlocks {
                 Tag.KEY_BLOCK,
                 Item.enumeration(Tag.KEY_FORMAT_TYPE, format),
                 Item.structure(Tag.KEY_VALUE, material(object.kind(), format, fetched.value())));
-        Codes.algorithm(object.kind())
+        KmipAttribute.algorithmOf(object)
                 .ifPresent(algorithm -> block.with(Item.enumeration(Tag.CRYPTOGRAPHIC_ALGORITHM, algorithm))
-                        .with(Item.integer(Tag.CRYPTOGRAPHIC_LENGTH, (int) object.bits())));
+                        .with(Item.integer(Tag.CRYPTOGRAPHIC_LENGTH, KmipAttribute.lengthOf(object))));
         return switch (object.kind()) {
             case SYMMETRIC_KEY -> Item.structure(Tag.SYMMETRIC_KEY, block);
             case PRIVATE_KEY -> Item.structure(Tag.PRIVATE_KEY, block);

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.ferrohsm.core.admin.KmipOperations;
 import org.ferrohsm.core.admin.KmipOperations.Attribute;
 import org.ferrohsm.core.admin.KmipOperations.Kind;
 import org.ferrohsm.core.admin.KmipOperations.ManagedObject;
@@ -26,18 +27,22 @@ record KmipAttribute(String name, int index, Item value) {
     static final String ACTIVATION_DATE = "Activation Date";
     static final String LINK = "Link";
 
-    /** Fields of Secret Data, which are kept like attributes. No client can give these names. */
+    /** Fields of Secret Data and of keys that are only bytes, which are kept like attributes. No client can give these names. */
     static final String SECRET_TYPE = ":type";
 
     static final String SECRET_FORMAT = ":format";
+    static final String STATED_LENGTH = ":length";
 
     private static final Set<String> SINGLE =
-            Set.of("Contact Information", "Operation Policy Name", "Description", "Comment");
+            Set.of("Contact Information", "Operation Policy Name", "Description", "Comment", "Original Creation Date");
     private static final Set<String> MULTIPLE =
             Set.of("Object Group", "Application Specific Information", "Alternative Name", PARAMETERS);
 
+    /** The structures that have exactly two fields. */
+    private static final Set<String> PAIRS = Set.of("Application Specific Information", "Alternative Name");
     /** The minor version that first has an attribute, unless that is 0. */
-    private static final Map<String, Integer> SINCE = Map.of("Alternative Name", 2, "Description", 4, "Comment", 4);
+    private static final Map<String, Integer> SINCE =
+            Map.of("Alternative Name", 2, "Original Creation Date", 2, "Description", 4, "Comment", 4);
 
     private static final int TEXT_NAME = 1;
     private static final int PUBLIC_KEY_LINK = 0x102;
@@ -83,9 +88,20 @@ record KmipAttribute(String name, int index, Item value) {
         return name.equals(other.name) && Arrays.equals(Ttlv.encode(value), Ttlv.encode(other.value));
     }
 
+    /** Whether it has the value that a search asks for, which may leave out fields of a structure (KMIP 1.4, 4.9). */
+    boolean meets(KmipAttribute wanted) {
+        return name.equals(wanted.name) && value.includes(wanted.value);
+    }
+
+    /** Whether another value than this can meet it. */
+    boolean mayBePartial() {
+        boolean isWholePair = PAIRS.contains(name) && value.children.size() == 2;
+        return value.type == Item.Type.STRUCTURE && !isWholePair;
+    }
+
     /** The text of a Name. */
     String nameValue() {
-        if (value.get(Tag.NAME_TYPE).asEnumeration() != TEXT_NAME) {
+        if (value.find(Tag.NAME_TYPE).map(Item::asEnumeration).orElse(TEXT_NAME) != TEXT_NAME) {
             throw ResultReason.FEATURE_NOT_SUPPORTED.because("a Name must be an Uninterpreted Text String");
         }
         return value.get(Tag.NAME_VALUE).asText();
@@ -112,6 +128,17 @@ record KmipAttribute(String name, int index, Item value) {
                 .findFirst();
     }
 
+    /** Empty for Secret Data. */
+    static Optional<Integer> algorithmOf(ManagedObject object) {
+        return find(object, KmipOperations.STATED_ALGORITHM)
+                .map(Item::asEnumeration)
+                .or(() -> Codes.algorithm(object.kind()));
+    }
+
+    static int lengthOf(ManagedObject object) {
+        return find(object, STATED_LENGTH).map(Item::asInteger).orElse((int) object.bits());
+    }
+
     /** All that a client of this minor version sees. */
     static List<KmipAttribute> allOf(ManagedObject object, int minor) {
         Tag tag = Tag.ATTRIBUTE_VALUE;
@@ -124,9 +151,9 @@ record KmipAttribute(String name, int index, Item value) {
                         Item.structure(
                                 tag, Item.text(Tag.NAME_VALUE, name), Item.enumeration(Tag.NAME_TYPE, TEXT_NAME)))));
         all.add(of(OBJECT_TYPE, Item.enumeration(tag, Codes.objectType(object.kind()))));
-        Codes.algorithm(object.kind()).ifPresent(algorithm -> {
+        algorithmOf(object).ifPresent(algorithm -> {
             all.add(of(ALGORITHM, Item.enumeration(tag, algorithm)));
-            all.add(of(LENGTH, Item.integer(tag, (int) object.bits())));
+            all.add(of(LENGTH, Item.integer(tag, lengthOf(object))));
         });
         all.add(of(STATE, Item.enumeration(tag, Codes.state(object.state()))));
         addDate(all, "Initial Date", object.created());

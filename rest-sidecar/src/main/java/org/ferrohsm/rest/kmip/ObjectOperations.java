@@ -5,7 +5,9 @@ package org.ferrohsm.rest.kmip;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
+import org.ferrohsm.core.admin.KmipOperations;
 import org.ferrohsm.core.admin.KmipOperations.Details;
 import org.ferrohsm.core.admin.KmipOperations.Fetched;
 import org.ferrohsm.core.admin.KmipOperations.Kind;
@@ -24,6 +26,8 @@ final class ObjectOperations {
             "cessation of operation",
             "privilege withdrawn");
 
+    private static final Set<Integer> AES_BITS = Set.of(128, 192, 256);
+
     private ObjectOperations() {}
 
     static List<Item> create(Call call) {
@@ -32,6 +36,7 @@ final class ObjectOperations {
             throw ResultReason.INVALID_FIELD.because("Create makes only a Symmetric Key");
         }
         Template template = new Template(call.payload(), Tag.TEMPLATE_ATTRIBUTE);
+        template.takeIfEqual(KmipAttribute.OBJECT_TYPE, Item.enumeration(Tag.ATTRIBUTE_VALUE, type.asEnumeration()));
         int bits = template.takeBits(Codes.AES);
         boolean active = template.takeActivation(call.clock());
         ManagedObject key = call.daemon().create(call.credential(), Kind.SYMMETRIC_KEY, bits, template.details());
@@ -66,18 +71,34 @@ final class ObjectOperations {
         Item block = object.get(Tag.KEY_BLOCK);
         byte[] value = KeyBlocks.read(block, template);
         boolean active = template.takeActivation(call.clock());
-        Details details;
-        if (kind == Kind.SECRET_DATA) {
-            details = template.details(
-                    kept(KmipAttribute.SECRET_TYPE, object.get(Tag.SECRET_DATA_TYPE)),
-                    kept(KmipAttribute.SECRET_FORMAT, block.get(Tag.KEY_FORMAT_TYPE)));
-        } else if (template.takeBits(Codes.AES) == value.length * Byte.SIZE) {
-            details = template.details();
-        } else {
-            throw ResultReason.INVALID_FIELD.because("the Cryptographic Length is not that of the Key Material");
-        }
+        template.takeIfEqual(KmipAttribute.OBJECT_TYPE, Item.enumeration(Tag.ATTRIBUTE_VALUE, Codes.objectType(kind)));
+        template.takeIfEqual("Sensitive", Item.flag(Tag.ATTRIBUTE_VALUE, false));
+        template.takeIfEqual("Extractable", Item.flag(Tag.ATTRIBUTE_VALUE, true));
+        KmipAttribute format = kept(KmipAttribute.SECRET_FORMAT, block.get(Tag.KEY_FORMAT_TYPE));
+        Details details = kind == Kind.SECRET_DATA
+                ? template.details(kept(KmipAttribute.SECRET_TYPE, object.get(Tag.SECRET_DATA_TYPE)), format)
+                : ofSymmetricKey(template, value.length * Byte.SIZE, format);
         ManagedObject key = call.daemon().register(call.credential(), kind, value, details);
         return List.of(created(call, key.id(), active, Tag.UNIQUE_IDENTIFIER));
+    }
+
+    /** A key that the token cannot use, such as one for XTS, is kept as bytes with what the client says of them. */
+    private static Details ofSymmetricKey(Template template, int bits, KmipAttribute format) {
+        Item algorithm = template.required(KmipAttribute.ALGORITHM);
+        Item length = template.required(KmipAttribute.LENGTH);
+        if (algorithm.asEnumeration() == Codes.AES && length.asInteger() == bits && AES_BITS.contains(bits)) {
+            return template.details();
+        }
+        // Opaque material need not be the key itself: Rook's is a passphrase.
+        if (algorithm.asEnumeration() == Codes.AES
+                && length.asInteger() != bits
+                && format.value().asEnumeration() != KeyBlocks.OPAQUE) {
+            throw ResultReason.INVALID_FIELD.because("the Cryptographic Length is not that of the Key Material");
+        }
+        return template.details(
+                kept(KmipOperations.STATED_ALGORITHM, algorithm),
+                KmipAttribute.of(KmipAttribute.STATED_LENGTH, Item.integer(Tag.ATTRIBUTE_VALUE, length.asInteger())),
+                format);
     }
 
     private static KmipAttribute kept(String name, Item field) {

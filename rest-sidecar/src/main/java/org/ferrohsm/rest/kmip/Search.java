@@ -31,6 +31,9 @@ final class Search {
     private final Call call;
     private final List<KmipAttribute> wanted;
     private final List<Attribute> indexed = new ArrayList<>();
+    /** Structures of which the index has only whole values. */
+    private final List<Attribute> partial = new ArrayList<>();
+
     private Optional<String> name = Optional.empty();
     private Optional<Kind> kind = Optional.empty();
     private Optional<State> state = Optional.empty();
@@ -62,7 +65,10 @@ final class Search {
             case KmipAttribute.ID ->
                 id = only(id, Optional.of(Call.idOf(attribute.value().asText())));
             default -> {
-                if (attribute.isClients()) {
+                if (attribute.isClients() && attribute.mayBePartial()) {
+                    partial.add(attribute.stored());
+                    readsCandidates = true;
+                } else if (attribute.isClients()) {
                     indexed.add(attribute.stored());
                 } else if (UNINDEXED.contains(attribute.name())) {
                     readsCandidates = true;
@@ -130,12 +136,18 @@ final class Search {
 
     private List<UUID> candidates() {
         Located found = ask(0, MOST_CANDIDATES);
-        if (found.total() > found.ids().size()) {
-            throw ResultReason.FEATURE_NOT_SUPPORTED.because(
-                    "a search by algorithm, length, usage mask or link covers at most " + MOST_CANDIDATES
-                            + " objects: add a Name, an Object Group or an x- attribute");
+        if (found.total() == found.ids().size()) {
+            return found.ids();
         }
-        return found.ids();
+        // Among so many, a structure is found only if it is given whole.
+        indexed.addAll(partial);
+        Located whole = partial.isEmpty() ? found : ask(0, MOST_CANDIDATES);
+        if (whole.ids().isEmpty() || whole.total() > whole.ids().size()) {
+            throw ResultReason.FEATURE_NOT_SUPPORTED.because(
+                    "a search by algorithm, length, usage mask, link or a part of a structure covers at most "
+                            + MOST_CANDIDATES + " objects: add a Name, an Object Group or an x- attribute");
+        }
+        return whole.ids();
     }
 
     private boolean matches(UUID candidate) {
@@ -159,6 +171,6 @@ final class Search {
                     .filter(each -> each.name().equals(wanted.name()))
                     .allMatch(each -> (each.value().asInteger() & bits) == bits);
         }
-        return wanted.name().equals(KmipAttribute.ID) || has.stream().anyMatch(wanted::hasValueOf);
+        return wanted.name().equals(KmipAttribute.ID) || has.stream().anyMatch(each -> each.meets(wanted));
     }
 }

@@ -71,7 +71,13 @@ final class Template {
         return required(KmipAttribute.LENGTH).asInteger();
     }
 
-    private Item required(String name) {
+    /** Takes out an attribute that only repeats what holds anyway. Another value stays, and is refused with the rest. */
+    void takeIfEqual(String name, Item value) {
+        attributes.removeIf(KmipAttribute.of(name, value)::hasValueOf);
+    }
+
+    /** Takes out an attribute that must be there. */
+    Item required(String name) {
         return take(name)
                 .orElseThrow(() -> ResultReason.MISSING_DATA.because("the key needs a " + name))
                 .value();

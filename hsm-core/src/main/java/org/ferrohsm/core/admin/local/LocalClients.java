@@ -47,6 +47,15 @@ record LocalClients(LocalAdministration hsm) implements ClientOperations {
     }
 
     @Override
+    public List<String> unfetchableKeys(long session) {
+        List<Client> clients = list(session).stream().map(ClientInfo::client).toList();
+        return hsm.services()
+                .kmipKeys()
+                .unfetchable(
+                        hsm.session(session), hsm.runtime().governance().activePolicy(hsm.token(session)), clients);
+    }
+
+    @Override
     public void put(long session, Client client, boolean replace) {
         if (client.rights().contains(Right.AUDIT_ALL)) {
             hsm.asOfficer("let a client read the records of all tokens");

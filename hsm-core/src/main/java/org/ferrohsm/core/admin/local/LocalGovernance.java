@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.TreeSet;
 import java.util.UUID;
 import org.ferrohsm.audit.cbor.CborException;
+import org.ferrohsm.core.admin.ClientOperations.ClientInfo;
 import org.ferrohsm.core.admin.GovernanceOperations;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.governance.approval.RequestRecord;
@@ -34,7 +35,7 @@ record LocalGovernance(LocalAdministration hsm) implements GovernanceOperations 
 
     @Override
     public void applyPolicy(long session, byte[] text) {
-        service().apply(hsm.session(session), text);
+        applyPolicyWithModules(session, text, List.of());
     }
 
     @Override
@@ -45,7 +46,10 @@ record LocalGovernance(LocalAdministration hsm) implements GovernanceOperations 
                         text,
                         modules.stream()
                                 .map(code -> ModuleCode.of("a file", code))
-                                .toArray(ModuleCode[]::new));
+                                .toList(),
+                        hsm.services().clients().list(hsm.token(session)).stream()
+                                .map(ClientInfo::client)
+                                .toList());
     }
 
     @Override

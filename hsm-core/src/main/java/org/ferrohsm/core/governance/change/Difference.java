@@ -18,6 +18,7 @@ import org.ferrohsm.core.governance.approval.Digests;
 import org.ferrohsm.core.governance.approval.FileList;
 import org.ferrohsm.core.governance.approval.Request;
 import org.ferrohsm.core.governance.people.Passkey;
+import org.ferrohsm.core.governance.policy.FetchRules;
 import org.ferrohsm.core.governance.policy.GovernedOperation;
 import org.ferrohsm.core.governance.policy.PolicyDifference;
 import org.ferrohsm.core.governance.policy.PolicyDocument;
@@ -119,11 +120,38 @@ public final class Difference {
             if (item.kind() == Kind.CLIENT && item.isStep() && canFetch(item.after()) && !canFetch(item.before())) {
                 lines.add(new Line(Sign.ADDED, item.title(), Client.INHERITS));
             }
+            losses(change, item).forEach(loss -> lines.add(new Line(Sign.REMOVED, item.title(), loss)));
             if (item.kind() == Kind.KEY || (isFirst && item.kind() != Kind.POLICY)) {
                 unchangedPart(item).ifPresent(lines::add);
             }
         }
         return lines;
+    }
+
+    /** Which keys this step takes from KMIP clients. */
+    private static List<String> losses(ChangeText change, Item item) {
+        if (item.kind() == Kind.CLIENT && item.isStep()) {
+            return client(item.name(), item.before())
+                    .flatMap(before -> FetchRules.loss(before, client(item.name(), item.after())))
+                    .stream()
+                    .toList();
+        }
+        if (item.kind() != Kind.POLICY || !item.isStep()) {
+            return List.of();
+        }
+        List<Client> clients = change.items().stream()
+                .filter(each -> each.kind() == Kind.CLIENT)
+                .flatMap(each -> client(each.name(), each.after()).stream())
+                .toList();
+        return FetchRules.losses(
+                item.before().map(Difference::policy), policy(item.after().orElseThrow()), clients);
+    }
+
+    /** As far as fetching is concerned; empty for a client that cannot fetch. */
+    private static Optional<Client> client(String name, Optional<Fields> fields) {
+        return fields.filter(each -> canFetch(fields))
+                .map(each -> new Client(
+                        name, List.of(), List.of(Right.KMIP, Right.FETCH), each.list("keys"), List.of(), List.of()));
     }
 
     private static boolean canFetch(Optional<Fields> client) {

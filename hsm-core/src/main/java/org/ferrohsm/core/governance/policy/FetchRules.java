@@ -1,0 +1,105 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.core.governance.policy;
+
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.LongPredicate;
+import java.util.stream.Stream;
+import org.ferrohsm.core.admin.ClientOperations.Client;
+import org.ferrohsm.core.admin.ClientOperations.Right;
+import org.ferrohsm.core.ck.Cka;
+import org.ferrohsm.core.ck.Cko;
+import org.ferrohsm.core.text.Glob;
+
+/**
+ * Says beforehand whether a KMIP client could fetch a key. A database works with its own copy until it next starts, so it notices a
+ * refusal long after the change that has caused it.
+ */
+public final class FetchRules {
+
+    private static final Set<Long> USES_OF_HELD_KEYS = Set.of(Cka.CKA_ENCRYPT, Cka.CKA_DECRYPT);
+
+    private FetchRules() {}
+
+    /** What a fetch gives besides the key. {@code permits} says which attributes for uses the key has. */
+    public static List<Ask> implied(KeyFacts key, LongPredicate permits) {
+        return Stream.of(GovernedOperation.values())
+                .filter(each ->
+                        each == GovernedOperation.EXPORT || each.use().stream().anyMatch(permits))
+                .sorted(Comparator.comparing(each -> each != GovernedOperation.EXPORT))
+                .map(each -> new Ask(each, key, Ask.Why.FETCHED))
+                .toList();
+    }
+
+    /** Why the policy denies this client the key. A fetch that needs approval, or is counted, is not denied. */
+    public static Optional<String> denial(
+            PolicyDocument policy, String client, KeyFacts key, LongPredicate permits, Instant now) {
+        List<Ask> asks = Stream.concat(
+                        Stream.of(Ask.called(GovernedOperation.FETCH, key)), implied(key, permits).stream())
+                .toList();
+        return policy.decide(asks, null, "client:" + client, now) instanceof Decision.Deny deny
+                ? Optional.of(deny.reason())
+                : Optional.empty();
+    }
+
+    /**
+     * A sentence for each client that a new policy takes keys from. The SO cannot read the keys, so it tries the labels and tags that
+     * the client and the policy name.
+     */
+    public static List<String> losses(Optional<PolicyDocument> before, PolicyDocument after, List<Client> clients) {
+        return clients.stream()
+                .filter(FetchRules::canFetch)
+                .flatMap(client -> examples(after, client)
+                        .filter(key ->
+                                before.flatMap(old -> denial(old, client, key)).isEmpty())
+                        .flatMap(key -> denial(after, client, key)
+                                .map(reason -> "the client " + client.name() + " can then no longer fetch its keys "
+                                        + key.label()
+                                        + key.tags().stream()
+                                                .map(tag -> " with the tag " + tag)
+                                                .findAny()
+                                                .orElse("")
+                                        + " (" + reason + ")")
+                                .stream())
+                        .limit(1))
+                .toList();
+    }
+
+    /** What a client loses by its own change, or by its removal if {@code after} is empty. */
+    public static Optional<String> loss(Client before, Optional<Client> after) {
+        List<String> kept = after.filter(FetchRules::canFetch).map(Client::keys).orElse(List.of());
+        List<String> lost = before.keys().stream()
+                .filter(pattern -> !Glob.matchesAny(kept, pattern))
+                .toList();
+        return canFetch(before) && !lost.isEmpty()
+                ? Optional.of(
+                        "the client " + before.name() + " can then no longer fetch its keys " + String.join(", ", lost))
+                : Optional.empty();
+    }
+
+    public static boolean canFetch(Client client) {
+        return client.rights().containsAll(List.of(Right.KMIP, Right.FETCH));
+    }
+
+    /** At a fixed moment, so that every approver reads the same. */
+    private static Optional<String> denial(PolicyDocument policy, Client client, KeyFacts key) {
+        return denial(policy, client.name(), key, USES_OF_HELD_KEYS::contains, Instant.EPOCH);
+    }
+
+    /** A pattern stands for the labels that it matches, since it matches itself. */
+    private static Stream<KeyFacts> examples(PolicyDocument policy, Client client) {
+        List<String> labels = Stream.concat(
+                        client.keys().stream(), policy.rules().stream().flatMap(rule -> rule.labels().stream()))
+                .filter(label -> Glob.matchesAny(client.keys(), label))
+                .distinct()
+                .toList();
+        return Stream.concat(Stream.of(Set.<String>of()), policy.tags().stream().map(Set::of))
+                .flatMap(tags -> labels.stream()
+                        .flatMap(label -> Stream.of(Cko.CKO_SECRET_KEY, Cko.CKO_PRIVATE_KEY)
+                                .map(objectClass -> new KeyFacts(tags, objectClass, label))));
+    }
+}
