@@ -101,10 +101,15 @@ def jar_problems(jar: Path) -> Iterator[str]:
     sbom = jar.with_name(jar.stem + "-cyclonedx.json")
     if not nested or not sbom.exists():
         return
-    # Such a jar brings no other library, so its SBOM must list exactly those that it contains.
-    for component in json.loads(sbom.read_text(encoding="utf-8"))["components"]:
+    # Such a jar brings no other library. So its SBOM lists those that it contains, and the optional ones with their dependencies.
+    listed = json.loads(sbom.read_text(encoding="utf-8"))
+    needs = {each["ref"]: each.get("dependsOn", []) for each in listed.get("dependencies", [])}
+    optional = [each["bom-ref"] for each in listed["components"] if each.get("scope") == "optional"]
+    for reference in optional:
+        optional.extend(needs.pop(reference, []))
+    for component in listed["components"]:
         is_nested = any(nested.pop(digest["content"], None) for digest in component.get("hashes", []))
-        if not is_nested and component["group"] != "org.ferrohsm" and component.get("scope") != "optional":
+        if not is_nested and component["group"] != "org.ferrohsm" and component.get("bom-ref") not in optional:
             yield f"{sbom.name} lists {component['name']}, which {jar.name} does not contain"
     for name in nested.values():
         yield f"{sbom.name} does not list {name}"

@@ -17,6 +17,8 @@
   <properties>
     <!-- The application brings Spring, in a version of its own, so the SBOM must not list it. -->
     <includeProvidedScope>false</includeProvidedScope>
+    <!-- Javadoc must use the class path: as modules, Tomcat and Jetty have the same packages. -->
+    <legacyMode>true</legacyMode>
   </properties>
 
   <dependencies>
