@@ -129,6 +129,17 @@ openpgp gpg            gnupg
 openpgp git            git
 openpgp rpmsign        rpm
 openpgp apt-ftparchive apt-utils
+openpgp sqv            sqv
+openpgp datefudge      datefudge
+openpgp curl           curl
+openpgp python3        python3
+openpgp mvn            maven
+openpgp aptly          aptly
+openpgp reprepro       reprepro
+openpgp debsign        devscripts
+openpgp makepkg        makepkg
+openpgp fakeroot       fakeroot
+openpgp bsdtar         libarchive-tools
 softhsm2-suites go     golang-go
 softhsm2-suites xz     xz-utils
 softhsm2-suites /bin/ip iproute2

@@ -227,9 +227,9 @@ kmip.packages = cluster kmip
 kmip.run = (cd interop-tests/kmip/openbao && go build -buildvcs=false -o "$(CURDIR)/target/kmip/" .) \
 	&& interop-tests/kmip/run.sh $(call unittests,kmip) $(if $(ONLY)$(CHECKS),,&& $(JUNIT) interop-tests KmipReplayTest)
 
-openpgp.about = has gpg, apt, rpm and git check signatures by keys of TYPES ("rsa:3072 ed25519"), and restores the certificates
+openpgp.about = has gpg, sqv, apt and rpm check keys of TYPES ("rsa:3072 ed25519") and a key's years, and signs with each release tool; needs micromamba
 openpgp.packages = openpgp
-openpgp.run = interop-tests/openpgp/check.sh $(TYPES)
+openpgp.run = interop-tests/openpgp/check.sh $(TYPES) && interop-tests/openpgp/years.sh && interop-tests/openpgp/tools.sh
 
 # Clang has libFuzzer for the C library; Jazzer, which Maven fetches, is the same for Java.
 fuzz.about = fuzzes all decoders, or TARGETS ("reply message"), for SECONDS (60) each

@@ -4,6 +4,7 @@ package org.ferrohsm.cli.command;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
@@ -14,6 +15,7 @@ import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.ferrohsm.cli.output.CliException;
 import org.ferrohsm.cli.output.PlainText;
 import org.ferrohsm.core.boot.Machine;
@@ -46,6 +48,10 @@ public final class ApprovalWait {
     private BooleanSupplier canRerun = () -> false;
     private @Nullable Instant deadline;
     private @Nullable HsmException givenUp;
+    private final Set<UUID> announced = new HashSet<>();
+
+    /** Whether calls only open their requests. */
+    private boolean opening;
 
     /**
      * @param limit null without {@code --wait}
@@ -92,7 +98,7 @@ public final class ApprovalWait {
                 if (id == null && approved.isPresent() && e.fault() == Fault.KEY_FUNCTION_NOT_PERMITTED) {
                     throw e.fault().because("the key has changed while the command waited, and " + e.getMessage(), e);
                 }
-                if (id == null || !isWanted() || e == givenUp) {
+                if (id == null || !isWanted() || opening || e == givenUp) {
                     throw e;
                 }
                 approved = await(id, approved);
@@ -100,14 +106,70 @@ public final class ApprovalWait {
         }
     }
 
+    /** The same for calls that are of use only together. It opens all requests first, so that approvers find them together. */
+    public <T> List<T> repeatAll(List<Supplier<T>> calls) {
+        if (calls.size() == 1) {
+            return List.of(repeat(calls.get(0)));
+        }
+        List<Supplier<T>> results = new ArrayList<>();
+        List<UUID> requests = new ArrayList<>();
+        opening = true;
+        try {
+            for (Supplier<T> call : calls) {
+                results.add(open(call, requests));
+            }
+        } finally {
+            opening = false;
+        }
+        if (!requests.isEmpty() && !isWanted()) {
+            throw Fault.FUNCTION_REJECTED.awaiting(
+                    requests.get(0),
+                    requests.stream().map(id -> "request " + id).collect(Collectors.joining(" and "))
+                            + " must be approved: add --wait, or repeat the command once all are approved");
+        }
+        if (!requests.isEmpty()) {
+            try (Hsm hsm = connect()) {
+                requests.forEach(
+                        id -> announce(holding(hsm, id).find(id).orElseThrow().request()));
+            }
+        }
+        return results.stream().map(Supplier::get).toList();
+    }
+
+    private <T> Supplier<T> open(Supplier<T> call, List<UUID> requests) {
+        try {
+            T result = call.get();
+            return () -> result;
+        } catch (HsmException e) {
+            UUID id = e.request();
+            if (id == null) {
+                throw e;
+            }
+            requests.add(id);
+            // Made again after a denial or an expiry, the call would ask again.
+            return () -> {
+                await(id, Optional.empty());
+                return repeat(call);
+            };
+        }
+    }
+
+    private Hsm connect() {
+        return daemon.get().orElseGet(() -> Hsm.open(invocation.config()));
+    }
+
+    private static Requests holding(Hsm hsm, UUID id) {
+        return hsm.tokens().stream()
+                .map(hsm::requests)
+                .filter(each -> each.find(id).isPresent())
+                .findFirst()
+                .orElseThrow(() -> refused("request " + id + " no longer exists"));
+    }
+
     /** The request once it is approved; empty if a new policy has ended it. */
     private Optional<Request> await(UUID id, Optional<Request> before) {
-        try (Hsm hsm = daemon.get().orElseGet(() -> Hsm.open(invocation.config()))) {
-            Requests requests = hsm.tokens().stream()
-                    .map(hsm::requests)
-                    .filter(each -> each.find(id).isPresent())
-                    .findFirst()
-                    .orElseThrow(() -> refused("request " + id + " no longer exists"));
+        try (Hsm hsm = connect()) {
+            Requests requests = holding(hsm, id);
             before.filter(earlier -> isUnused(requests, earlier.id())).ifPresent(earlier -> {
                 throw refused("the data or the key changed while the command waited, so the approval of request "
                         + earlier.id() + " does not fit. Request " + id + " is for the new state");
@@ -118,6 +180,7 @@ public final class ApprovalWait {
                 throw e;
             }
             if (DAEMON_GONE.contains(e.fault()) && canRerun.getAsBoolean() && awaitDaemon()) {
+                announced.clear();
                 throw new Rerun();
             }
             throw giveUp(id, "cannot follow it any longer (" + e.getMessage() + ")");
@@ -189,6 +252,9 @@ public final class ApprovalWait {
     }
 
     private void announce(Request request) {
+        if (!announced.add(request.id())) {
+            return;
+        }
         String url = invocation.config().value(ConfigKey.SERVE_URL).replaceFirst("/+$", "");
         invocation.remark("Waiting for " + RequestWording.quorum(request.quorum()) + " to approve: "
                 + PlainText.line(RequestWording.action(request)) + "\n"

@@ -50,6 +50,19 @@ public class KeyChoice {
     /** Where keys are looked for: ARCHIVED, TRASHED, or any other state for the keys that programs see. */
     private List<KeyState> places = List.of(KeyState.ACTIVE);
 
+    public static KeyChoice labelled(String label) {
+        return new KeyChoice().withLabel(label);
+    }
+
+    public final KeyChoice withLabel(String wanted) {
+        label = wanted;
+        return this;
+    }
+
+    public final boolean isById() {
+        return id != null || uniqueId != null;
+    }
+
     public final KeyChoice among(KeyState... states) {
         places = List.of(states);
         return this;
@@ -57,9 +70,7 @@ public class KeyChoice {
 
     /** The label, if nothing else narrows the choice. */
     public final Optional<String> name() {
-        return id == null && uniqueId == null
-                ? Optional.ofNullable(label).filter(text -> !text.isEmpty())
-                : Optional.empty();
+        return !isById() ? Optional.ofNullable(label).filter(text -> !text.isEmpty()) : Optional.empty();
     }
 
     /** The stored keys that fit and that the session may see: private and secret ones first, then by label. */

@@ -12,7 +12,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -20,7 +22,6 @@ import java.util.stream.IntStream;
 import org.ferrohsm.cli.command.DataFiles;
 import org.ferrohsm.cli.command.Invocation;
 import org.ferrohsm.cli.command.NewFile;
-import org.ferrohsm.cli.command.SigningOptions;
 import org.ferrohsm.cli.output.CliException;
 import org.ferrohsm.cli.output.ExitCode;
 import org.ferrohsm.core.admin.FileInput;
@@ -31,6 +32,7 @@ import org.ferrohsm.core.admin.SignatureFormat;
 import org.ferrohsm.core.openpgp.HashState;
 import org.ferrohsm.core.openpgp.OpenPgpKey;
 import org.ferrohsm.core.openpgp.Sha2;
+import org.ferrohsm.core.openpgp.SignatureFiles;
 import org.ferrohsm.core.signing.Method;
 import org.ferrohsm.platform.PrivateFiles;
 import org.jspecify.annotations.Nullable;
@@ -44,22 +46,17 @@ final class FileSet implements AutoCloseable {
     private final List<Path> paths;
     private final List<String> names;
 
-    /** Null if each signature goes beside its file. */
-    private final @Nullable DataFiles output;
+    /** Whether it is one file that was not named as a set. */
+    private final boolean single;
 
     /** The copy of input that can be read only once. */
     private final @Nullable Path copy;
 
-    private FileSet(
-            SignatureFormat format,
-            List<Path> paths,
-            List<String> names,
-            @Nullable DataFiles output,
-            @Nullable Path copy) {
+    private FileSet(SignatureFormat format, List<Path> paths, List<String> names, boolean single, @Nullable Path copy) {
         this.format = format;
         this.paths = paths;
         this.names = names;
-        this.output = output;
+        this.single = single;
         this.copy = copy;
     }
 
@@ -72,7 +69,7 @@ final class FileSet implements AutoCloseable {
         List<String> names = paths.stream()
                 .map(path -> path.normalize().toString().replace(File.separatorChar, '/'))
                 .toList();
-        FileSet set = new FileSet(format, paths, names, null, null);
+        FileSet set = new FileSet(format, paths, names, false, null);
         Set<Path> seen = new HashSet<>();
         for (Path path : paths) {
             if (!Files.isRegularFile(path)) {
@@ -90,13 +87,12 @@ final class FileSet implements AutoCloseable {
         return set;
     }
 
-    /** One file, or the standard input. */
-    static FileSet of(DataFiles files, SignatureFormat format) {
-        Path in = files.in();
+    /** One file or, for null, the standard input. */
+    static FileSet single(@Nullable Path in, SignatureFormat format) {
         if (in != null && Files.isRegularFile(in)) {
-            return new FileSet(format, List.of(in), List.of(String.valueOf(in.getFileName())), files, null);
+            return new FileSet(format, List.of(in), List.of(String.valueOf(in.getFileName())), true, null);
         }
-        Path copy = files.read(data -> {
+        Path copy = DataFiles.read(in, data -> {
             Path file = PrivateFiles.createTempFile("ferrohsm");
             file.toFile().deleteOnExit();
             try (OutputStream out = Files.newOutputStream(file)) {
@@ -104,7 +100,7 @@ final class FileSet implements AutoCloseable {
             }
             return file;
         });
-        return new FileSet(format, List.of(copy), List.of("standard input"), files, copy);
+        return new FileSet(format, List.of(copy), List.of("standard input"), true, copy);
     }
 
     SignatureFormat format() {
@@ -115,10 +111,30 @@ final class FileSet implements AutoCloseable {
         return paths.get(index);
     }
 
+    /** The hash that was {@code asked} for or, if that is empty, the shortest that all these versions take. */
+    Sha2 hash(Signers signers, List<Signer> chosen, String asked) {
+        return !asked.isEmpty()
+                ? Sha2.named(asked)
+                : chosen.stream()
+                        .map(each -> format.isOpenPgp() ? OpenPgpKey.shortestHash(signers.type(each)) : Sha2.SHA256)
+                        .max(Comparator.naturalOrder())
+                        .orElseThrow();
+    }
+
+    /** The signature of each file, by all these versions. */
+    List<byte[]> sign(Signers signers, List<Signer> chosen, Sha2 hash, boolean pss) {
+        Map<Signer, SignFiles> orders = new LinkedHashMap<>();
+        chosen.forEach(each -> orders.put(each, order(signers.type(each), hash.toString(), pss)));
+        List<List<byte[]>> signatures = signers.sign(this, orders);
+        return IntStream.range(0, paths.size())
+                .mapToObj(index -> SignatureFiles.join(
+                        format, signatures.stream().map(each -> each.get(index)).toList()))
+                .toList();
+    }
+
     /** Reads the files for a key of this type. */
-    SignFiles order(KeyType type, SigningOptions signing) {
-        String hash = signing.hashOr((format.isOpenPgp() ? OpenPgpKey.shortestHash(type) : Sha2.SHA256).toString());
-        Method method = Method.of(type, new SignFiles(format, hash, signing.isPss(), List.of()));
+    private SignFiles order(KeyType type, String hash, boolean pss) {
+        Method method = Method.of(type, new SignFiles(format, hash, pss, List.of()));
         boolean whole = format == SignatureFormat.OPENPGP_CLEAR
                 || (format == SignatureFormat.BARE && method.needsData())
                 || isGitTag();
@@ -136,12 +152,12 @@ final class FileSet implements AutoCloseable {
             }
             files.add(new FileInput(names.get(i), form, content));
         }
-        return new SignFiles(format, hash, signing.isPss(), files);
+        return new SignFiles(format, hash, pss, files);
     }
 
     /** The token tells approvers the name and the commit of a tag that it gets whole. */
     private boolean isGitTag() {
-        byte[] start = output == null ? new byte[0] : DataFiles.read(paths.get(0), in -> in.readNBytes(LONGEST_TAG));
+        byte[] start = !single ? new byte[0] : DataFiles.read(paths.get(0), in -> in.readNBytes(LONGEST_TAG));
         return start.length < LONGEST_TAG && Arrays.equals(Arrays.copyOf(start, GIT_TAG.length), GIT_TAG);
     }
 
@@ -168,12 +184,8 @@ final class FileSet implements AutoCloseable {
         }
     }
 
-    /** Writes all signatures, or none. */
+    /** Writes a signature beside each file, or none. */
     void write(Invocation invocation, List<byte[]> signatures) {
-        if (output != null) {
-            output.write(invocation, out -> out.write(signatures.get(0)));
-            return;
-        }
         List<Path> written = new ArrayList<>();
         try {
             for (byte[] signature : signatures) {
@@ -196,6 +208,10 @@ final class FileSet implements AutoCloseable {
     }
 
     private Path beside(Path file) {
+        return beside(file, format);
+    }
+
+    static Path beside(Path file, SignatureFormat format) {
         boolean isText = format == SignatureFormat.OPENPGP || format == SignatureFormat.OPENPGP_CLEAR;
         return file.resolveSibling(file.getFileName() + (isText ? ".asc" : ".sig"));
     }

@@ -24,6 +24,7 @@ public final class KeyCommand implements Noun {
                 new KeyExport(run),
                 new KeyWrap(run),
                 new KeySign(run),
+                new KeyGpg(run),
                 new KeyVerify(run),
                 new KeyEncrypt(run),
                 new KeyDecrypt(run),

@@ -5,6 +5,7 @@ package org.ferrohsm.cli.key;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.UUID;
 import org.ferrohsm.cli.command.DataFiles;
 import org.ferrohsm.cli.command.Hsm;
@@ -118,11 +119,14 @@ public final class KeyExport extends Verb {
     }
 
     private byte[] fromService(AuthenticatedClient client) {
-        String label = ServerOptions.label(key, pin, choice);
+        ServerOptions.refuse(pin, choice);
+        Signers signers = new ServiceSigners(invocation, client, new SigningOptions(), false);
+        Optional<Signer> numbered = new SignerChoice(signers).numbered(ServerOptions.label(key));
+        String label = numbered.map(Signer::label).orElse(ServerOptions.label(key));
         RemoteSigner remote = new RemoteSigner(invocation, client, label, new SigningOptions(), false);
-        long version = RemoteSigner.newestVersion(remote.key());
+        long version = numbered.map(Signer::number).orElseGet(() -> RemoteSigner.newestVersion(remote.key()));
         if (format != Format.openpgp) {
-            return PublicKeyForm.valueOf(format.name()).write(remote.publicKey(version, null), label);
+            return PublicKeyForm.valueOf(format.name()).write(remote.publicKey(version), label);
         }
         RemoteFiles files = new RemoteFiles(remote);
         return announced(

@@ -5,24 +5,17 @@ package org.ferrohsm.cli.key;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
+import java.util.stream.Stream;
 import org.ferrohsm.cli.command.DataFiles;
-import org.ferrohsm.cli.command.DataSigner;
-import org.ferrohsm.cli.command.Hsm;
 import org.ferrohsm.cli.command.Invocation;
+import org.ferrohsm.cli.command.KeyChoice;
 import org.ferrohsm.cli.command.KeyName;
-import org.ferrohsm.cli.command.PinOption;
-import org.ferrohsm.cli.command.SigningOptions;
-import org.ferrohsm.cli.command.StoredKey;
-import org.ferrohsm.cli.command.TokenOption;
 import org.ferrohsm.cli.command.Verb;
+import org.ferrohsm.cli.key.SignerChoice.Candidates;
 import org.ferrohsm.cli.output.CliException;
 import org.ferrohsm.cli.output.ExitCode;
-import org.ferrohsm.client.Session;
-import org.ferrohsm.core.admin.KeyAction.SignFiles;
-import org.ferrohsm.core.admin.KeyType;
 import org.ferrohsm.core.admin.SignatureFormat;
-import org.jspecify.annotations.Nullable;
+import org.ferrohsm.core.openpgp.Sha2;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -32,33 +25,24 @@ import picocli.CommandLine.Option;
         name = "sign",
         description = {
             "signs data of any length, for OpenSSL or for OpenPGP, or a set of files with one approval",
+            "NAME can be a version, such as release@1, or for OpenPGP a fingerprint.",
             "With --server, it needs no store and no PIN, and writes the signature only if that verifies."
         })
 public final class KeySign extends Verb {
     @Mixin
-    TokenOption choice = new TokenOption();
-
-    @Mixin
-    PinOption pin = new PinOption();
-
-    @Mixin
     KeyName key = new KeyName();
 
+    @Option(
+            names = "--also",
+            paramLabel = "NAME",
+            description = "put this key's OpenPGP signature into the same file; can be repeated")
+    List<String> others = new ArrayList<>();
+
     @Mixin
-    SigningOptions signing = new SigningOptions();
+    SignerOptions options = new SignerOptions();
 
     @Mixin
     DataFiles files = new DataFiles();
-
-    @Mixin
-    ServerOptions server = new ServerOptions();
-
-    @Option(
-            names = "--public",
-            paramLabel = "FILE",
-            description = "the public key or certificate that must verify the signature (default: the server's)")
-    @Nullable
-    Path publicKey;
 
     @Option(
             names = "--send-data",
@@ -86,8 +70,11 @@ public final class KeySign extends Verb {
     @Override
     protected ExitCode run() {
         files.requireNewOutput();
-        if (server.url == null && (publicKey != null || sendsData)) {
-            throw new CliException(ExitCode.USAGE, "--public and --send-data need --server URL");
+        options.requireServerFor(sendsData);
+        if (!format.isOpenPgp() && (!others.isEmpty() || options.publicKeys.size() > 1)) {
+            throw new CliException(
+                    ExitCode.USAGE,
+                    "only OpenPGP has room for the signatures of several keys: run the command once for each key");
         }
         if (!set.isEmpty() && files.isGiven()) {
             throw new CliException(
@@ -98,45 +85,41 @@ public final class KeySign extends Verb {
             throw new CliException(
                     ExitCode.USAGE, "--send-data is for one bare signature: a module sees only the digest of others");
         }
-        Optional<RemoteSigner> remote = server.connect(invocation)
-                .map(client -> new RemoteSigner(
-                        invocation, client, ServerOptions.label(key, pin, choice), signing, sendsData));
         if (plain) {
-            byte[] signature =
-                    remote.map(signer -> signer.sign(files.in(), publicKey)).orElseGet(this::sign);
+            byte[] signature = signPlain();
             files.write(invocation, out -> out.write(signature));
-            return ExitCode.OK;
-        }
-        try (FileSet input = set.isEmpty() ? FileSet.of(files, format) : FileSet.of(set, format)) {
-            input.write(
-                    invocation,
-                    remote.map(signer -> new RemoteFiles(signer).sign(input, publicKey))
-                            .orElseGet(() -> sign(input)));
+        } else if (set.isEmpty()) {
+            try (FileSet input = FileSet.single(files.in(), format)) {
+                byte[] signature = sign(input).get(0);
+                files.write(invocation, out -> out.write(signature));
+            }
+        } else {
+            try (FileSet input = FileSet.of(set, format)) {
+                input.write(invocation, sign(input));
+            }
         }
         return ExitCode.OK;
     }
 
-    private byte[] sign() {
-        try (Hsm hsm = invocation.open()) {
-            Session session = pin.login(invocation, hsm, choice.in(hsm));
-            StoredKey stored = key.one(hsm, session).secretHalf();
-            DataSigner signer = new DataSigner(session, stored, signing.of(stored));
-            return new RepeatedInput(files.in()).readUntilApproved(invocation.approvals(), signer::sign);
+    private byte[] signPlain() {
+        try (Signers signers = options.open(invocation, sendsData)) {
+            return signers.sign(choose(signers).get(0), files.in());
         }
     }
 
     private List<byte[]> sign(FileSet input) {
-        try (Hsm hsm = invocation.open()) {
-            Session session = pin.login(invocation, hsm, choice.in(hsm));
-            StoredKey stored = key.one(hsm, session).secretHalf();
-            SignFiles order = input.order(stored.known().orElse(KeyType.OTHER), signing);
-            List<byte[]> signatures = hsm.admin()
-                    .named()
-                    .signFiles(session.handle(), stored.uuid(), format, order.hash(), order.pss(), order.files());
-            if (invocation.approvals().isWanted()) {
-                input.requireUnchanged(order);
-            }
-            return signatures;
+        try (Signers signers = options.open(invocation, sendsData)) {
+            List<Signer> chosen = choose(signers);
+            Sha2 hash = input.hash(signers, chosen, options.signing.hashOr(""));
+            return input.sign(signers, chosen, hash, options.signing.isPss());
         }
+    }
+
+    private List<Signer> choose(Signers signers) {
+        SignerChoice choice = new SignerChoice(signers);
+        List<Candidates> names = Stream.concat(Stream.of(key), others.stream().map(KeyChoice::labelled))
+                .map(each -> choice.byLabel(each, format.isOpenPgp()))
+                .toList();
+        return choice.choose(names, options.pins(), format.isOpenPgp());
     }
 }

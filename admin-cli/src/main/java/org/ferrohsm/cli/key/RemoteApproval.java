@@ -3,6 +3,7 @@
 package org.ferrohsm.cli.key;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
@@ -23,7 +24,7 @@ import org.ferrohsm.core.boot.Machine;
 
 /** A call to the HTTP service that waits for approval. */
 final class RemoteApproval {
-    private static final int WAITING = 202;
+    static final int WAITING = 202;
     private static final Duration POLL = Duration.ofSeconds(5);
 
     /** For a service that has no room to hold the call, and answers at once. */
@@ -35,9 +36,10 @@ final class RemoteApproval {
     private final String result;
     private final String page;
     private final Set<String> named = new HashSet<>();
+    private volatile JsonNode announced = MissingNode.getInstance();
     private Instant ends = Machine.clock().instant().plus(ServiceClient.PATIENCE);
 
-    private RemoteApproval(Invocation invocation, AuthenticatedClient client, Answer waiting) {
+    RemoteApproval(Invocation invocation, AuthenticatedClient client, Answer waiting) {
         JsonNode fields = waiting.json();
         this.invocation = invocation;
         this.client = client;
@@ -50,53 +52,22 @@ final class RemoteApproval {
         this.id = UUID.fromString(fields.path("request").asText());
     }
 
-    /** The answer of a call that has been carried out. Without {@code --wait}, a call that needs approval ends the command. */
-    static Answer perform(Invocation invocation, AuthenticatedClient client, Call call) {
-        while (true) {
-            // If an answer is lost, the repeated call must not spend the approval and then ask for another.
-            Answer first = client.send(
-                            call.header("Idempotency-Key", UUID.randomUUID().toString()))
-                    .require();
-            Optional<Answer> done = first.status() == WAITING
-                    ? new RemoteApproval(invocation, client, first).await()
-                    : Optional.of(first);
-            if (done.isPresent()) {
-                return done.get();
-            }
-            invocation.remark("A new policy has ended the request. Asking again.");
-        }
+    String described() {
+        return "request " + id + " waits for its approvers at " + page;
     }
 
-    /** Empty if a new policy has ended the request. */
-    private Optional<Answer> await() {
-        ApprovalWait wait = invocation.approvals();
-        if (!wait.isWanted()) {
-            throw new CliException(
-                    ExitCode.APPROVAL_NEEDED,
-                    "request " + id + " waits for its approvers at " + page
-                            + " - add --wait, or repeat the command once it is approved");
-        }
-        JsonNode request = send(Call.get("/api/v1/requests/" + id)).require().json();
-        invocation.remark("Waiting for " + PlainText.line(request.path("quorum").asText()) + " to approve:\n" + page);
-        if (!request.has("job")) {
-            return poll(request);
-        }
-        // A signal to a CI job means that it was cancelled. A person who presses Ctrl-C can still come back for the
-        // result.
-        Thread withdrawal = new Thread(this::withdraw, "ferrohsm-withdraw");
-        Runtime.getRuntime().addShutdownHook(withdrawal);
-        try {
-            return poll(request);
-        } finally {
-            try {
-                Runtime.getRuntime().removeShutdownHook(withdrawal);
-            } catch (IllegalStateException e) {
-                // The signal has come, and the hook is running.
-            }
-        }
+    void announce() {
+        announced = send(Call.get("/api/v1/requests/" + id)).require().json();
+        invocation.remark(
+                "Waiting for " + PlainText.line(announced.path("quorum").asText()) + " to approve:\n" + page);
     }
 
-    private void withdraw() {
+    /** Whether a CI job has asked with its JWT. */
+    boolean isForJob() {
+        return announced.has("job");
+    }
+
+    void withdraw() {
         try {
             client.send(Call.delete("/api/v1/requests/" + id), () -> false).require();
             invocation.remark("Withdrew request " + id + ".");
@@ -105,9 +76,10 @@ final class RemoteApproval {
         }
     }
 
-    private Optional<Answer> poll(JsonNode first) {
+    /** Empty if a new policy has ended the request. */
+    Optional<Answer> await() {
         ApprovalWait wait = invocation.approvals();
-        JsonNode request = first;
+        JsonNode request = announced;
         while (true) {
             follow(request);
             long seconds = Math.min(POLL.toSeconds(), wait.timeLeft().toSeconds());

@@ -5,48 +5,46 @@ package org.ferrohsm.cli.key;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.ferrohsm.cli.command.DataFiles;
-import org.ferrohsm.cli.command.TextFile;
 import org.ferrohsm.cli.output.CliException;
 import org.ferrohsm.cli.output.ExitCode;
 import org.ferrohsm.cli.remote.Answer;
 import org.ferrohsm.cli.remote.Call;
 import org.ferrohsm.core.admin.FileInput;
 import org.ferrohsm.core.admin.KeyAction.SignFiles;
-import org.ferrohsm.core.admin.KeyType;
 import org.ferrohsm.core.admin.SignatureFormat;
 import org.ferrohsm.core.openpgp.ClearText;
 import org.ferrohsm.core.openpgp.OpenPgpCertificate;
 import org.ferrohsm.core.openpgp.OpenPgpKey;
-import org.ferrohsm.core.openpgp.Packets;
 import org.ferrohsm.core.openpgp.Sha2;
-import org.jspecify.annotations.Nullable;
 
 /** Signs files with a key of the HTTP service, and believes the answer only if every signature verifies. */
 record RemoteFiles(RemoteSigner remote) {
-    /** {@code expected} is the public key or certificate that the key must have; null to trust the service. */
-    List<byte[]> sign(FileSet files, @Nullable Path expected) {
-        JsonNode key = remote.key();
-        String type = key.path("type").asText();
-        SignatureCheck.Method method = new SignatureCheck.Method(type, remote.algorithm(type));
-        long version = RemoteSigner.newestVersion(key);
-        byte[] publicKey = remote.publicKey(version, expected);
-        KeyType kind = typeOf(type);
-        SignFiles order = files.order(kind, remote.signing());
-        Optional<OpenPgpKey> issuer =
-                files.format().isOpenPgp() ? Optional.of(issuer(version, kind, publicKey, expected)) : Optional.empty();
+    /** Sends the call, and returns what waits for its signatures. {@code issuer} is empty for bare ones. */
+    Supplier<List<byte[]>> ask(
+            RemoteApprovals approvals,
+            FileSet files,
+            SignFiles order,
+            Signer signer,
+            byte[] publicKey,
+            Optional<OpenPgpKey> issuer) {
+        remote.requireNotReplaced(signer);
+        Supplier<Answer> answer = approvals.ask(remote.withPurpose(call(order, signer.number()), null));
+        return () -> verified(remote.await(answer, signer.number()), files, order, publicKey, issuer);
+    }
 
-        Answer answer = remote.perform(remote.withPurpose(call(order, version), null), version);
+    private List<byte[]> verified(
+            Answer answer, FileSet files, SignFiles order, byte[] publicKey, Optional<OpenPgpKey> issuer) {
+        SignatureCheck.Method method = remote.method(publicKey);
         List<byte[]> signatures = answer.json()
                 .path("signatures")
                 .valueStream()
@@ -73,13 +71,6 @@ record RemoteFiles(RemoteSigner remote) {
         return signatures;
     }
 
-    private static KeyType typeOf(String name) {
-        return Arrays.stream(KeyType.values())
-                .filter(type -> name.equals(type.toString()) || name.startsWith(type + ":"))
-                .findFirst()
-                .orElse(KeyType.OTHER);
-    }
-
     private Call call(SignFiles order, long version) {
         List<Map<String, Object>> files = order.files().stream()
                 .map(file -> Map.<String, Object>of(
@@ -98,22 +89,6 @@ record RemoteFiles(RemoteSigner remote) {
                         files,
                         "version",
                         version));
-    }
-
-    /** A pinned certificate also pins the fingerprint, by which others look for the key. */
-    private OpenPgpKey issuer(long version, KeyType type, byte[] publicKey, @Nullable Path expected) {
-        OpenPgpKey served =
-                certificate(version).orElseThrow(KeyExport::noCertificate).key();
-        byte[] pinned = expected == null ? new byte[0] : TextFile.bytes(expected);
-        if (!served.is(type, publicKey)
-                || (Packets.isOpenPgp(pinned)
-                        && !OpenPgpCertificate.read(pinned).key().fingerprint().equals(served.fingerprint()))) {
-            throw new CliException(
-                    ExitCode.INVALID,
-                    "the service has another OpenPGP certificate for the key, with the fingerprint "
-                            + served.fingerprint());
-        }
-        return served;
     }
 
     private static boolean verifies(OpenPgpKey issuer, SignFiles order, InputStream file, byte[] signature)

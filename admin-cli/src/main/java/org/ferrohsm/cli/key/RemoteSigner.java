@@ -8,24 +8,21 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.Base64;
-import java.util.Comparator;
 import java.util.Map;
+import java.util.function.Supplier;
 import org.ferrohsm.cli.command.DataFiles;
 import org.ferrohsm.cli.command.Invocation;
 import org.ferrohsm.cli.command.SigningOptions;
-import org.ferrohsm.cli.command.TextFile;
 import org.ferrohsm.cli.output.CliException;
 import org.ferrohsm.cli.output.ExitCode;
 import org.ferrohsm.cli.output.PlainText;
 import org.ferrohsm.cli.pki.PemText;
-import org.ferrohsm.cli.pki.X509Text;
+import org.ferrohsm.cli.pki.PublicKeyType;
 import org.ferrohsm.cli.remote.Answer;
 import org.ferrohsm.cli.remote.AuthenticatedClient;
 import org.ferrohsm.cli.remote.Call;
-import org.ferrohsm.core.openpgp.OpenPgpCertificate;
-import org.ferrohsm.core.openpgp.Packets;
+import org.ferrohsm.core.admin.KeyType;
 import org.jspecify.annotations.Nullable;
 
 /** Signs with a key of the HTTP service, and believes the answer only if it verifies. */
@@ -33,16 +30,11 @@ record RemoteSigner(
         Invocation invocation, AuthenticatedClient client, String label, SigningOptions signing, boolean sendsData) {
     private static final int LONGEST_PURPOSE = 200;
 
-    /**
-     * @param file null for the standard input
-     * @param expected the public key or certificate that the key must have; null to trust the service
-     */
-    byte[] sign(@Nullable Path file, @Nullable Path expected) {
-        JsonNode key = key();
-        String type = key.path("type").asText();
-        SignatureCheck.Method method = new SignatureCheck.Method(type, algorithm(type));
-        long version = newestVersion(key);
-        byte[] served = publicKey(version, expected);
+    /** {@code file} is null for the standard input. */
+    byte[] sign(@Nullable Path file, Signer signer, byte[] served) {
+        SignatureCheck.Method method = method(served);
+        long version = signer.number();
+        requireNotReplaced(signer);
         SignatureCheck check = DataFiles.read(file, in -> SignatureCheck.read(in, method, served, sendsData));
         Answer answer = perform(withPurpose(call(method, version, check.input()), file), version);
         byte[] signature = bytes(answer, answer.json().path("signature"));
@@ -59,34 +51,7 @@ record RemoteSigner(
         return signature;
     }
 
-    /** Compares it with {@code expected} before anybody is asked to approve a signature that would be thrown away. */
-    byte[] publicKey(long version, @Nullable Path expected) {
-        byte[] served = served(version);
-        if (expected != null && !Arrays.equals(publicKeyIn(expected), served)) {
-            throw new CliException(
-                    ExitCode.INVALID,
-                    expected + " is not the public key of version " + version + " of " + PlainText.quoted(label)
-                            + " at " + client.service().origin() + ": " + mismatch(publicKeyIn(expected), version));
-        }
-        return served;
-    }
-
-    /** The file is the job's last guard against a swapped key, so only a rotation is a reason to change it. */
-    private String mismatch(byte[] expected, long version) {
-        return key().path("versions")
-                .valueStream()
-                .map(each -> each.path("version").asLong())
-                .filter(older -> older < version)
-                .sorted(Comparator.reverseOrder())
-                .filter(older -> Arrays.equals(expected, served(older)))
-                .findFirst()
-                .map(older -> "it is that of version " + older
-                        + ", so the key was rotated. Once its administrators confirm that, update the file")
-                .orElse("it matches no version, so the key was replaced, or this is the wrong key or service."
-                        + " Keep the file as it is, and tell the key's administrators");
-    }
-
-    private byte[] served(long version) {
+    byte[] publicKey(long version) {
         Answer answer = client.send(Call.get(path("/public?format=pem&version=" + version)));
         return PemText.content(answer.require().http().body(), "the service's public key", "PUBLIC KEY");
     }
@@ -103,10 +68,26 @@ record RemoteSigner(
                 .orElse(1);
     }
 
-    /** An approval is for one version. The service refuses one that has been retired since as if it had been chosen by mistake. */
+    /** The service would answer as it does after a rotation during the wait. */
+    void requireNotReplaced(Signer signer) {
+        if (!signer.isActive() && newestVersion(key()) > signer.number()) {
+            throw new CliException(
+                    ExitCode.REFUSED,
+                    signer.described() + " is " + PlainText.line(signer.state())
+                            + ", and only an active version signs");
+        }
+    }
+
     Answer perform(Call call, long version) {
+        try (RemoteApprovals approvals = new RemoteApprovals(invocation, client)) {
+            return await(approvals.ask(call), version);
+        }
+    }
+
+    /** An approval is for one version. The service refuses one that has been retired since as if it had been chosen by mistake. */
+    Answer await(Supplier<Answer> answer, long version) {
         try {
-            return RemoteApproval.perform(invocation, client, call);
+            return answer.get();
         } catch (CliException e) {
             if (e.exit() == ExitCode.UNSUPPORTED && newestVersion(key()) > version) {
                 throw new CliException(
@@ -118,20 +99,11 @@ record RemoteSigner(
         }
     }
 
-    String algorithm(String type) {
-        if (type.equals("ed25519")) {
-            return SignatureCheck.EDDSA;
-        }
-        if (type.startsWith("ml-dsa:")) {
-            return SignatureCheck.ML_DSA + "-" + type.substring("ml-dsa:".length());
-        }
-        if (!type.startsWith("ec:") && !type.startsWith("rsa")) {
-            throw new CliException(
-                    ExitCode.UNSUPPORTED,
-                    "the key " + PlainText.quoted(label) + " has the type " + type
-                            + ", but --server needs an RSA, EC, Ed25519 or ML-DSA key");
-        }
-        return signing.jwsName(type.startsWith("rsa"));
+    SignatureCheck.Method method(byte[] publicKey) {
+        KeyType type = PublicKeyType.of(publicKey);
+        boolean choosesHash = type == KeyType.RSA || type.ecdsaWidth() > 0;
+        return new SignatureCheck.Method(
+                type.toString(), choosesHash ? signing.jwsName(type == KeyType.RSA) : type.defaultSignature());
     }
 
     private Call call(SignatureCheck.Method method, long version, byte[] input) {
@@ -190,17 +162,5 @@ record RemoteSigner(
         } catch (IOException e) {
             throw answer.unexpected("a signature that is not base64");
         }
-    }
-
-    private static byte[] publicKeyIn(Path file) {
-        byte[] content = TextFile.bytes(file);
-        if (Packets.isOpenPgp(content)) {
-            return OpenPgpCertificate.read(content).key().publicKeyInfo();
-        }
-        return new String(content, StandardCharsets.ISO_8859_1).contains("BEGIN CERTIFICATE")
-                ? X509Text.read(PemText.certificates(content, file.toString()).get(0))
-                        .getPublicKey()
-                        .getEncoded()
-                : PemText.content(content, file.toString(), "PUBLIC KEY");
     }
 }

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import org.ferrohsm.cli.command.CredentialFile;
 import org.ferrohsm.cli.command.Invocation;
+import org.ferrohsm.cli.command.KeyChoice;
 import org.ferrohsm.cli.command.KeyName;
 import org.ferrohsm.cli.command.PinOption;
 import org.ferrohsm.cli.command.TokenOption;
@@ -70,11 +71,19 @@ final class ServerOptions {
 
     /** The label of the key that is meant. */
     static String label(KeyName key, PinOption pin, TokenOption choice) {
+        refuse(pin, choice);
+        return label(key);
+    }
+
+    static void refuse(PinOption pin, TokenOption choice) {
         if (pin.isGiven() || choice.isGiven()) {
             throw new CliException(
                     ExitCode.USAGE,
                     "--server takes neither --pin nor --token: the credential says who signs, and in which token");
         }
+    }
+
+    static String label(KeyChoice key) {
         return key.name()
                 .orElseThrow(() -> new CliException(ExitCode.USAGE, "--server needs the key's name, and takes no id"));
     }

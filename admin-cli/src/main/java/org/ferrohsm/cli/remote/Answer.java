@@ -40,11 +40,15 @@ public record Answer(String origin, HttpAnswer http) {
         if (status() / 100 == 2) {
             return this;
         }
-        // The service gives a reason for each refusal. A proxy's 403 must not pass for a denial.
-        if (status() < 500 && !http.isTransient() && !parsed().path("detail").isTextual()) {
+        if (status() < 500 && !http.isTransient() && !isRefusal()) {
             throw unexpected(http.describe());
         }
         throw new CliException(exitCode(), problem());
+    }
+
+    /** The service gives a reason for each refusal. A proxy's 403 must not pass for a denial. */
+    public boolean isRefusal() {
+        return parsed().path("detail").isTextual();
     }
 
     /** Why the call failed. */

@@ -34,7 +34,7 @@ public enum Sha2 {
     }
 
     /** Its number in OpenPGP. */
-    int tag() {
+    public int tag() {
         return tag;
     }
 
