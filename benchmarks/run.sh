@@ -5,7 +5,7 @@
 # Measures the PKCS#11 library against SoftHSM2 in one process, operation by operation in turn, and the core against its
 # engines with JMH. Ratios hold where the machine's speed drifts; absolute figures do not.
 #
-#   benchmarks/run.sh [p11|modes|daemon|start|programs|jmh|sign|pq|jca|audit|disclosures|evidence|search|many]
+#   benchmarks/run.sh [p11|modes|daemon|start|programs|jmh|sign|pq|jca|audit|disclosures|evidence|search|many|backups]
 #   benchmarks/run.sh default [--help]
 #   benchmarks/run.sh builds [--help] DIST...
 #
@@ -194,6 +194,12 @@ modes() {
         }' "$work/embedded" "$work/auto"
 }
 
+# Continuous backups against none, in a small store and a large one.
+backups() {
+    java_classes
+    "$JAVA_HOME/bin/java" -cp "$here/target/classes:$here/target/lib/*" org.ferrohsm.benchmarks.BackupCost "$work" 100 "${MANY:-100000}"
+}
+
 case $what in
     builds) shift && python3 -B "$here/builds.py" "$@" ;;
     default) shift && "$here/default_mode.py" "$root/dist" "$softhsm" "$@" ;;
@@ -211,6 +217,7 @@ case $what in
     evidence) evidence ;;
     search) search ;;
     many) many ;;
+    backups) backups ;;
     all) "$0" default && (modes) && (daemon) && (start) && (programs) && jmh && sign && (jca) && audit && many ;;
-    *) echo "benchmarks/run.sh: unknown part \"$what\": use default, p11, modes, daemon, start, programs, builds, jmh, sign, pq, jca, audit, disclosures, evidence, search or many. \`make checks\` lists the other benchmarks" >&2; exit 2 ;;
+    *) echo "benchmarks/run.sh: unknown part \"$what\": use default, p11, modes, daemon, start, programs, builds, jmh, sign, pq, jca, audit, disclosures, evidence, search, many or backups. \`make checks\` lists the other benchmarks" >&2; exit 2 ;;
 esac

@@ -60,7 +60,7 @@ public final class ManyObjects {
     }
 
     /** Private secret keys in transactions of a thousand, as an import would make them. */
-    private static void fill(Path folder, Map<String, String> settings, int count) {
+    static void fill(Path folder, Map<String, String> settings, int count) {
         try (OpenToken token = new OpenToken(folder, settings, true)) {
             Template template = Template.builder()
                     .put(Cka.CKA_CLASS, Cko.CKO_SECRET_KEY)
@@ -72,15 +72,15 @@ public final class ManyObjects {
             TokenAccess access = token.session.access();
             long handle = token.hsm.objects().create(token.session, template);
             AttributeSet like = access.open(handle, Fault.OBJECT_HANDLE_INVALID).attributes();
-            HsmObject[] batch = new HsmObject[BATCH];
+            HsmObject[] batch = new HsmObject[Math.min(BATCH, count)];
             for (int made = 0; made < count; made += BATCH) {
-                for (int i = 0; i < BATCH; i++) {
+                for (int i = 0; i < batch.length; i++) {
                     batch[i] = object(like, made + i);
                 }
                 AuditEvent.Builder event = AuditEvent.of(AuditAction.OBJECT_CREATE)
                         .actor("benchmark")
                         .session(token.session.handle())
-                        .object(batch[BATCH - 1].id(), 1);
+                        .object(batch[batch.length - 1].id(), 1);
                 access.writer().insert(access.keys(), event, batch);
                 Arrays.stream(batch).forEach(HsmObject::close);
             }

@@ -96,19 +96,24 @@ final class Node {
     private int policies;
 
     Node(Path parent, String name) throws IOException {
-        this(parent, name, "memory:");
+        this(parent, name, "memory:", "");
     }
 
     /** Opens or creates {@code NAME/store.db}. */
     static Node onDisk(Path parent, String name) throws IOException {
-        return new Node(parent, name, "sqlite:" + parent.resolve(name).resolve("store.db"));
+        return onDisk(parent, name, "");
     }
 
-    private Node(Path parent, String name, String store) throws IOException {
+    /** The same with more lines in its configuration. */
+    static Node onDisk(Path parent, String name, String more) throws IOException {
+        return new Node(parent, name, "sqlite:" + parent.resolve(name).resolve("store.db"), more);
+    }
+
+    private Node(Path parent, String name, String store, String more) throws IOException {
         this.name = name;
         folder = Files.createDirectories(parent.resolve(name).resolve("cosigners"));
         Path settings = Files.writeString(
-                folder.resolveSibling("settings"), "cosigner.timeout = 120\ncosigner.folder = " + folder + "\n");
+                folder.resolveSibling("settings"), "cosigner.timeout = 120\ncosigner.folder = " + folder + "\n" + more);
         hsm = HsmRuntime.open(TestTokens.withCheapPins(HsmConfig.load(Map.of(
                 "HOME",
                 parent.resolve(name).toString(),
