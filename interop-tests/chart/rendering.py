@@ -18,7 +18,8 @@ EVERYTHING = {
     "webhooks": {"team": {"format": "slack", "secret": "slack"}}, "ingress": {"enabled": True},
     "networkPolicy": {"from": [{"ipBlock": {"cidr": "192.0.2.0/24"}}], "egress": [{"ports": [{"port": 5432}]}]},
     "monitoring": {"enabled": True, "dashboard": True, "labels": {"release": "prometheus"}},
-    "backup": {"schedule": "0 2 * * *", "claim": "backups"}, "config": {"serve.rate": 1000000},
+    "backup": {"to": ["s3:https://s3.example.org/backups"], "schedule": "0 2 * * *", "claim": "backups"},
+    "config": {"serve.rate": 1000000},
     "policy": '{"text": "a: b # {{ c }}\\n"}', "modules": {"pay.wasm": "AGFzbQEAAAA="},
 }
 
@@ -118,6 +119,13 @@ class Rendering(unittest.TestCase):
         for file in files:
             self.assertIn(("StatefulSet", "hsm"), render({}, "-f", file))
 
+    def test_a_mounted_folder_can_be_backed_up_to_and_restored_from(self):
+        text = template({"backup": {"to": ["/mnt/nas/hsm"]}, "restore": {"place": "/mnt/nas/hsm"},
+                         "extraVolumes": [{"name": "nas", "persistentVolumeClaim": {"claimName": "nas"}}],
+                         "extraVolumeMounts": [{"name": "nas", "mountPath": "/mnt/nas", "containers": ["daemon"]}]})
+        self.assertIn("backup.to = /mnt/nas/hsm", text)
+        self.assertIn('"restore": "/mnt/nas/hsm"', text)
+
     def test_values_that_cannot_work_are_refused_with_the_cause(self):
         for values, cause in (
             ({"replicas": 2}, "several replicas cannot share SQLite"),
@@ -128,6 +136,8 @@ class Rendering(unittest.TestCase):
             ({"seal": {"key": "arn:aws:kms:eu-central-1:1:key/k"}}, "check seal.type"),
             ({"seal": {"type": "aws", "key": "k"}}, "needs seal.role"),
             ({"backup": {"schedule": "0 2 * * *"}}, "backup.claim"),
+            ({"backup": {"to": ["/var/lib/ferrohsm/place"]}}, "in no volume of extraVolumeMounts"),
+            ({"backup": {"to": ["s3:https://s3.example.org/backups"]}}, "audit.s3.role"),
             ({"config": {"store": "memory:"}}, "config cannot set store"),
             ({"service": {"type": "LoadBalancer"}}, "networkPolicy.from"),
         ):

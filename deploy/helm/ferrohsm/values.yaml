@@ -196,7 +196,10 @@ monitoring:
   dashboard: false
 
 backup:
-  # As for a CronJob, such as "0 2 * * *".
+  # Places that get every change: s3:https://s3.eu-central-1.amazonaws.com/BUCKET/PREFIX with audit.s3, or a folder in a volume of
+  # extraVolumeMounts that all pods share.
+  to: []
+  # For a CronJob that fetches full backups, such as "0 2 * * *".
   schedule: ""
   # Such as Europe/Berlin. The default is that of Kubernetes' controller manager.
   timeZone: ""
@@ -205,8 +208,9 @@ backup:
   keep: 14
   owners: [operators]
 
-# Fills an empty store from a backup.
+# Fills an empty store from a place as in backup.to, or from a file in a claim.
 restore:
+  place: ""
   claim: ""
   file: ""
 

@@ -21,6 +21,7 @@
   "seal.credentials.folder" "/run/seal"
   "audit.key.folder" "/var/lib/ferrohsm/audit-keys"
   "audit.anchors" (join " " $v.audit.anchors)
+  "backup.to" (join " " $v.backup.to)
   "audit.anchor.folder" "/var/lib/ferrohsm/anchors"
   "audit.anchor.s3.region" $v.audit.s3.region
   "audit.anchor.s3.key.file" ($v.audit.s3.secret | empty | ternary "/etc/ferrohsm/s3.key" "/run/identity/s3.key") }}

@@ -38,7 +38,7 @@
   (list "tls.secret" $v.tls.secret "tls.crt tls.key" "always")
   (list "audit.s3.secret" $v.audit.s3.secret "s3.key" "always") }}
 {{- if eq $v.seal.type "credential" }}
-{{- $when := or $v.seal.secret $v.restore.claim | empty | ternary "later" "always" }}
+{{- $when := or $v.seal.secret $v.restore.claim $v.restore.place | empty | ternary "later" "always" }}
 {{- $secrets = append $secrets (list "the seal" (include "ferrohsm.sealSecret" .) "ferrohsm.seal" $when) }}
 {{- else }}
 {{- $secrets = append $secrets (list "seal.secret" $v.seal.secret "token" "always") }}
@@ -96,7 +96,7 @@
   "url" (include "ferrohsm.url" .)
   "replicas" $v.replicas
   "monitoring" $v.monitoring.enabled
-  "restore" $v.restore.file
+  "restore" ($v.restore.place | default $v.restore.file)
   "pins" (dict "name" (include "ferrohsm.pinsSecret" .) "provided" (not (empty $v.pins.secret)))
   "seal" (dict "type" $v.seal.type "shares" $v.seal.shares "threshold" $v.seal.threshold
     "secret" (dict "name" (include "ferrohsm.sealSecret" .) "provided" (not (empty (include "ferrohsm.ownSealSecret" .)))))

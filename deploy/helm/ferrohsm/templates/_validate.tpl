@@ -94,13 +94,26 @@
 {{- fail (printf "set both %s.claim and %s.file" $name $name) }}
 {{- end }}
 {{- end }}
-{{- if and $v.restore.claim (gt (int $v.replicas) 1) }}
+{{- if and $v.restore.claim $v.restore.place }}
+{{- fail "set restore.place or restore.claim, but not both" }}
+{{- else if and (or $v.restore.claim $v.restore.place) (gt (int $v.replicas) 1) }}
 {{- fail "restore with one replica, and add the others when you remove the value restore" }}
 {{- end }}
 
-{{- $s3 := regexMatch "(^| )s3:" (join " " $v.audit.anchors) }}
+{{- $places := append ($v.backup.to | default list) $v.restore.place | compact }}
+{{- range $place := $places }}
+{{- $isMounted := hasPrefix "s3:" $place }}
+{{- range include "ferrohsm.extra" (list $v.extraVolumeMounts "daemon") | fromYamlArray }}
+{{- $isMounted = or $isMounted (hasPrefix (print (clean .mountPath) "/") (print (clean $place) "/")) }}
+{{- end }}
+{{- if not $isMounted }}
+{{- fail (printf "the place %s is in no volume of extraVolumeMounts, so it would be lost with the pod or the store" $place) }}
+{{- end }}
+{{- end }}
+
+{{- $s3 := regexMatch "(^| )s3:" (concat ($v.audit.anchors | default list) $places | join " ") }}
 {{- if ne (list $v.audit.s3.role $v.audit.s3.secret | compact | len) (ternary 1 0 $s3) }}
-{{- fail "an s3: anchor in audit.anchors and exactly one of audit.s3.role and audit.s3.secret go together" }}
+{{- fail "s3: in audit.anchors, backup.to or restore.place, and exactly one of audit.s3.role and audit.s3.secret, go together" }}
 {{- end }}
 
 {{- range $name, $client := $v.clients }}
@@ -117,7 +130,7 @@
 {{- fail "give the policy in the value policy, and not in files" }}
 {{- end }}
 {{- range $key := keys $v.config | sortAlpha }}
-{{- if regexMatch "^(store|mode|node|remote|token\\.profile|daemon\\.(socket|allow|officers)|audit\\.(anchors|anchor\\.s3\\.region)|serve\\.(url|listen.*|acme.*|kms.*)|.*\\.(folder|file))$" $key }}
+{{- if regexMatch "^(store|mode|node|remote|token\\.profile|backup\\.to|daemon\\.(socket|allow|officers)|audit\\.(anchors|anchor\\.s3\\.region)|serve\\.(url|listen.*|acme.*|kms.*)|.*\\.(folder|file))$" $key }}
 {{- fail (printf "config cannot set %s, which the chart decides" $key) }}
 {{- end }}
 {{- end }}

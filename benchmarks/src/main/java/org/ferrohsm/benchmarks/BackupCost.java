@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.benchmarks;
 
-import org.ferrohsm.core.call.Output;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
@@ -18,6 +17,7 @@ import java.util.stream.Stream;
 import org.ferrohsm.core.attribute.Template;
 import org.ferrohsm.core.backup.continuous.ContinuousBackups;
 import org.ferrohsm.core.call.MechanismCall;
+import org.ferrohsm.core.call.Output;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Ckm;
 
@@ -28,7 +28,7 @@ import org.ferrohsm.core.ck.Ckm;
 public final class BackupCost {
     private static final int WARM_UP_TURNS = 5;
     private static final int TURNS = 11;
-    private static final int SIGNATURES = 500;
+    private static final int SIGNATURES = 300;
     private static final int KEYS = 50;
     private static final Duration PATIENCE = Duration.ofMinutes(10);
 
@@ -77,6 +77,7 @@ public final class BackupCost {
                                 .put(Cka.CKA_TOKEN, true)
                                 .put(Cka.CKA_VALUE_LEN, 32)
                                 .build());
+        save(token);
     }
 
     private static void save(OpenToken token) {

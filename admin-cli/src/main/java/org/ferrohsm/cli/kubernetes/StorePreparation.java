@@ -21,11 +21,14 @@ import java.util.stream.Stream;
 import org.ferrohsm.cli.command.Hsm;
 import org.ferrohsm.cli.output.CliException;
 import org.ferrohsm.cli.output.ExitCode;
+import org.ferrohsm.core.backup.restore.Selection;
+import org.ferrohsm.core.boot.BackupPlaces;
 import org.ferrohsm.core.boot.HsmConfig;
 import org.ferrohsm.core.boot.HsmRestore;
 import org.ferrohsm.core.boot.HsmSeals;
 import org.ferrohsm.core.config.ConfigKey;
 import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.core.seal.SealKeySource;
 import org.ferrohsm.core.seal.SecretLines;
 import org.ferrohsm.core.seal.provider.Ceremony;
 import org.ferrohsm.core.seal.slip39.Slip39;
@@ -166,22 +169,44 @@ record StorePreparation(Release release, HsmConfig config, Folders folders, Cons
         return SecretBytes.adopt(all.toByteArray());
     }
 
+    /** {@code backup} is a place, or the name of a file in the claim. */
     private void restore(String backup) {
+        boolean isPlace = BackupPlaces.isRemote(backup) || backup.startsWith("/");
         Path file = folders.backups().resolve(backup);
-        if (!Files.isRegularFile(file)) {
+        if (!isPlace && !Files.isRegularFile(file)) {
             throw new CliException(ExitCode.NOT_FOUND, "restore.claim has no file " + backup + "; " + newestBackups());
         }
         release.note(Map.of(Status.RESTORING, backup));
         try (Ceremony ceremony = new Ceremony(config.seals(), System::nanoTime);
                 SecretBytes shares = lines(release.read(release.secret("shares")))) {
-            HsmRestore.Restored restored =
-                    new HsmRestore(config, Hsm.actor()).restore(file, ceremony.with(shares, ""), (done, total) -> {});
+            HsmRestore restore = new HsmRestore(config, Hsm.actor());
+            SealKeySource seals = ceremony.with(shares, "");
+            if (isPlace) {
+                restorePlace(restore, backup, seals);
+                return;
+            }
+            HsmRestore.Restored restored = restore.restore(file, seals, (done, total) -> {});
             log.accept("Restored the store as it was at " + restored.manifest().madeAt()
                     + ". Repeat any later revocation, suspension or destruction."
                     + " The audit log up to the backup is in " + restored.oldLog() + ".");
         } catch (HsmException e) {
             throw Hsm.openFailure(e);
         }
+    }
+
+    private void restorePlace(HsmRestore restore, String place, SealKeySource seals) {
+        HsmRestore.Restored restored = restore.restore(
+                        BackupPlaces.of(config, place),
+                        Selection.LATEST,
+                        seals,
+                        config.storeFile()
+                                .map(Path::getParent)
+                                .filter(Files::isDirectory)
+                                .orElseGet(() -> Path.of(System.getProperty("java.io.tmpdir"))),
+                        (done, total) -> {})
+                .restored();
+        log.accept("Restored the store from " + place + ", up to record " + (restored.firstLost() - 1)
+                + ". The audit log up to there is in " + restored.oldLog() + ".");
     }
 
     private String newestBackups() {

@@ -113,7 +113,8 @@ public final class ChangeNotes implements LayeredStore.Interceptor {
         Optional<Journal> stored = Journal.load(entries, tx);
         // Nobody may be sending any more, and notes must not pile up for ever.
         if (!sends
-                && stored.filter(old -> old.last - old.removed < MOST_WAITING).isEmpty()) {
+                && stored.filter(old -> old.last - old.removed < 3 * MOST_WAITING)
+                        .isEmpty()) {
             ownEnd = NONE;
             return new Noted<>(result, NONE, NONE);
         }

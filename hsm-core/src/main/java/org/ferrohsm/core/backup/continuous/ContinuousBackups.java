@@ -118,7 +118,11 @@ public final class ContinuousBackups implements AutoCloseable {
     /** Sends at once, and waits at most this long for {@link #isSaved}. */
     public boolean await(long position, Duration most) {
         senders.forEach(sender -> sender.want(position, 0));
-        return isOn() && awaitUntil(() -> isSaved(position), most);
+        long began = System.nanoTime();
+        // The store is only asked if this process's senders take long, since another may have sent it.
+        BooleanSupplier isDone = () -> senders.stream().anyMatch(sender -> sender.has(position))
+                || (System.nanoTime() - began >= POLL_NANOS && isSaved(position));
+        return isOn() && (awaitUntil(isDone, most) || isSaved(position));
     }
 
     private boolean awaitUntil(BooleanSupplier isDone, Duration most) {

@@ -13,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import org.ferrohsm.audit.log.AuditHead;
 import org.ferrohsm.audit.log.Segments;
 import org.ferrohsm.audit.record.AuditAction;
@@ -28,6 +29,7 @@ import org.ferrohsm.core.seal.RootKey;
 import org.ferrohsm.store.api.AuditRow;
 import org.ferrohsm.store.api.Scopes;
 import org.ferrohsm.store.api.StoreReader;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Adds increments to a place's chain. A place never overwrites a file, so of the nodes that try at once, one adds the next number and
@@ -37,12 +39,17 @@ final class Increments {
     /** More new records than this are sent as a full backup, which does not have to fit into memory. */
     private static final int MOST_RECORDS = 100_000;
 
+    /** A file that was added this recently is not read again before the next. */
+    private static final long FRESH_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
     static final String NO_NOTES = "rows were changed without notes";
 
     private final SenderParts parts;
     private final Place place;
     private final PlaceRows rows;
     private final ChainCheck check;
+    private Chain.@Nullable End added;
+    private long addedNanos;
 
     /** Only a full backup can continue the chain. */
     private static final class Gap extends RuntimeException {
@@ -87,10 +94,11 @@ final class Increments {
         return Optional.empty();
     }
 
-    /** Sends what {@code chain} lacks, or notes in the store why that cannot be done. */
-    void send(Chain chain) throws IOException {
-        if (!check.hasEnd(chain)) {
-            return;
+    /** Sends what {@code chain} lacks and returns its new end, or notes in the store why that cannot be done. */
+    Optional<Chain.End> send(Chain chain) throws IOException {
+        boolean isFresh = chain.end().equals(added) && System.nanoTime() - addedNanos < FRESH_NANOS;
+        if (!isFresh && !check.hasEnd(chain)) {
+            return Optional.empty();
         }
         Optional<Sealed> next;
         try {
@@ -98,10 +106,10 @@ final class Increments {
                     .read(tx -> chain.equals(rows.load(tx).chain) ? Optional.of(seal(tx, chain)) : Optional.empty());
         } catch (Gap gap) {
             rows.updateWith(chain, (tx, state) -> state.closed = String.valueOf(gap.getMessage()));
-            return;
+            return Optional.empty();
         }
         if (next.isEmpty()) {
-            return;
+            return Optional.empty();
         }
         String name = chain.file(next.get().end.number()).name();
         try {
@@ -111,9 +119,11 @@ final class Increments {
                 throw e;
             }
             adopt(chain, name);
-            return;
+            return Optional.empty();
         }
-        rows.extended(new Chain(chain.start(), next.get().end));
+        added = next.get().end;
+        addedNanos = System.nanoTime();
+        return rows.extended(new Chain(chain.start(), next.get().end)) ? next.map(Sealed::end) : Optional.empty();
     }
 
     private Sealed seal(StoreReader tx, Chain chain) {

@@ -20,7 +20,10 @@ import org.ferrohsm.store.api.StoreWriter;
 
 /** The transactions that change what the store knows of one place. Each checks that no other process was faster. */
 final class PlaceRows {
-    private static final int NOTES_REMOVED_AT_ONCE = 1000;
+    /** Notes are removed after every so many increments, which writes fewer pages. */
+    private static final int REMOVED_EVERY = 8;
+
+    private static final int NOTES_REMOVED_AT_ONCE = 2 * ChangeNotes.MOST_WAITING;
 
     /**
      * A chain that retention may delete.
@@ -89,9 +92,9 @@ final class PlaceRows {
         return PlaceState.entry(place) + ".earlier";
     }
 
-    /** Notes that the place has one more increment. */
-    void extended(Chain longer) {
-        update((tx, state) -> {
+    /** Notes that the place has one more increment. Returns whether that is the end of its current chain. */
+    boolean extended(Chain longer) {
+        PlaceState after = update((tx, state) -> {
             Chain known = state.chain;
             if (known == null || !known.isSame(longer)) {
                 changeEarlier(
@@ -106,6 +109,7 @@ final class PlaceRows {
                 saved(tx, state, longer);
             }
         });
+        return longer.equals(after.chain);
     }
 
     /** Notes a full backup before it is sent, so that retention finds it after a crash. */
@@ -174,6 +178,9 @@ final class PlaceRows {
 
     private void saved(StoreWriter tx, PlaceState state, Chain chain) {
         parts.onSaved().accept(tx, chain.end().records());
+        if (chain.end().number() % REMOVED_EVERY != 0) {
+            return;
+        }
         Journal.load(entries, tx)
                 .filter(journal -> journal.id.equals(chain.start().journal()))
                 .ifPresent(

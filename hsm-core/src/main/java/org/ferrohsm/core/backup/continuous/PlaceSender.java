@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import org.ferrohsm.audit.record.AuditText;
 import org.ferrohsm.core.backup.place.Place;
@@ -50,8 +51,10 @@ final class PlaceSender {
     private final AtomicLong wantedRecords = new AtomicLong();
     private final AtomicLong wantedChange = new AtomicLong();
     private final AtomicLong flushes = new AtomicLong();
+    private final AtomicBoolean hasWorkEnded = new AtomicBoolean();
 
     private volatile long flushed;
+    private volatile Chain.@Nullable End saved;
     private volatile boolean stopped;
     private volatile @Nullable String problem;
     private volatile @Nullable Long stepBegan;
@@ -60,6 +63,7 @@ final class PlaceSender {
     private boolean ending;
 
     private int stepsBehind;
+    private long preparedMillis;
     private long listedMillis;
     private long lostMillis;
     private int lostChains;
@@ -69,7 +73,7 @@ final class PlaceSender {
             Optional<Journal> journal, PlaceState state, long records, Optional<String> obstacle, boolean isOwn) {}
 
     /**
-     * @param prepare runs before each step
+     * @param prepare runs before anything is sent, and then once a second
      * @param onProgress runs after each step
      */
     PlaceSender(
@@ -86,7 +90,10 @@ final class PlaceSender {
         this.rows = new PlaceRows(parts, place.name(), allPlaces);
         this.check = new ChainCheck(place, rows);
         this.increments = new Increments(parts, place, rows, check);
-        this.worker = new PlaceWorker(parts, place, rows, check, process, wakeUps::release);
+        this.worker = new PlaceWorker(parts, place, rows, check, process, () -> {
+            hasWorkEnded.set(true);
+            wakeUps.release();
+        });
         thread.setDaemon(true);
     }
 
@@ -122,20 +129,41 @@ final class PlaceSender {
                 }
                 onProgress.run();
                 if (!isBusy || worker.isRunning()) {
-                    boolean unused = wakeUps.tryAcquire(1, TimeUnit.SECONDS);
+                    pause();
                 }
-                wakeUps.drainPermits();
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }
 
+    /** Waits for a second, or until there is something to do. Most who ask want what the last step has just sent. */
+    private void pause() throws InterruptedException {
+        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(1);
+        while (wakeUps.tryAcquire(deadline - System.nanoTime(), TimeUnit.NANOSECONDS)) {
+            wakeUps.drainPermits();
+            Chain.End end = saved;
+            if (stopped
+                    || end == null
+                    || hasWorkEnded.getAndSet(false)
+                    || !isFlushed()
+                    || wantedRecords.get() > end.records()
+                    || wantedChange.get() > end.change()) {
+                return;
+            }
+        }
+    }
+
+    /** Whether this thread has seen that the place has the log up to this length. It reads nothing. */
+    boolean has(long records) {
+        Chain.End end = saved;
+        return end != null && end.records() >= records;
+    }
+
     /** Returns whether there may be more to do. Nothing may end the thread, or backups would stop in silence. */
     private boolean attempt() {
         try {
             stepBegan = System.nanoTime();
-            prepare.run();
             return step();
         } catch (IOException | RuntimeException | Error e) {
             report(e);
@@ -151,6 +179,11 @@ final class PlaceSender {
         PlaceState state = view.state;
         Chain chain = state.chain;
         long now = parts.clock().millis();
+        saved = chain != null && view.isOwn ? chain.end() : null;
+        if (Math.abs(now - preparedMillis) >= 1000) {
+            prepare.run();
+            preparedMillis = now;
+        }
         worker.keepLease(state, now);
         boolean isBusy = isWorking;
         if (chain != null && (problem != null || Math.abs(now - listedMillis) >= MINUTE)) {
@@ -165,10 +198,11 @@ final class PlaceSender {
             if (view.journal.orElseThrow().dealt > 0 && !check.isKnownUnlocked()) {
                 check.requireUnlocked();
             }
-            increments.send(chain);
+            Optional<Chain.End> end = increments.send(chain);
+            saved = end.orElse(null);
             stepsBehind = 0;
             isSent = true;
-            isBusy = true;
+            isBusy |= end.isEmpty() || ending || chain.end().number() == 0;
         }
         // Retention has to wait until a new chain has caught up with the old one.
         if (!isWorking && !(isSent && chain != null && chain.end().number() == 0)) {
