@@ -30,6 +30,7 @@ test  python3          python3
 test  git              git
 test  curl             curl
 test  gpgv             gpgv
+test  sqv              sqv
 test  node             nodejs
 test  clang            clang
 test  wasm-ld          lld

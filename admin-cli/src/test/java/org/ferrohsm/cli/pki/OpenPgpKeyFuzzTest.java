@@ -59,9 +59,11 @@ class OpenPgpKeyFuzzTest {
         for (String saved : List.of(
                 armor.replace("\n", "\r\n"),
                 armor.replace("\n", "\\n"),
+                armor.replace(' ', '\u00a0'),
                 armor.replaceAll("(?m)^", "> "),
                 armor.replaceAll("(?m)^", "    ").replaceAll("(?m)^ *\n", ""),
                 "\ufeffOur key:\n" + armor + "Regards")) {
+            assertTrue(Packets.hasSecretKey(saved.getBytes(UTF_8)));
             assertEquals(expected, read(saved.getBytes(UTF_8)));
         }
         assertEquals(expected, read(armor.getBytes(UTF_16)));
@@ -120,7 +122,8 @@ class OpenPgpKeyFuzzTest {
         ByteArrayOutputStream file = new ByteArrayOutputStream();
         file.writeBytes(seed("gpg-nistp256"));
         for (int copy = 0; copy < copies; copy++) {
-            file.writeBytes(ByteBuffer.wrap(signature).putInt(time, copy + 1).array());
+            file.writeBytes(
+                    ByteBuffer.wrap(signature.clone()).putInt(time, copy + 1).array());
         }
         return file.toByteArray();
     }

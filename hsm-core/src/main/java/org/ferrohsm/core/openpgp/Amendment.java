@@ -143,7 +143,10 @@ public final class Amendment {
                 Instant time = old.time().plusSeconds(1);
                 if (!old.isRevocation()
                         && canMend(old, isAtHand)
-                        && times(component).noneMatch(time::equals)) {
+                        && times(component).noneMatch(time::equals)
+                        && component.own().stream()
+                                .noneMatch(other ->
+                                        other.isRevocation() && other.time().equals(old.time()))) {
                     repeat(component, old, time, old.statements(), isAtHand);
                 }
             }

@@ -21,8 +21,11 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.bouncycastle.asn1.ASN1ObjectIdentifier;
+import org.bouncycastle.asn1.DERNull;
+import org.bouncycastle.asn1.pkcs.PKCSObjectIdentifiers;
 import org.bouncycastle.asn1.pkcs.RSAPublicKey;
 import org.bouncycastle.asn1.sec.SECObjectIdentifiers;
+import org.bouncycastle.asn1.x509.AlgorithmIdentifier;
 import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
 import org.bouncycastle.bcpg.BCPGInputStream;
 import org.bouncycastle.bcpg.BCPGKey;
@@ -150,6 +153,13 @@ public final class OpenPgpKey {
 
     public byte[] publicKeyInfo() {
         try {
+            // The converter would test the modulus for primality, which takes longer than a signature.
+            if (packet.getKey() instanceof RSAPublicBCPGKey rsa) {
+                return new SubjectPublicKeyInfo(
+                                new AlgorithmIdentifier(PKCSObjectIdentifiers.rsaEncryption, DERNull.INSTANCE),
+                                new RSAPublicKey(rsa.getModulus(), rsa.getPublicExponent()))
+                        .getEncoded();
+            }
             return SubjectPublicKeyInfoFactory.createSubjectPublicKeyInfo(new BcPGPKeyConverter().getPublicKey(parsed))
                     .getEncoded();
         } catch (IOException | PGPException | RuntimeException e) {
@@ -211,9 +221,10 @@ public final class OpenPgpKey {
         return verifies(signature, document);
     }
 
-    /** Whether a signature names this key, which does not make it valid. */
+    /** Whether a signature names this key, or none. That does not make it valid. */
     boolean isIssuerOf(SignaturePacket signature) {
-        return signature.getKeyID() == parsed.getKeyID()
+        return signature.getKeyID() == 0
+                || signature.getKeyID() == parsed.getKeyID()
                 || Stream.of(Objects.requireNonNullElse(signature.getHashedSubPackets(), new SignatureSubpacket[0]))
                         .anyMatch(each -> each instanceof IssuerFingerprint issuer
                                 && Arrays.equals(issuer.getFingerprint(), parsed.getFingerprint()));

@@ -48,14 +48,14 @@ public final class Packets {
 
     /** Whether a file has OpenPGP's armor, or begins with the packet of a key. */
     public static boolean isOpenPgp(byte[] file) {
-        return isBinaryKey(file) || SmallText.ascii(file).contains(BEGIN);
+        return isBinaryKey(file) || text(file).contains(BEGIN);
     }
 
     /** The same for secret keys. */
     public static boolean hasSecretKey(byte[] file) {
         return isBinaryKey(file)
                 ? FIRST_BYTES_OF_SECRET.contains(file[0] & 0xff)
-                : SmallText.ascii(file).contains(BEGIN + "PRIVATE KEY");
+                : text(file).contains(BEGIN + "PRIVATE KEY");
     }
 
     private static boolean isBinaryKey(byte[] file) {
@@ -74,7 +74,7 @@ public final class Packets {
             throw Fault.DATA_INVALID.because(
                     name + " has more than 1 MiB: export it with `gpg --export-options export-clean`");
         }
-        byte[] binary = isBinaryKey(file) ? file : withoutArmor(SmallText.ascii(file), kind, name);
+        byte[] binary = isBinaryKey(file) ? file : withoutArmor(text(file), kind, name);
         List<ContainedPacket> packets = new ArrayList<>();
         try {
             BCPGInputStream in = new BCPGInputStream(new ByteArrayInputStream(binary));
@@ -95,9 +95,13 @@ public final class Packets {
         return packets;
     }
 
-    /** Editors, mail and CI variables change the text around the base64. Its checksum is optional (RFC 9580 section 6.1). */
-    private static byte[] withoutArmor(String text, String kind, String name) {
-        String plain = text.replaceAll("\\\\[rn]", "\n").replaceAll("\\h+", " ");
+    /** JSON and environment files write line breaks as \n; mail and web pages put in no-break spaces. */
+    private static String text(byte[] file) {
+        return SmallText.ascii(file).replaceAll("\\\\[rn]", "\n").replaceAll("\\h+", " ");
+    }
+
+    /** The checksum is optional (RFC 9580 section 6.1), and signatures show damage better. */
+    private static byte[] withoutArmor(String plain, String kind, String name) {
         String[] blocks = plain.split(BEGIN + kind + " BLOCK-----", -1);
         if (blocks.length == 1) {
             throw Fault.DATA_INVALID.because(name + " has no PGP " + kind + " BLOCK"

@@ -30,7 +30,7 @@ public record BatchSigning(Gate gate, SharedSigning signing, Governance governan
         HsmObject key = key(session, handle, call);
         List<byte[]> signatures = new ArrayList<>();
         for (byte[] input : inputs) {
-            Lease lease = gate.admitFramed(session, key, call, format);
+            Lease lease = gate.admitFramed(session, key, call, format, Admission.USUAL);
             if (lease instanceof GovernedUse use) {
                 // If a policy has come into force meanwhile, it decides on all of them.
                 Lease part = begin(use, batch, inputs);
@@ -49,19 +49,25 @@ public record BatchSigning(Gate gate, SharedSigning signing, Governance governan
      * Makes OpenPGP signatures with several keys under one approval, which must satisfy the rules for each of them.
      *
      * @param keys the request is for the first
+     * @param first how that is admitted; not {@link Admission#USUAL}
      * @param work gets what signs an input with one of the keys
      * @param effect stores the work's result, in the transaction that spends the approval, and returns its records
      */
     public <T> T signTogether(
             Session session,
             List<HsmObject> keys,
+            Admission first,
             Function<HsmObject, MechanismCall> calls,
             Batch batch,
             Function<BiFunction<HsmObject, byte[], byte[]>, T> work,
             BiFunction<StoreWriter, T, List<AuditEvent.Builder>> effect) {
         keys.forEach(key -> key(session, session.access().stored(key), calls.apply(key)));
-        Function<HsmObject, Lease> admit =
-                key -> gate.admitGoverned(session, key, calls.apply(key), SignedFormat.OPENPGP);
+        Function<HsmObject, Lease> admit = key -> gate.admitFramed(
+                session,
+                key,
+                calls.apply(key),
+                SignedFormat.OPENPGP,
+                key.id().equals(keys.get(0).id()) ? first : Admission.GOVERNED);
         if (governance.activePolicy(session.access().token()) == null) {
             T result = work.apply((key, input) -> sign(session, key, calls.apply(key), input, admit.apply(key)));
             governance.performUngoverned(tx -> effect.apply(tx, result));

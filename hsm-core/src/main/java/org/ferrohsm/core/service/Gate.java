@@ -104,15 +104,8 @@ public final class Gate {
     }
 
     /** Admits a signature of what the token itself builds in a format. */
-    Lease admitFramed(Session session, HsmObject key, MechanismCall call, SignedFormat format) {
-        return admit(session, new PolicyEnforcer.Use(AuditAction.SIGN, key, null, call, Cka.CKA_SIGN), format);
-    }
-
-    /** The same for a use that may need more than its key's rules ask. Under a policy, the lease is always a {@link GovernedUse}. */
-    Lease admitGoverned(Session session, HsmObject key, MechanismCall call, SignedFormat format) {
-        PolicyEnforcer.Use use = new PolicyEnforcer.Use(AuditAction.SIGN, key, null, call, Cka.CKA_SIGN);
-        requireAllowed(session, use);
-        return acquire(session, use, format, true);
+    Lease admitFramed(Session session, HsmObject key, MechanismCall call, SignedFormat format, Admission how) {
+        return admit(session, new PolicyEnforcer.Use(AuditAction.SIGN, key, null, call, Cka.CKA_SIGN), format, how);
     }
 
     /** Admits the use of a key to wrap another, of which the policy may say something too. */
@@ -122,11 +115,10 @@ public final class Gate {
     }
 
     private Lease admit(Session session, PolicyEnforcer.Use use, @Nullable SignedFormat framed) {
-        requireAllowed(session, use);
-        return acquire(session, use, framed);
+        return admit(session, use, framed, Admission.USUAL);
     }
 
-    private void requireAllowed(Session session, PolicyEnforcer.Use use) {
+    private Lease admit(Session session, PolicyEnforcer.Use use, @Nullable SignedFormat framed, Admission how) {
         check(session, use.action(), use.key(), use.call(), use.usage());
         try {
             session.access().rules().use(use.key(), use.call(), use.usage(), clock);
@@ -134,6 +126,7 @@ public final class Gate {
             throw refuse(session, use.action(), use.key(), use.call().type(), e);
         }
         selfTests.before(use.key());
+        return acquire(session, use, framed, how);
     }
 
     /**
@@ -145,7 +138,11 @@ public final class Gate {
      */
     public Lease admit(Session session, AuditAction action, HsmObject key, long mechanism, long usage) {
         check(session, action, key, MechanismCall.of(mechanism), usage);
-        return acquire(session, new PolicyEnforcer.Use(action, key, null, MechanismCall.of(mechanism), usage), null);
+        return acquire(
+                session,
+                new PolicyEnforcer.Use(action, key, null, MechanismCall.of(mechanism), usage),
+                null,
+                Admission.USUAL);
     }
 
     /**
@@ -166,11 +163,7 @@ public final class Gate {
         return admit(session, action, key, call, usage);
     }
 
-    private Lease acquire(Session session, PolicyEnforcer.Use use, @Nullable SignedFormat framed) {
-        return acquire(session, use, framed, false);
-    }
-
-    private Lease acquire(Session session, PolicyEnforcer.Use use, @Nullable SignedFormat framed, boolean evenIfFree) {
+    private Lease acquire(Session session, PolicyEnforcer.Use use, @Nullable SignedFormat framed, Admission how) {
         HsmObject key = use.key();
         requireSaved(session, use.action(), key);
         if (use.other() != null) {
@@ -180,9 +173,10 @@ public final class Gate {
         long revision = session.access().store().revision();
         ActivePolicy activePolicy = enforcer.activePolicy(session);
         long stamp = states.stamp(session);
-        KeyState recovery = states.admit(session, use, stamp, activePolicy != null);
+        KeyState recovery =
+                how == Admission.GOVERNED_OUT_OF_USE ? null : states.admit(session, use, stamp, activePolicy != null);
         GovernedUse governed = enforcer.governed(session, use, activePolicy, recovery);
-        if (governed == null && evenIfFree && activePolicy != null) {
+        if (governed == null && how != Admission.USUAL && activePolicy != null) {
             governed = enforcer.governedAnyway(session, use);
         }
         SignedInput input = formats.admit(session, use, activePolicy, framed);

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.ferrohsm.audit.record.AuditAction;
 import org.ferrohsm.core.admin.ClientOperations.Right;
@@ -54,6 +55,7 @@ record OpenPgpChanges(OpenPgpWriter writer, HsmObject primary, OpenPgpCertificat
     OpenPgpCertificate apply(OpenPgpChange change) {
         if (change instanceof RevokeKey order) {
             return amend(
+                    Kind.REVOCATION,
                     amendment().revoke(certificate.key(), order.cause()),
                     "REVOKE the OpenPGP key " + name() + because(order.cause()));
         }
@@ -66,6 +68,7 @@ record OpenPgpChanges(OpenPgpWriter writer, HsmObject primary, OpenPgpCertificat
             return certificate.userIds().contains(order.userId())
                     ? certificate
                     : amend(
+                            Kind.AMENDMENT,
                             amendment().addUserId(order.userId()),
                             "add the user ID " + names(List.of(order.userId())) + " to the OpenPGP key " + name());
         }
@@ -78,6 +81,7 @@ record OpenPgpChanges(OpenPgpWriter writer, HsmObject primary, OpenPgpCertificat
         if (change instanceof RevokeSubkey order) {
             OpenPgpKey subkey = subkey(order.fingerprint());
             return amend(
+                    Kind.REVOCATION,
                     amendment().revoke(subkey, order.cause()),
                     "revoke the subkey " + subkey.fingerprint()
                             + store().usable(subkey)
@@ -116,6 +120,7 @@ record OpenPgpChanges(OpenPgpWriter writer, HsmObject primary, OpenPgpCertificat
                 throw Fault.ARGUMENTS_BAD.because("subkeys can be named only with an expiry");
             }
             return amend(
+                    Kind.UPKEEP,
                     amendment().strengthen(this::isAtHand),
                     "renew the OpenPGP key " + name()
                             + ": repeat its self-signatures that have SHA-1 with a stronger hash");
@@ -129,18 +134,10 @@ record OpenPgpChanges(OpenPgpWriter writer, HsmObject primary, OpenPgpCertificat
             throw Fault.ARGUMENTS_BAD.because(
                     "the subkey " + subkey.fingerprint() + " is revoked, and cannot be renewed");
         });
-        List<OpenPgpKey> outside = certificate.signingKeys().stream()
-                .filter(each ->
-                        !each.equals(certificate.key()) && store().objects(each).isEmpty())
-                .filter(each -> subkeys.contains(each) || certificate.endsWithPrimaryKey(each, now))
-                .toList();
         return amend(
+                Kind.UPKEEP,
                 renewal(userId -> true, expires, subkeys),
-                "renew the OpenPGP key " + name() + ", " + until(expires) + andSubkeys(subkeys)
-                        + (outside.isEmpty()
-                                ? ""
-                                : "; this extends signing subkeys that are OUTSIDE the token: "
-                                        + fingerprints(outside)));
+                "renew the OpenPGP key " + name() + ", " + until(expires) + andSubkeys(subkeys));
     }
 
     private Amendment renewal(Predicate<String> userIds, Optional<Instant> expires, List<OpenPgpKey> subkeys) {
@@ -149,8 +146,17 @@ record OpenPgpChanges(OpenPgpWriter writer, HsmObject primary, OpenPgpCertificat
         return amendment;
     }
 
-    private static String andSubkeys(List<OpenPgpKey> subkeys) {
-        return subkeys.isEmpty() ? "" : ", and likewise the subkeys " + fingerprints(subkeys);
+    /** A subkey without an expiry of its own lives as long as its primary key. */
+    private String andSubkeys(List<OpenPgpKey> renewed) {
+        List<OpenPgpKey> outside = certificate.signingKeys().stream()
+                .filter(each ->
+                        !each.equals(certificate.key()) && store().objects(each).isEmpty())
+                .filter(each -> renewed.contains(each) || certificate.endsWithPrimaryKey(each, now))
+                .toList();
+        return (renewed.isEmpty() ? "" : ", and likewise the subkeys " + fingerprints(renewed))
+                + (outside.isEmpty()
+                        ? ""
+                        : "; this extends signing subkeys that are OUTSIDE the token: " + fingerprints(outside));
     }
 
     /** Retired ones count too, because gpg refuses even the earlier signatures of a subkey that has expired. */
@@ -183,6 +189,7 @@ record OpenPgpChanges(OpenPgpWriter writer, HsmObject primary, OpenPgpCertificat
         }
         // The expiry may be only on the user ID that goes.
         return amend(
+                Kind.AMENDMENT,
                 amendment()
                         .renew(each -> !each.equals(userId), certificate.expires())
                         .revokeUserId(userId),
@@ -206,22 +213,28 @@ record OpenPgpChanges(OpenPgpWriter writer, HsmObject primary, OpenPgpCertificat
                     + own.orElse(certificate).key().fingerprint() + ": generate a new key for the subkey");
         }
         OpenPgpKey subkey = OpenPgpKey.of(type, OpenPgpStore.publicKey(key), OpenPgpCertificates.created(key));
-        boolean mayBeOutside = !key.attributes().flag(Cka.CKA_LOCAL)
-                || !key.attributes().flag(Cka.CKA_NEVER_EXTRACTABLE)
-                || !key.attributes().flag(Cka.CKA_ALWAYS_SENSITIVE);
         ActivePolicy active = writer.signing()
                 .governance()
                 .activePolicy(store().session().access().token());
-        boolean isFree =
-                active != null && !active.policy().alwaysAsks(GovernedOperation.SIGN, GovernedAction.facts(key));
+        Predicate<HsmObject> isFree = each ->
+                active != null && !active.policy().alwaysAsks(GovernedOperation.SIGN, GovernedAction.facts(each));
         return write(
                 Kind.AMENDMENT,
                 amendment().addSubkey(subkey, expires),
                 "add " + GovernedAction.version(key) + " to the OpenPGP key " + name() + " as the signing subkey "
                         + subkey.fingerprint() + ", " + until(expires)
-                        + (isFree ? "; it signs WITHOUT VOTES" : "")
-                        + (mayBeOutside ? "; a copy of it may be OUTSIDE the token" : ""),
+                        + (isFree.test(key) ? "; it signs WITHOUT VOTES" : "")
+                        + (mayBeOutside(key) ? "; a copy of it may be OUTSIDE the token" : "")
+                        + (isFree.test(primary) && !store().hasSubkeys(certificate.key())
+                                ? "; the primary key has signed without votes so far, and may have bound other subkeys"
+                                : "")
+                        + (primary.attributes().flag(Cka.CKA_EXTRACTABLE) ? "; the primary key can be exported" : ""),
                 Optional.of(key));
+    }
+
+    private static boolean mayBeOutside(HsmObject key) {
+        return !LongStream.of(Cka.CKA_LOCAL, Cka.CKA_NEVER_EXTRACTABLE, Cka.CKA_ALWAYS_SENSITIVE)
+                .allMatch(key.attributes()::flag);
     }
 
     private OpenPgpCertificate certify(OpenPgpCertificate given) {
@@ -245,7 +258,7 @@ record OpenPgpChanges(OpenPgpWriter writer, HsmObject primary, OpenPgpCertificat
         requireEdit();
         return writer.write(
                 new Proposal(
-                        Kind.AMENDMENT,
+                        Kind.UPKEEP,
                         description,
                         pack(description.getBytes(UTF_8), successor.encoded()),
                         tx -> pack(
@@ -261,8 +274,8 @@ record OpenPgpChanges(OpenPgpWriter writer, HsmObject primary, OpenPgpCertificat
                 "");
     }
 
-    private OpenPgpCertificate amend(Amendment amendment, String description) {
-        return write(Kind.AMENDMENT, amendment, description, Optional.empty());
+    private OpenPgpCertificate amend(Kind kind, Amendment amendment, String description) {
+        return write(kind, amendment, description, Optional.empty());
     }
 
     /** {@code added} is the key that becomes a subkey. */

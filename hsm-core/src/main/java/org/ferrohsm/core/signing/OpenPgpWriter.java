@@ -29,6 +29,7 @@ import org.ferrohsm.core.governance.policy.PolicyDocument;
 import org.ferrohsm.core.openpgp.Amendment;
 import org.ferrohsm.core.openpgp.OpenPgpCertificate;
 import org.ferrohsm.core.openpgp.OpenPgpKey;
+import org.ferrohsm.core.service.Admission;
 import org.ferrohsm.core.service.BatchSigning;
 import org.ferrohsm.core.service.OpenPgpEntry;
 import org.ferrohsm.core.session.Session;
@@ -43,10 +44,21 @@ record OpenPgpWriter(BatchSigning signing, OpenPgpStore store) {
     enum Kind {
         /** A first certificate, or one that was signed elsewhere: the administration, unless signers vote on it. */
         ARRIVAL,
-        /** {@code --replace}: the administration, except under version 1 of the policy, as in release 1.0.0. */
+        /** {@code --replace}: the administration. Version 1 of the policy leaves it to the signers, as release 1.0.0 did. */
         REPLACEMENT,
         /** Any other signature by the primary key: the administration. */
-        AMENDMENT
+        AMENDMENT,
+        /** The same for one that keeps earlier signatures valid, or leads users on. A retired key can make it too. */
+        UPKEEP(KeyState.RETIRED),
+        /** The same for the revocation of a key. */
+        REVOCATION(KeyState.RETIRED, KeyState.SUSPENDED, KeyState.COMPROMISED);
+
+        @SuppressWarnings("ImmutableEnumChecker") // it cannot be changed
+        private final Set<KeyState> despite;
+
+        Kind(KeyState... despite) {
+            this.despite = Set.of(despite);
+        }
     }
 
     /**
@@ -83,17 +95,20 @@ record OpenPgpWriter(BatchSigning signing, OpenPgpStore store) {
         Optional<PolicyDocument> policy = Optional.ofNullable(
                         signing.governance().activePolicy(session.access().token()))
                 .map(ActivePolicy::policy);
+        KeyState state = store.state(key);
+        boolean isOutOfUse = proposal.kind.despite.contains(state);
         Batch batch = new Batch(
-                proposal.description + warning,
+                proposal.description + warning + (isOutOfUse ? "; the key that signs this is " + state : ""),
                 Digests.of(OpenPgpEntry.PURPOSE, new byte[0]),
                 Digests.of(OpenPgpEntry.PURPOSE, SignFiles.pack(List.of(proposal.content, planned))),
                 new byte[0],
                 Collections.nCopies(proposal.signatures, Map.of("format", CertifyOpenPgp.RESULT)),
-                policy.filter(each -> isAdministered(each, proposal.kind, key, members.keySet()))
+                policy.filter(each -> isOutOfUse || isAdministered(each, proposal.kind, key, members.keySet()))
                         .isPresent());
         return signing.signTogether(
                 session,
                 signers,
+                isOutOfUse ? Admission.GOVERNED_OUT_OF_USE : Admission.GOVERNED,
                 each -> method(each).call(),
                 batch,
                 signer -> proposal.result.apply((member, digest) -> {
@@ -110,7 +125,7 @@ record OpenPgpWriter(BatchSigning signing, OpenPgpStore store) {
                                 "somebody else has just changed the key's OpenPGP certificate, or the policy: check it and try again");
                     }
                     proposal.effect.accept(tx, certificate);
-                    members.forEach((member, state) -> store.watch(tx, member, state));
+                    members.forEach((member, itsState) -> store.watch(tx, member, itsState));
                     return List.of(signing.gate()
                             .event(session, AuditAction.OBJECT_CHANGE)
                             .object(key.id(), key.version())
@@ -124,15 +139,17 @@ record OpenPgpWriter(BatchSigning signing, OpenPgpStore store) {
         if (members.stream().map(GovernedAction::facts).noneMatch(policy::protects)) {
             return false;
         }
-        if (!policy.administersEverything()) {
-            return kind == Kind.AMENDMENT;
-        }
         KeyFacts facts = GovernedAction.facts(key);
         boolean isVoted = policy.alwaysAsks(GovernedOperation.SIGN, facts)
                 && policy.approvalFor(GovernedOperation.SIGN, facts)
                                 .orElseThrow()
                                 .activationUses()
                         == null;
+        if (!policy.administersEverything()) {
+            boolean isAlone = members.stream()
+                    .allMatch(each -> Arrays.equals(OpenPgpStore.publicKey(each), OpenPgpStore.publicKey(key)));
+            return !((kind == Kind.ARRIVAL || kind == Kind.REPLACEMENT) && (isVoted || isAlone));
+        }
         return policy.administered().contains(GovernedOperation.CERTIFICATE) && !(kind == Kind.ARRIVAL && isVoted);
     }
 

@@ -21,6 +21,7 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
+import org.ferrohsm.client.Cryptoki;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -115,6 +116,7 @@ class OpenPgpKeysTest {
         now = Instant.parse("2022-01-01T00:00:00Z");
         refused(sign("sub"), "openpgp renew");
         assertTrue(node.run("doctor").text().contains("expired at 2020-12-31"));
+        assertTrue(statusPage().contains("an OpenPGP key has expired"));
 
         node.asUser("key generate --type ec:P-384 --label next").succeeded();
         for (String change : List.of(
@@ -130,8 +132,9 @@ class OpenPgpKeysTest {
         assertFalse(node.run("doctor").text().contains("OpenPGP"));
         byte[] grown = Files.readAllBytes(certificate("main"));
         node.asUser("cert import {}", first).succeeded();
-        node.asUser("key trash next").succeeded();
-        node.asUser("key restore next").succeeded();
+        for (String verb : List.of("suspend", "trash", "restore", "resume")) {
+            node.asUser("key {} next", verb).succeeded();
+        }
         assertArrayEquals(grown, Files.readAllBytes(certificate("next")));
 
         String subkey = read(first).signingKeys().get(0).fingerprint();
@@ -139,6 +142,8 @@ class OpenPgpKeysTest {
                 .succeeded();
         refused(sign("sub"), "is revoked");
         assertTrue(verifies("sqv", certificate("main")));
+        node.asUser("key compromise main --yes").succeeded();
+        refused(node.asUser("openpgp add-user-id main --user-id Late"), "compromised");
         node.asUser("openpgp revoke main --reason compromised --yes").succeeded();
         refused(sign("next"), "is revoked");
         refused(node.asUser("openpgp renew main --expires 1y"), "is revoked");
@@ -226,6 +231,14 @@ class OpenPgpKeysTest {
         node.asUser(certify).succeeded();
         assertEquals(1, read(certificate("own")).certifications());
         node.run("audit verify").succeeded();
+    }
+
+    private String statusPage() {
+        node.asOfficer("client add watch --owner ops --allow monitor").succeeded();
+        String token = node.asOfficer("client token watch").succeeded().result().strip();
+        try (Cryptoki daemon = node.connect()) {
+            return daemon.administration().overview().system(token).findings().toString();
+        }
     }
 
     private Answer importRelease() {

@@ -28,6 +28,7 @@ import java.util.stream.Collectors;
 import org.ferrohsm.core.admin.Administration;
 import org.ferrohsm.core.admin.GovernanceOperations;
 import org.ferrohsm.core.admin.KeyAction;
+import org.ferrohsm.core.admin.OpenPgpChange;
 import org.ferrohsm.core.admin.local.LocalAdministration;
 import org.ferrohsm.core.attribute.Template;
 import org.ferrohsm.core.boot.HsmConfig;
@@ -180,6 +181,7 @@ class AdminOperationTest {
             case "Enrollment" ->
                 new GovernanceOperations.Enrollment("ann", "ann", new byte[32], List.of("board"), List.of());
             case "List" -> List.of();
+            case "OpenPgpChange" -> new OpenPgpChange.AddUserId("Ann");
             case "KeyAction" -> new KeyAction.Rotate(true);
             default -> type.isEnum() ? type.getEnumConstants()[0] : sampleRecord(type);
         };
@@ -223,6 +225,7 @@ class AdminOperationTest {
             case "Template" -> "aA";
             case "UUID" -> "uuid";
             case "KeyAction" -> "action";
+            case "OpenPgpChange" -> "change";
             default -> "z " + Arrays.toString(Objects.requireNonNull(plain.getEnumConstants(), plain.getName()));
         };
     }

@@ -2076,8 +2076,8 @@ components:
       additionalProperties: false
       properties:
         userId: {type: string, maxLength: 200, description: "For a new certificate, such as `Example <release@example.org>`. The answer is 400 unless it is one line of visible characters, not blank, with at most 200 UTF-16 code units."}
-        certificate: {type: string, description: "An existing certificate of this key, in ASCII armor."}
-        replace: {type: boolean, description: "Lets it take the place of another. Needs the right `edit`."}
+        certificate: {type: string, description: "An existing certificate in ASCII armor, of which this key is the primary key or a signing subkey."}
+        replace: {type: boolean, description: "Lets it change a stored certificate: a `certificate` is merged, and a `userId` revokes the others. Needs the right `edit`."}
         version: {type: integer, format: int64, minimum: 0, maximum: 2147483647, description: "The default, 0, is the newest."}
         id: {type: string, format: uuid, description: "The id of the version. The answer is 412 if the key has none with this id, or if it has another number."}
     RequestedFiles:

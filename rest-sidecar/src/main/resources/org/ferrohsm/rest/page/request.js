@@ -182,7 +182,7 @@ const technical = (me, request) => h('details', h('summary', 'Technical details'
  * @param {Approval} request
  */
 const mayBeAboutAFile = ({ dataDigest, operation, headline, difference: lines }) =>
-  dataDigest && ['sign', 'policy'].includes(operation) && lines.length === 0 && !/^(Certify|Give) .* OpenPGP/.test(headline);
+  dataDigest && ['sign', 'policy'].includes(operation) && lines.length === 0 && !/^(Certify|Give|Add|Renew|Revoke) .* OpenPGP/i.test(headline);
 
 /**
  * The section with a request's files. There is none if a program has sent only data.
