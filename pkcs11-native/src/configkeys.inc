@@ -33,6 +33,7 @@
 {"audit.anchor.s3.region", NO_PATH},
 {"audit.anchor.s3.days", NO_PATH},
 {"backup.to", SEVERAL_PATHS},
+{"backup.wait", NO_PATH},
 {"backup.days", NO_PATH},
 {"approval.wait", NO_PATH},
 {"approval.purpose", NO_PATH},

@@ -134,7 +134,8 @@ final class ServiceParts {
         leases = auditing.leases();
         time = new GovernanceTime(clock, nanos, Host.boot());
         Ledger ledger = new Ledger(root, audit, time, random);
-        TokenParts tokens = new TokenParts(config, store, root, audit, ledger, clock, random);
+        TokenParts tokens =
+                new TokenParts(config, store, root, audit, ledger, new ContinuousPlaces(continuous), clock, random);
         transactions = tokens.transactions;
         Transactions unchecked = new Transactions(store);
         coverage = tokens.coverage;

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.UUID;
 import java.util.function.Function;
 import org.ferrohsm.audit.log.AuditLog;
+import org.ferrohsm.core.config.ConfigKey;
 import org.ferrohsm.core.governance.ledger.CheckedStore;
 import org.ferrohsm.core.governance.ledger.Coverage;
 import org.ferrohsm.core.governance.ledger.Ledger;
@@ -55,6 +56,7 @@ final class TokenParts {
             RootKey root,
             AuditLog audit,
             Ledger ledger,
+            Places places,
             Clock clock,
             SecureRandom random) {
         this.root = root;
@@ -66,7 +68,11 @@ final class TokenParts {
         directory = new Slots(transactions, new Transactions(unchecked), root, random);
         KeyBindings bindings = new KeyBindings(root, random);
         keyStates = new KeyStates(transactions, bindings, random);
-        saving = new KeySaving(new Transactions(unchecked), Places.NONE, Duration.ZERO, clock);
+        saving = new KeySaving(
+                new Transactions(unchecked),
+                places,
+                Duration.ofSeconds(config.values().number(ConfigKey.BACKUP_WAIT)),
+                clock);
         writer = new ObjectWriter(transactions, directory, sealer, stateRoot, bindings, audit, saving, Quota.NONE);
         rows = new LastRows(transactions, directory, stateRoot, ledger.tail());
         PinGuard pins = new PinGuard(store, root, new PinKdf(root, config.pinCost(), random), config.pinTries(), clock);

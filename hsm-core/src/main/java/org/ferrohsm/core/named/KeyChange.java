@@ -347,8 +347,9 @@ public final class KeyChange implements AutoCloseable {
     private List<AuditEvent.Builder> writeDeferred(StoreWriter tx, HsmObject version) {
         Set<UUID> added = inserted().stream().map(HsmObject::id).collect(Collectors.toSet());
         if (!isAsRead(tx, added)
-                || !added.stream()
-                        .allMatch(id -> tx.objectVersion(access.token(), id).orElse(0) == 1)
+                || !inserted().stream()
+                        .allMatch(object ->
+                                tx.objectVersion(access.token(), object.id()).orElse(0) == object.version())
                 || !policy.equals(named.governance()
                         .activePolicy(tx, access.token())
                         .map(each -> each.policy().version()))) {

@@ -9,29 +9,6 @@ import java.util.Optional;
 
 /** The places of {@code backup.to}, as those see them who wait for one.  */
 public interface Places {
-    /** Without {@code backup.to}. */
-    Places NONE = new Places() {
-        @Override
-        public boolean isSet() {
-            return false;
-        }
-
-        @Override
-        public List<State> states() {
-            return List.of();
-        }
-
-        @Override
-        public boolean await(long seq, Duration most) {
-            return false;
-        }
-
-        @Override
-        public boolean hasUnsent() {
-            return false;
-        }
-    };
-
     /** A place. {@code problem} says why the last attempt to write to it failed, and {@code since} when such failures began. */
     record State(
             String name, Optional<Path> folder, Optional<String> problem, Optional<Long> since, List<String> notices) {}

@@ -52,6 +52,7 @@ final class BackedUpStore {
         home = Files.createDirectory(folder.resolve("home"));
         place = folder.resolve("place");
         settings.put("backup.to", place.toString());
+        settings.put("backup.wait", "0");
     }
 
     HsmFixture open() {

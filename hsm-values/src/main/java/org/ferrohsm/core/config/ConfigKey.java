@@ -138,6 +138,10 @@ public enum ConfigKey {
             ValueRule.of(Kind.ANCHORS, ""),
             "Where every change of the store is backed up, separated by spaces: a folder's path, or s3:URL. A bucket"
                     + " uses audit.anchor.s3.key.file and audit.anchor.s3.region."),
+    BACKUP_WAIT(
+            "backup.wait",
+            number(10, 0, 600),
+            "How many seconds a new key waits for one of those places before its creation fails. With 0, keys can be used before they are saved."),
     BACKUP_DAYS(
             "backup.days",
             number(7, 0, 36_500),
