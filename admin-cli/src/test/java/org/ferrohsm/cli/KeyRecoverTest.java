@@ -10,9 +10,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.UUID;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -114,6 +116,20 @@ class KeyRecoverTest {
                 labels.stream().sorted().toList());
         assertEquals(0, user("backup show @/old/store.db --json").json().size());
         user("doctor --keys");
+    }
+
+    @Test
+    void a_place_has_a_key_that_was_made_and_destroyed_between_two_full_backups() throws IOException {
+        Path place = Files.createDirectory(folder.resolve("place"));
+        Files.writeString(operator.configuration(), "backup.to = " + place + "\n", StandardOpenOption.APPEND);
+        user("key generate --type aes:256 --label first");
+        user("key generate --type aes:256 --label brief");
+        user("key destroy brief --yes");
+        Path stray = Files.createDirectories(place.resolve(new UUID(0, 0) + "/20200101T000000Z-00000000"));
+        Files.writeString(stray.resolve("0000000000.backup"), "damaged");
+
+        assertTrue(user("key recover brief --from @/place").err().contains("a part of the place was left out"));
+        assertTrue(keys().contains("brief"));
     }
 
     @Test

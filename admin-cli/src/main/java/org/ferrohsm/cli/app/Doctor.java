@@ -112,6 +112,9 @@ public final class Doctor extends Verb {
             List<Finding> anchors = List.of();
             try {
                 examineContents(hsm, findings);
+                hsm.tokens()
+                        .forEach(token ->
+                                IdentityFindings.account(config, hsm, token).ifPresent(findings::add));
                 anchors = AuditFindings.of(hsm.admin().audit());
                 findings.addAll(anchors);
             } catch (HsmException e) {

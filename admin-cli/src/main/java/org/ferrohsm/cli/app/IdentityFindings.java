@@ -3,14 +3,24 @@
 package org.ferrohsm.cli.app;
 
 import java.util.List;
+import java.util.Optional;
 import org.ferrohsm.cli.command.Hsm;
+import org.ferrohsm.cli.command.ServiceAccount;
 import org.ferrohsm.cli.doctor.Finding;
 import org.ferrohsm.cli.input.Token;
+import org.ferrohsm.core.boot.HsmConfig;
 import org.ferrohsm.core.fault.HsmException;
 
-/** What the doctor says about an identity that an earlier release has given to two tokens. */
+/** What the doctor says about clients: an identity that an earlier release has given to two tokens, and the service's account. */
 final class IdentityFindings {
     private IdentityFindings() {}
+
+    /** Credentials that no service on this machine can present. */
+    static Optional<Finding> account(HsmConfig config, Hsm hsm, Token token) {
+        return ServiceAccount.problem(config, hsm, hsm.session(token))
+                .map(problem -> new Finding(
+                        "slot:" + token.slot() + " clients", Finding.Status.WARNING, problem, ServiceAccount.ADVICE));
+    }
 
     static List<Finding> of(Hsm hsm, Token token) {
         try {

@@ -13,6 +13,7 @@ import java.util.stream.Collectors;
 import org.ferrohsm.cli.command.Hsm;
 import org.ferrohsm.cli.command.Invocation;
 import org.ferrohsm.cli.command.Safekeeping;
+import org.ferrohsm.cli.command.ServiceAccount;
 import org.ferrohsm.cli.command.ServiceFolder;
 import org.ferrohsm.cli.command.UnknownNames;
 import org.ferrohsm.cli.command.Verb;
@@ -181,6 +182,9 @@ public final class Apply extends Verb {
             report.beforeWaiting(outcome);
             outcome = await(outcome, mode -> call.apply(mode, false));
         }
+        ServiceAccount.problem(invocation.config(), hsm, session)
+                .filter(problem -> account == null)
+                .ifPresent(report::refusesClients);
         report.end(
                 outcome,
                 false,

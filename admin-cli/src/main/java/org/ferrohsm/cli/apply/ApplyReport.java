@@ -8,11 +8,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.ferrohsm.cli.command.Invocation;
+import org.ferrohsm.cli.command.ServiceAccount;
 import org.ferrohsm.cli.input.Token;
 import org.ferrohsm.cli.output.ExitCode;
 import org.ferrohsm.cli.output.OutputFormat;
@@ -30,6 +32,7 @@ final class ApplyReport {
     private final Set<ExitCode> codes = EnumSet.noneOf(ExitCode.class);
     private String label = "";
     private boolean isCreated;
+    private Optional<String> refusal = Optional.empty();
     private List<String> shown = List.of();
     private List<String> earlierNotes = List.of();
 
@@ -43,6 +46,7 @@ final class ApplyReport {
 
     void begin(String token) {
         label = token;
+        refusal = Optional.empty();
         isCreated = false;
         shown = List.of();
         earlierNotes = List.of();
@@ -52,6 +56,11 @@ final class ApplyReport {
         isCreated = true;
         print(List.of("Created the token with " + token.described() + "."
                 + (hasUserPin ? "" : " It has no user PIN; `ferrohsm token unlock` sets one.")));
+    }
+
+    /** The token may be as the file says, and still not work on this machine. */
+    void refusesClients(String problem) {
+        refusal = Optional.of("Warning: " + problem + ": " + ServiceAccount.ADVICE + ".");
     }
 
     void beforeWaiting(Outcome outcome) {
@@ -77,8 +86,9 @@ final class ApplyReport {
 
     /** {@code isMissing} says that a dry run has found no such token. */
     void end(Outcome outcome, boolean isMissing, List<String> files, Report protection) {
-        List<String> notes =
-                Stream.concat(outcome.notes().stream(), files.stream()).toList();
+        List<String> notes = Stream.of(outcome.notes().stream(), files.stream(), refusal.stream())
+                .flatMap(each -> each)
+                .toList();
         List<String> missing =
                 outcome.missing().stream().map(MissingPerson::person).toList();
         show(difference(outcome));
@@ -128,7 +138,11 @@ final class ApplyReport {
     private String sentence(Outcome outcome) {
         String request = outcome.request().map(UUID::toString).orElse("");
         return switch (outcome.status()) {
-            case UNCHANGED -> "Nothing to change in the token " + label + ".";
+            case UNCHANGED ->
+                refusal.isPresent()
+                        ? "The token " + label
+                                + " is as the file says, but this machine's service would refuse those clients."
+                        : "Nothing to change in the token " + label + ".";
             case PLANNED -> "Dry run: the token " + label + " was not changed.";
             case INCOMPLETE -> "The change to " + label + " cannot be requested until enough people have a key.";
             case PENDING ->

@@ -28,6 +28,7 @@ public final class ClientCommand implements Noun {
                 new ClientKmip(run),
                 new ClientEvidence(run),
                 new ClientIdentities(run),
+                new ClientReissue(run),
                 new ClientRevoke(run),
                 new ClientRemove(run));
     }

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.function.UnaryOperator;
 import org.ferrohsm.cli.command.Hsm;
 import org.ferrohsm.cli.command.Invocation;
@@ -14,10 +15,13 @@ import org.ferrohsm.cli.command.NewFile;
 import org.ferrohsm.cli.input.Account;
 import org.ferrohsm.cli.output.CliException;
 import org.ferrohsm.cli.output.ExitCode;
-import org.ferrohsm.core.admin.ClientOperations;
+import org.ferrohsm.core.admin.Administration;
 import org.ferrohsm.core.admin.ClientOperations.Identity;
 import org.ferrohsm.core.admin.ClientOperations.NewCredential;
+import org.ferrohsm.core.admin.CredentialOperations.FileForm;
 import org.ferrohsm.core.config.ServiceFolders;
+import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.platform.PrivateFiles;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -54,12 +58,7 @@ abstract class CredentialFileVerb extends CredentialVerb {
         Path file = folder(client + extension).resolve(client + extension);
         try (Hsm hsm = invocation.open()) {
             prepare(hsm);
-            ClientOperations clients = hsm.admin().clients();
-            // A daemon of an earlier release has only the first.
-            NewCredential made = conditions.isEmpty()
-                    ? clients.createCredentialFor(login(hsm), client, identity, days, Account.of(account))
-                    : clients.createCredentialForClaims(
-                            login(hsm), client, identity, conditions, days, Account.of(account));
+            NewCredential made = create(hsm.admin(), login(hsm), identity, conditions, form(extension, content));
             NewFile.write(file, true, text -> text.write(content.apply(made.secret())));
             String expires = Table.time(made.info().expires());
             invocation
@@ -69,6 +68,28 @@ abstract class CredentialFileVerb extends CredentialVerb {
                             Map.of("id", made.info().id(), "expires", expires, "file", file.toString()));
         }
         return ExitCode.OK;
+    }
+
+    private static FileForm form(String extension, UnaryOperator<String> content) {
+        String mark = UUID.randomUUID().toString();
+        String[] parts = content.apply(mark).split(mark, -1);
+        return new FileForm(extension, parts[0], parts[1]);
+    }
+
+    private NewCredential create(
+            Administration admin, long session, Identity identity, List<String> conditions, FileForm form) {
+        String service = Account.of(account);
+        try {
+            return admin.credentials().create(session, client, identity, conditions, days, service, form);
+        } catch (HsmException e) {
+            if (e.fault() != Fault.FUNCTION_NOT_SUPPORTED) {
+                throw e;
+            }
+            // Daemons of earlier releases keep no form, and the earliest know no claims.
+            return conditions.isEmpty()
+                    ? admin.clients().createCredentialFor(session, client, identity, days, service)
+                    : admin.clients().createCredentialForClaims(session, client, identity, conditions, days, service);
+        }
     }
 
     /** Looks up what the file needs, before the credential is created. */

@@ -13,17 +13,22 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.ferrohsm.audit.log.DurableFiles;
 import org.ferrohsm.cli.output.CliException;
 import org.ferrohsm.cli.output.ExitCode;
+import org.ferrohsm.core.access.CredentialMove;
 import org.ferrohsm.core.admin.ChangeOperations.ServiceFile;
+import org.ferrohsm.core.admin.KmipFile;
 import org.ferrohsm.core.admin.SignInFile;
 import org.ferrohsm.core.admin.WebhookFile;
 import org.ferrohsm.core.boot.HsmConfig;
@@ -43,6 +48,8 @@ public final class ServiceFolder {
 
     private static final Pattern SLOT = Pattern.compile("\"fhsc_([0-9]+)_");
     private static final Pattern APPLIED = Pattern.compile("\"" + JwtCredentialFile.APPLIED + "\"\\s*:\\s*true");
+
+    private static final Pattern SECRET = Pattern.compile("fhsc_[0-9]+_[a-z0-9._-]+_[0-9a-f]{64}");
 
     private final Path folder;
     private final Path serviceFolder;
@@ -152,6 +159,41 @@ public final class ServiceFolder {
         } catch (IOException e) {
             throw failure(e);
         }
+    }
+
+    /** Writes the file of a new secret. Another credential's file with its name stays. */
+    public String add(ServiceFile file) {
+        Path path = folder.resolve(file.name());
+        for (int number = 2; !file.name().endsWith(KmipFile.EXTENSION) && Files.exists(path); number++) {
+            path = folder.resolve(file.name().replaceFirst("\\.[a-z]+$", "-" + number + "$0"));
+        }
+        return put(new ServiceFile(String.valueOf(path.getFileName()), file.account(), file.text()));
+    }
+
+    /** The folder's files by the ids of their credentials, as they would be written for an account. */
+    public Map<String, ServiceFile> credentials(String account) {
+        Map<String, ServiceFile> files = new TreeMap<>();
+        try (Stream<Path> all = Files.list(folder)) {
+            for (Path path : all.filter(Files::isRegularFile).toList()) {
+                String name = String.valueOf(path.getFileName());
+                if (!Files.isReadable(path)) {
+                    // It would be taken for lost, and its secret would be replaced.
+                    throw new AccessDeniedException(name);
+                }
+                String text = read(path);
+                KmipFile.secretIn(text, name.replace(KmipFile.EXTENSION, ""))
+                        .or(() -> SECRET.matcher(text)
+                                .results()
+                                .map(MatchResult::group)
+                                .findFirst())
+                        .filter(secret -> !name.startsWith(PART))
+                        .ifPresent(
+                                secret -> files.put(CredentialMove.idOf(secret), new ServiceFile(name, account, text)));
+            }
+        } catch (IOException e) {
+            throw failure(e);
+        }
+        return files;
     }
 
     /** Two tokens can have clients of the same name. */

@@ -71,6 +71,7 @@ public final class BackupRestore extends Verb {
         } else {
             tellOfLater(config, restored, place);
         }
+        BackupText.addAccounts(restored.accounts(), lines, fields);
         invocation.output().statement(lines, fields);
         return ExitCode.OK;
     }

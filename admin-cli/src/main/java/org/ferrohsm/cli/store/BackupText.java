@@ -7,6 +7,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.ferrohsm.cli.command.Plural;
+import org.ferrohsm.cli.command.ServiceAccount;
+import org.ferrohsm.core.access.ServiceAccounts;
 import org.ferrohsm.core.backup.BackupContents;
 import org.ferrohsm.core.backup.Manifest;
 import org.ferrohsm.core.backup.restore.ChainCopy;
@@ -25,6 +27,16 @@ final class BackupText {
     static String contents(BackupContents contents) {
         return Plural.of(contents.tokens(), "token") + " with " + Plural.of(contents.objects(), "object") + " and "
                 + Plural.of(contents.records(), "audit record");
+    }
+
+    /** Says what a new machine needs, if the service keeps credentials. */
+    static void addAccounts(ServiceAccounts accounts, List<String> lines, Map<String, Object> fields) {
+        fields.put("accounts", List.copyOf(accounts.clients().keySet()));
+        if (!accounts.clients().isEmpty()) {
+            lines.add("The " + ServiceAccount.needs(accounts.clients())
+                    + ". If the service has another user id, or lacks their files, "
+                    + "run `ferrohsm client reissue` as root after the restore.");
+        }
     }
 
     /** Where and when it was made. */

@@ -90,6 +90,7 @@ public final class BackupVerify extends Verb {
         fields.put("ok", true);
         fields.put("signed", unsigned == null);
         fields.put("opened", true);
+        BackupText.addAccounts(tried.restored().accounts(), lines, fields);
         invocation.output().statement(lines, fields);
         return ExitCode.OK;
     }
@@ -121,6 +122,7 @@ public final class BackupVerify extends Verb {
         fields.put("ok", !failed);
         fields.put("signed", checked.unsigned() == null);
         fields.put("opened", checked.unopened() == null);
+        BackupText.addAccounts(checked.accounts(), lines, fields);
         invocation.output().statement(lines, fields);
         return failed ? ExitCode.DAMAGED : ExitCode.OK;
     }

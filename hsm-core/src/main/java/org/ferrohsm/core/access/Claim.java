@@ -4,6 +4,7 @@ package org.ferrohsm.core.access;
 
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -47,6 +48,16 @@ public record Claim(Callers callers, long rank, List<String> credentials, List<S
 
     Claim withClients(Collection<String> names) {
         return new Claim(callers, rank, credentials, List.copyOf(names), former);
+    }
+
+    /** The same after some of its credentials have got other ids. */
+    Claim withNewIds(Map<String, String> ids) {
+        return new Claim(
+                callers,
+                rank,
+                credentials.stream().map(id -> ids.getOrDefault(id, id)).toList(),
+                clients,
+                former);
     }
 
     /** The same after some of its clients have lost the identity. */

@@ -108,8 +108,20 @@ public final class ClientReview {
                 .flatMap(client -> client.credentials().stream())
                 .map(CredentialInfo::id)
                 .filter(approved(rows)::contains);
+        return row(Stream.concat(staying, Stream.of(id)));
+    }
+
+    /** The row after some credentials have got other ids; none if it stays as it is. */
+    static Map<String, byte[]> withNewIds(Registry.Rows rows, Map<String, String> ids) {
+        Set<String> approved = approved(rows);
+        return approved.stream().anyMatch(ids::containsKey)
+                ? row(approved.stream().map(id -> ids.getOrDefault(id, id)))
+                : Map.of();
+    }
+
+    private static Map<String, byte[]> row(Stream<String> ids) {
         RecordFields fields = RowFields.begin();
-        fields.put(2, Stream.concat(staying, Stream.of(id)).collect(Collectors.joining(" ")));
+        fields.put(2, ids.collect(Collectors.joining(" ")));
         return Map.of(APPROVED, CborWriter.encode(fields.dictionary()));
     }
 }

@@ -13,6 +13,7 @@ import org.ferrohsm.core.access.ClientLogins;
 import org.ferrohsm.core.access.ClientReview;
 import org.ferrohsm.core.access.Clients;
 import org.ferrohsm.core.access.Enrolments;
+import org.ferrohsm.core.access.FileForms;
 import org.ferrohsm.core.access.IdentityClaims;
 import org.ferrohsm.core.access.Invitations;
 import org.ferrohsm.core.access.LogViews;
@@ -22,6 +23,7 @@ import org.ferrohsm.core.access.SelfCheck;
 import org.ferrohsm.core.access.SignIns;
 import org.ferrohsm.core.apply.ApplyService;
 import org.ferrohsm.core.apply.IdentityRow;
+import org.ferrohsm.core.apply.Reissue;
 import org.ferrohsm.core.governance.Changes;
 import org.ferrohsm.core.governance.Governance;
 import org.ferrohsm.core.governance.PersonRows;
@@ -81,6 +83,8 @@ public record ClientServices(
         IssuerDirectory directory,
         Issuers issuers,
         ApplyService apply,
+        FileForms forms,
+        Reissue reissue,
         JwtSigner signer,
         JwtVerifier verifier,
         LogViews log,
@@ -168,6 +172,8 @@ public record ClientServices(
                         issuers,
                         directory,
                         random)),
+                new FileForms(registry, clients, claims),
+                new Reissue(registry, random),
                 new JwtSigner(issuers, directory, leases, engines, clock),
                 new JwtVerifier(directory, runtime.auditLog(), engines, clock),
                 new LogViews(

@@ -5,6 +5,7 @@ package org.ferrohsm.core.boot;
 import java.nio.file.Path;
 import java.util.Objects;
 import org.ferrohsm.audit.record.AuditEvent;
+import org.ferrohsm.core.access.ServiceAccounts;
 import org.ferrohsm.core.backup.BackupContents;
 import org.ferrohsm.core.backup.BackupFile;
 import org.ferrohsm.core.backup.Manifest;
@@ -48,7 +49,7 @@ public final class HsmRestore {
      * @param firstLost the number of the old log's first record that the backup does not have
      * @param newKey the file of the new log's verification key
      */
-    public record Restored(Manifest manifest, Path oldLog, long firstLost, Path newKey) {}
+    public record Restored(Manifest manifest, Path oldLog, long firstLost, Path newKey, ServiceAccounts accounts) {}
 
     /** What has been restored from a place. The files of {@code chosen} are gone. */
     public record FromPlace(Restored restored, PlaceReader.Chosen chosen, BackupContents contents) {}
@@ -68,7 +69,7 @@ public final class HsmRestore {
         Manifest manifest = Manifest.read(file, progress);
         try (BackupFile backup = BackupFile.open(file, seals)) {
             NewLog.Begun begun = newLog().begin(backup::keys, seals, new Backup(backup, manifest));
-            return new Restored(manifest, begun.oldLog(), begun.oldRecords(), begun.newKey());
+            return new Restored(manifest, begun.oldLog(), begun.oldRecords(), begun.newKey(), begun.accounts());
         }
     }
 
@@ -84,8 +85,8 @@ public final class HsmRestore {
             try (OpenChain chain = new OpenChain(chosen.copy(), seals)) {
                 ChainSource source = new ChainSource(chosen.copy(), chain);
                 NewLog.Begun begun = newLog().begin(chain::keys, seals, source);
-                Restored restored =
-                        new Restored(chosen.copy().manifest(), begun.oldLog(), begun.oldRecords(), begun.newKey());
+                Restored restored = new Restored(
+                        chosen.copy().manifest(), begun.oldLog(), begun.oldRecords(), begun.newKey(), begun.accounts());
                 return new FromPlace(restored, chosen, source.contents());
             }
         }

@@ -24,6 +24,7 @@ import org.ferrohsm.audit.log.VerificationKey;
 import org.ferrohsm.audit.record.Actor;
 import org.ferrohsm.audit.record.AuditAction;
 import org.ferrohsm.audit.record.AuditEvent;
+import org.ferrohsm.core.access.ServiceAccounts;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.governance.Requester;
 import org.ferrohsm.core.governance.Restoration;
@@ -72,7 +73,7 @@ final class NewLog {
     }
 
     /** The files of the old log and of the new log's verification key, and the number of old records. */
-    record Begun(Path oldLog, long oldRecords, Path newKey) {}
+    record Begun(Path oldLog, long oldRecords, Path newKey, ServiceAccounts accounts) {}
 
     private final Engines engines = new Engines();
     private final SecureRandom random = engines.random();
@@ -128,8 +129,24 @@ final class NewLog {
                 TrialCopy.mark(tx, root, random);
             }
             return new Begun(
-                    oldLog, states.count(), config.auditKeyFolder().resolve(VerificationKey.fileName(audit.id())));
+                    oldLog,
+                    states.count(),
+                    config.auditKeyFolder().resolve(VerificationKey.fileName(audit.id())),
+                    accounts(tx, root));
         }
+    }
+
+    private ServiceAccounts accounts(StoreWriter tx, RootKey root) {
+        ServiceAccounts accounts = new ServiceAccounts(clock.millis());
+        for (TokenRow token : tx.tokens()) {
+            tx.entryNames(token.id())
+                    .forEach(name -> accounts.add(
+                            root,
+                            token.id(),
+                            name,
+                            () -> tx.entry(token.id(), name).orElseThrow()));
+        }
+        return accounts;
     }
 
     /** Writes the old log to a file. An interrupted restore may have left the same file, and a drill another. */

@@ -2,9 +2,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.governance;
 
+import java.nio.ByteBuffer;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import org.ferrohsm.audit.log.AuditLog;
 import org.ferrohsm.audit.record.AuditAction;
@@ -24,6 +26,8 @@ import org.ferrohsm.store.api.StoreWriter;
 public final class Restoration {
     private static final String WHY = "the token has been restored from a backup";
 
+    private static final String TIME = Registry.LASTING + "restored";
+
     private final Ledger ledger;
     private final AuditLog audit;
     private final RequestStore requestStore;
@@ -32,6 +36,11 @@ public final class Restoration {
         this.ledger = ledger;
         this.audit = audit;
         this.requestStore = new RequestStore(voteCounter, random);
+    }
+
+    /** When a token was last restored, by its own time. */
+    public static Optional<Long> time(Registry.Rows rows) {
+        return rows.get(TIME).map(row -> ByteBuffer.wrap(row).getLong());
     }
 
     /**
@@ -53,6 +62,7 @@ public final class Restoration {
             audit.append(tx, event.token(token).build());
             return;
         }
+        state.put(tx, TIME, ByteBuffer.allocate(Long.BYTES).putLong(state.now()).array(), new byte[0]);
         List<RequestRecord> open = requestStore.all(tx, state);
         for (RequestRecord each : open) {
             // The log that told of these requests has ended, so no record ends them in this one.

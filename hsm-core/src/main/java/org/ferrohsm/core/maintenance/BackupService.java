@@ -22,6 +22,7 @@ import org.ferrohsm.audit.log.DurableFiles;
 import org.ferrohsm.audit.log.StoreSource;
 import org.ferrohsm.audit.tlog.NoteKey;
 import org.ferrohsm.audit.verify.ProofService;
+import org.ferrohsm.core.access.ServiceAccounts;
 import org.ferrohsm.core.backup.BackupContents;
 import org.ferrohsm.core.backup.BackupFile;
 import org.ferrohsm.core.backup.Manifest;
@@ -33,6 +34,7 @@ import org.ferrohsm.core.governance.Requester;
 import org.ferrohsm.core.governance.StorePolicyEnforcer;
 import org.ferrohsm.core.governance.ledger.Coverage;
 import org.ferrohsm.core.seal.RootKey;
+import org.ferrohsm.core.seal.RootKeys;
 import org.ferrohsm.core.seal.SealKeySource;
 import org.ferrohsm.core.service.Gate;
 import org.ferrohsm.core.session.Application;
@@ -175,7 +177,8 @@ public final class BackupService {
     public record Checked(
             Manifest manifest,
             @Nullable String unsigned,
-            @Nullable String unopened) {}
+            @Nullable String unopened,
+            ServiceAccounts accounts) {}
 
     /**
      * Looks at a backup as far as the keys that are there allow.
@@ -195,12 +198,18 @@ public final class BackupService {
             }
             unsigned = null;
         }
-        return new Checked(manifest, unsigned, seal == null ? "no seal was tried" : open(file, manifest, seal));
+        ServiceAccounts accounts = new ServiceAccounts(manifest.madeAt().toEpochMilli());
+        return new Checked(
+                manifest,
+                unsigned,
+                seal == null ? "no seal was tried" : open(file, manifest, seal, accounts),
+                accounts);
     }
 
-    private static @Nullable String open(Path file, Manifest manifest, SealKeySource seal) {
-        try (BackupFile backup = BackupFile.open(file, seal)) {
-            Counter counter = new Counter();
+    private static @Nullable String open(Path file, Manifest manifest, SealKeySource seal, ServiceAccounts accounts) {
+        try (BackupFile backup = BackupFile.open(file, seal);
+                RootKeys keys = backup.keys()) {
+            Counter counter = new Counter(keys.first(), accounts);
             backup.rows(counter);
             for (AuditRow row = backup.log().next();
                     row != null;
@@ -219,15 +228,22 @@ public final class BackupService {
         }
     }
 
-    /** Counts what a backup holds. */
+    /** Counts what a backup holds, and notes the accounts that it needs. */
     private static final class Counter implements RowSink {
+        private final RootKey first;
+        private final ServiceAccounts accounts;
         private long tokens;
         private long objects;
         private long records;
 
+        Counter(RootKey first, ServiceAccounts accounts) {
+            this.first = first;
+            this.accounts = accounts;
+        }
+
         @Override
         public void entry(UUID scope, String name, byte[] value) {
-            // Nothing says how many there are.
+            accounts.add(first, scope, name, () -> value);
         }
 
         @Override

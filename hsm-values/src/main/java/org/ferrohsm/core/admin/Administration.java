@@ -35,7 +35,8 @@ public final class Administration {
             Map.entry("authorities", AuthorityOperations.class),
             Map.entry("kmip", KmipOperations.class),
             Map.entry("protection", ProtectionOperations.class),
-            Map.entry("recovery", RecoveryOperations.class));
+            Map.entry("recovery", RecoveryOperations.class),
+            Map.entry("credentials", CredentialOperations.class));
 
     private final BiFunction<String, Class<?>, Object> source;
     private final Map<String, Object> made = new ConcurrentHashMap<>();
@@ -128,5 +129,9 @@ public final class Administration {
 
     public RecoveryOperations recovery() {
         return (RecoveryOperations) group("recovery");
+    }
+
+    public CredentialOperations credentials() {
+        return (CredentialOperations) group("credentials");
     }
 }

@@ -53,6 +53,7 @@ public record LocalAdministration(HsmRuntime runtime, Application application) {
             case "kmip" -> new LocalKmip(this);
             case "protection" -> new LocalProtection(this);
             case "recovery" -> new LocalRecovery(this);
+            case "credentials" -> new LocalCredentials(this);
             default -> throw new IllegalArgumentException(name);
         };
     }

@@ -19,7 +19,7 @@ import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.StoreWriter;
 
 /** Seals governance rows, each bound to its token and its name, under a key of the token alone. */
-final class RowSealer {
+public final class RowSealer {
     static final String PREFIX = "governance/";
 
     private final RootKey root;
@@ -52,6 +52,11 @@ final class RowSealer {
 
     void remove(StoreWriter tx, UUID token, String name) {
         tx.removeEntry(token, PREFIX + name);
+    }
+
+    /** The content of an entry that is read outside its store. Nothing shows that it is the last one. */
+    public static byte[] openEntry(RootKey root, UUID token, String entry, byte[] sealed) {
+        return new RowSealer(root, new SecureRandom()).open(token, entry.substring(PREFIX.length()), sealed);
     }
 
     byte[] open(UUID token, String name, byte[] sealed) {

@@ -1,0 +1,65 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.cli.command;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.ferrohsm.client.Session;
+import org.ferrohsm.core.access.ServiceAccounts;
+import org.ferrohsm.core.boot.HsmConfig;
+import org.ferrohsm.core.boot.Machine;
+import org.ferrohsm.core.config.ConfigKey;
+import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.platform.Accounts;
+import org.ferrohsm.platform.Host;
+
+/** Compares what a token's credentials need with the service's folder on this machine. */
+public final class ServiceAccount {
+    /** What mends it. */
+    public static final String ADVICE = "as root, run `ferrohsm client reissue`";
+
+    private ServiceAccount() {}
+
+    /** Which clients need which accounts, for a sentence that begins with "the". */
+    public static String needs(SortedMap<String, SortedSet<String>> clients) {
+        return clients.entrySet().stream()
+                .map(each -> "credentials of " + String.join(", ", each.getValue()) + " work only for a service under "
+                        + each.getKey())
+                .collect(Collectors.joining(", and the "));
+    }
+
+    /** Why clients would be refused here; empty if they would not, or if this account cannot tell. */
+    public static Optional<String> problem(HsmConfig config, Hsm hsm, Session session) {
+        Path folder = Path.of(config.value(ConfigKey.SERVE_FOLDER));
+        if (!Host.hasPosixShell() || !Files.isDirectory(folder)) {
+            return Optional.empty();
+        }
+        try {
+            // The owner of a shared folder, such as a pod's volume, says nothing about the service.
+            if (Files.getPosixFilePermissions(folder).contains(PosixFilePermission.GROUP_WRITE)) {
+                return Optional.empty();
+            }
+            String owner = Accounts.owning(folder);
+            ServiceAccounts accounts = new ServiceAccounts(Machine.clock().millis());
+            hsm.admin()
+                    .clients()
+                    .list(session.handle())
+                    .forEach(each -> accounts.add(each.client().name(), each.credentials()));
+            SortedMap<String, SortedSet<String>> others = new TreeMap<>(accounts.clients());
+            others.remove(owner);
+            return others.isEmpty()
+                    ? Optional.empty()
+                    : Optional.of("the " + needs(others) + ", but " + folder + " belongs to " + owner);
+        } catch (IOException | HsmException e) {
+            // Whatever is wrong with the token or the caller's rights is reported elsewhere.
+            return Optional.empty();
+        }
+    }
+}
