@@ -111,11 +111,14 @@ cross /usr/lib/python3*/ensurepip python3-venv
 cross cargo            cargo
 cross perl             perl
 cross x86_64-w64-mingw32-gcc gcc-mingw-w64-x86-64-win32
+cross aarch64-linux-gnu-gcc gcc-aarch64-linux-gnu
 cross patchelf         patchelf
 cross rpmbuild         rpm
 cross wixl             wixl
 cross msibuild         msitools
 cross faketime         faketime
+arm   qemu-system-aarch64 qemu-system-arm
+arm   cpio             cpio
 cross-test busybox     busybox
 cross-test /lib/ld-musl-*.so.1 musl
 cross-test file        file

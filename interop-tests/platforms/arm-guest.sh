@@ -5,7 +5,7 @@
 # The first process of the machine that arm.sh boots. It installs the Debian packages and tries them, and then the archive.
 set -eu
 trap 'busybox poweroff -f' EXIT
-export PATH=/usr/sbin:/usr/bin HOME=/root LC_ALL=C.UTF-8 PIN=24681357
+export PATH=/usr/sbin:/usr/bin HOME=/root LC_ALL=C.UTF-8 FERROHSM_JAVA_OPTIONS=-XX:TieredStopAtLevel=1
 results=/trial/results.tsv
 java=/usr/lib/jvm/ferrohsm-runtime/bin/java
 
@@ -28,7 +28,8 @@ ldconfig
 echo "== Debian packages on $(uname -srm)"
 dpkg --install /trial/packages/*.deb 2>&1 | grep -v 'files list file'
 [ "$(dpkg-query --show --showformat '${db:Status-Status}' ferrohsm)" = installed ]
-CHECKS='--import /trial/from-host --export /trial/from-guest' /trial/programs/linux.sh /usr/lib/ferrohsm gnu "$results" "$java"
+CHECKS='--import /trial/from-host --export /trial/from-guest first-signature algorithms exchange linux-node' \
+    /trial/programs/linux.sh /usr/lib/ferrohsm gnu "$results" "$java"
 
 echo '== The archive'
 mkdir /opt/ferrohsm -p

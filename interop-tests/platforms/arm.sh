@@ -26,6 +26,8 @@ aarch64-linux-gnu-gcc "--sysroot=$arm_root" -std=c11 -D_GNU_SOURCE -O2 -Wall -We
 cp "$here/linux.sh" "$trial/programs/"
 cp "$here/arm-guest.sh" "$work/overlay/init"
 cp "$cross"/packages/aarch64/*.deb "$cross"/packages/aarch64/*.tar.gz "$trial/packages/"
+# Installing would otherwise record these, which takes longer under emulation than all the checks.
+install -D -t "$work/overlay/usr/lib/ferrohsm/lib/java" "$dist"/lib/java/*.classlist
 
 # exchange OPTION FOLDER
 exchange() {
@@ -37,8 +39,9 @@ exchange --export "$trial/from-host"
 (cd "$guest" && find . ! -path './boot/*' ! -path './usr/lib/modules/*' ! -path './usr/share/doc/*' ! -path './usr/share/locale/*' |
     cpio --quiet -o -H newc -R 0:0) >"$work/system"
 (cd "$work/overlay" && find . | cpio --quiet -o -H newc -R 0:0) >>"$work/system"
+# With norandmaps, QEMU translates Java's own code once, not for each process.
 timeout 4h qemu-system-aarch64 -machine virt -cpu neoverse-n1 -smp 2 -m 5G -nic none -display none -monitor none -no-reboot \
-    -kernel "$guest"/boot/vmlinuz-* -initrd "$work/system" -append 'console=ttyAMA0 panic=-1 quiet' \
+    -kernel "$guest"/boot/vmlinuz-* -initrd "$work/system" -append 'console=ttyAMA0 panic=-1 quiet norandmaps' \
     -chardev "stdio,id=console,signal=off,logfile=$work/console" -serial chardev:console </dev/null | sed -u '/^result: /d'
 tr -d '\r' <"$work/console" | sed -n 's/^result: //p' | base64 -d | tar -C "$work/back" -xz || {
     echo 'The guest has not finished: see above.' >&2

@@ -155,7 +155,7 @@ check_windows() {
 
 # The source also compiles for the other processor, and a build without OpenSSL says what it lacks.
 check_other() {
-    other=$(if [ "$machine" = x86_64 ]; then echo aarch64; else echo x86_64; fi)-linux-gnu.2.28
+    other=$(if [ "$machine" = x86_64 ]; then echo aarch64; else echo x86_64; fi)-linux-musl
     libraries "$other" without-tls 2>"$work/log" || true
     [ -e "$cross/native/$other/ferrohsm-client-check" ] || fail "$(cat "$work/log")"
     grep -q 'libferrohsm-tls.so was not built' "$work/log"

@@ -45,6 +45,7 @@ signs FERROHSM_MODE=auto fork
 "$ferrohsm" daemon --stop | tee stopped
 grep -qi '^stopped' stopped
 passed library 'signs through a private daemon, in threads and after a fork'
+[ ! -e shared-memory ] || passed library 'signs through shared memory'
 if [ -n "$java" ]; then
     signs FERROHSM_MODE=embedded
     passed library 'signs with a JVM inside the program'

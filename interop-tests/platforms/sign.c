@@ -5,6 +5,7 @@
  * children must make the same signature while several threads of their parent keep signing.
  */
 #include <dlfcn.h>
+#include <fcntl.h>
 #include <pthread.h>
 #include <stdatomic.h>
 #include <stdio.h>
@@ -18,6 +19,7 @@
 
 #define THREADS 4
 #define CHILDREN 3
+#define CALLS_UNTIL_SHARED 200
 #define SIGNATURE_SIZE 64
 #define CALL(name, ...) expect(#name, p11->name(__VA_ARGS__))
 
@@ -88,6 +90,22 @@ static void *keep_signing(void *unused)
     return unused;
 }
 
+/* A connection to a private daemon moves to shared memory after some calls. The file "shared-memory" says that it has. */
+static void note_shared_memory(CK_SESSION_HANDLE session)
+{
+    char line[512];
+    for (int i = 0; i < CALLS_UNTIL_SHARED; i++) {
+        sign_again(session);
+    }
+    FILE *maps = fopen("/proc/self/maps", "r");
+    while (maps != NULL && fgets(line, sizeof line, maps) != NULL) {
+        if (strstr(line, "memfd:ferrohsm") != NULL) {
+            close(creat("shared-memory", 0600));
+        }
+    }
+    expect("fclose", maps != NULL && fclose(maps) != 0);
+}
+
 static void fork_while_signing(void)
 {
     pthread_t threads[THREADS];
@@ -123,6 +141,7 @@ int main(int count, char **words)
     sign(log_in(), first);
     if (count > 3) {
         fork_while_signing();
+        note_shared_memory(open_session());
     }
     CALL(C_Finalize, NULL);
     return fwrite(first, sizeof first, 1, stdout) != 1;

@@ -2,18 +2,21 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.named;
 
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.ferrohsm.core.admin.NamedKeyOperations.Action;
+import org.ferrohsm.core.attribute.AttributeSet;
 import org.ferrohsm.core.governance.GovernedAction;
 import org.ferrohsm.crypto.object.HsmObject;
 import org.ferrohsm.crypto.object.KmipKey;
@@ -53,7 +56,28 @@ final class EffectText {
         return clauses
                 + (groups.size() > MOST_CLAUSES ? "; and " + (groups.size() - MOST_CLAUSES) + " more changes" : "")
                 + (exempts ? ", which exempts it from a policy rule" : "")
-                + text.keptByClient();
+                + text.keptByClient()
+                + text.takenFromClient();
+    }
+
+    /** A server would notice it only at its next start. */
+    private String takenFromClient() {
+        return draft.steps(Action.RENAME, Action.RETAG).stream()
+                .filter(step -> draft.authority != Authority.KMIP
+                        && KmipKey.isHeld(step.object().attributes()))
+                .flatMap(step -> loss(step).stream())
+                .findFirst()
+                .orElse("");
+    }
+
+    private Optional<String> loss(Step step) {
+        AttributeSet after = draft.change.after(step.object());
+        String client = "; the client " + KmipKey.client(after);
+        return draft.policy
+                .flatMap(active -> KmipChanges.fetchDenial(active.policy(), after, Instant.EPOCH))
+                .map(reason -> client + " then cannot fetch it (" + reason + ")")
+                .or(() -> Optional.of(client + " can fetch it only while that label is among its keys")
+                        .filter(text -> step.action == Action.RENAME));
     }
 
     /** A KMIP client remembers one version, so a change to another may not have the effect that the operator expects. */

@@ -156,6 +156,16 @@ class NextStartTest {
     }
 
     @Test
+    void a_tag_that_takes_a_key_from_its_client_is_described_so() {
+        server.register("master");
+        server.govern(NO_EXPORT.replace("'labels': ['db/kept*']", "'tags': ['kept']"));
+
+        server.node.asUser("key tag db/master --tags kept");
+        String requests = server.node.run("approval list --json").text();
+        assertTrue(requests.contains("the client db then cannot fetch it (rule"), requests);
+    }
+
+    @Test
     void a_change_of_the_client_that_takes_its_keys_is_announced_and_found() {
         server.register("master");
         String loss = "Warning: the client db can then no longer fetch its keys db/*";
