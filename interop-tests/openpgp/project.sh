@@ -21,6 +21,8 @@ url=http://127.0.0.1:$(python3 -c 'import socket; s = socket.socket(); s.bind(("
 export HOME=$work GNUPGHOME=$work/ring-job PATH=$dist/bin:$PATH FERROHSM_CONF=$work/ferrohsm.conf LC_ALL=C.UTF-8
 export PIN=24681357 SO_PIN=97531864 PHRASE='six words make a long passphrase'
 export FERROHSM_GPG_OPTIONS="--server $url" FERROHSM_CREDENTIAL_FILE=$work/ci.token
+# The command that sets the time at which releases are made and checked, if it is not now.
+at=()
 uuid='[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}'
 
 # Runs its arguments as commands, in one process.
@@ -85,7 +87,7 @@ apt_accepts() {
     rm -rf "$work/apt"
     mkdir -p "$work/apt/lists/partial" "$work/apt/none"
     echo "deb [signed-by=$work/$1] file:$work/$2" >"$work/apt/sources.list"
-    apt-get -qq --error-on=any update -o "Dir::Etc::SourceList=$work/apt/sources.list" -o "Dir::Etc::SourceParts=$work/apt/none" \
+    "${at[@]}" apt-get -qq --error-on=any update -o "Dir::Etc::SourceList=$work/apt/sources.list" -o "Dir::Etc::SourceParts=$work/apt/none" \
         -o "Dir::State::Lists=$work/apt/lists" -o "Dir::Cache=$work/apt" -o APT::Sandbox::User="$(id -un)" -o Debug::NoLocking=1
 }
 

@@ -98,13 +98,13 @@ with_reprepro() {
 with_makepkg() {
     local as_user=()
     printf '%s\n' pkgname=hello pkgver=1 pkgrel=1 'arch=(any)' 'package() { :; }' >PKGBUILD
-    # makepkg refuses to run as root.
+    # makepkg refuses to run as root. It wants pacman, but only for dependencies.
     if [ "$(id -u)" = 0 ]; then
         chmod a+x "$work"
         chown nobody .
         as_user=(setpriv --reuid=nobody --clear-groups --regid=nogroup)
     fi
-    job 1 "${as_user[@]}" "${as_gpg[@]}" PKGEXT=.pkg.tar.gz makepkg --nodeps --sign --key "$key"
+    job 1 "${as_user[@]}" "${as_gpg[@]}" PACMAN=true PKGEXT=.pkg.tar.gz makepkg --nodeps --sign --key "$key"
     verify hello-1-1-any.pkg.tar.gz{.sig,}
 }
 
@@ -122,6 +122,7 @@ END
     git init -q .
     git add .
     git commit -qm Begin
+    git remote add origin "$PWD"
     job 1 "$tools/bin/goreleaser" release --snapshot
     verify dist/*checksums.txt{.sig,}
 }

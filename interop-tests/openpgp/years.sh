@@ -9,7 +9,6 @@
 . "$(dirname "$0")/project.sh"
 build_rpm
 releases=()
-# The time at which releases are made and checked, if it is not now.
 at=(datefudge '3 years ago')
 
 # release NAME: an apt repository and an rpm package, not yet signed.
@@ -40,10 +39,8 @@ accepts() {
         if grep -E 'BADSIG|EXPKEYSIG|REVKEYSIG' status; then return 1; fi
     done
     "${at[@]}" sqv --keyring "$1.gpg" "$2/Release.gpg" "$2/Release" >/dev/null
-    "${at[@]}" bash -ec 'apt_accepts "$@"' - "$1.gpg" "$2 ./"
+    apt_accepts "$1.gpg" "$2 ./"
 }
-export -f apt_accepts
-export work
 
 # publish STEP CERTIFICATE...
 publish() {
