@@ -29,6 +29,12 @@ sign() {
     job 1 rpmsign --addsign --define "__gpg $dist/bin/ferrohsm-gpg" --define "_gpg_name $2" "$1/hello.rpm"
 }
 
+# receive USER CERTIFICATE. sqv gets the files as they are published, because gpg drops a subkey's older bindings when it imports one.
+receive() {
+    ring "$1" --import "$2"
+    ring "$1" --dearmor <"$2" >>"$1.pgp"
+}
+
 # accepts USER RELEASE: all but rpm.
 accepts() {
     ring "$1" --export >"$1.gpg"
@@ -38,16 +44,16 @@ accepts() {
         grep -q GOODSIG status
         if grep -E 'BADSIG|EXPKEYSIG|REVKEYSIG' status; then return 1; fi
     done
-    "${at[@]}" sqv --keyring "$1.gpg" "$2/Release.gpg" "$2/Release" >/dev/null
+    "${at[@]}" sqv --keyring "$1.pgp" "$2/Release.gpg" "$2/Release" >/dev/null
     apt_accepts "$1.gpg" "$2 ./"
 }
 
 # publish STEP CERTIFICATE...
 publish() {
-    local certificates=("${@:2}") user certificate each
+    local user certificate each
     for user in merging "new-$1"; do
-        for certificate in "${certificates[@]}"; do
-            ring "$user" --import "$certificate"
+        for certificate in "${@:2}"; do
+            receive "$user" "$certificate"
             "${at[@]}" rpm --dbpath "$work/rpm-$user" --import "$certificate"
         done
         for each in "${releases[@]}"; do
@@ -55,8 +61,6 @@ publish() {
             "${at[@]}" rpm --dbpath "$work/rpm-$user" -K "$each/hello.rpm" | grep -q 'digests signatures OK'
         done
     done
-    # sqv also reads the file as it is published.
-    for each in "${releases[@]}"; do "${at[@]}" sqv "${certificates[@]/#/--keyring=}" "$each/Release.gpg" "$each/Release" >/dev/null; done
     echo "$1: gpg, sqv, apt and rpm accept ${releases[*]}"
 }
 
@@ -100,7 +104,7 @@ operator key export successor --format openpgp --user-id 'Acme 2 <release@exampl
 operator openpgp certify primary --successor plain.asc --out successor.asc --pin env:PIN >/dev/null
 sign 4.0 "$old" successor
 publish overlap extended.asc successor.asc
-ring successor --import successor.asc
+receive successor successor.asc
 accepts successor 4.0
 accepts new-extended 4.0
 

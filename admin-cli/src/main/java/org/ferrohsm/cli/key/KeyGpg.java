@@ -7,7 +7,6 @@ import static org.ferrohsm.cli.key.GpgArguments.usage;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -16,7 +15,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.ferrohsm.cli.command.DataFiles;
 import org.ferrohsm.cli.command.Invocation;
 import org.ferrohsm.cli.command.KeyChoice;
 import org.ferrohsm.cli.command.OutputFile;
@@ -98,7 +96,7 @@ public final class KeyGpg extends Verb {
         Path out = output(gpg, in.map(file -> FileSet.beside(file, format)));
         if (input == null) {
             if (in.isEmpty() && gpg.value("passphrase-fd").equals(Optional.of("0"))) {
-                DataFiles.read(null, KeyGpg::skipPassphrase);
+                skipPassphrase();
             }
             input = FileSet.single(in.orElse(null), format);
             endWithScript();
@@ -135,12 +133,15 @@ public final class KeyGpg extends Verb {
     }
 
     /** The token needs no passphrase, but Gradle sends one before the data. */
-    private static int skipPassphrase(InputStream in) throws IOException {
-        int next = in.read();
-        while (next >= 0 && next != '\n') {
-            next = in.read();
+    private static void skipPassphrase() {
+        try {
+            int next = System.in.read();
+            while (next >= 0 && next != '\n') {
+                next = System.in.read();
+            }
+        } catch (IOException e) {
+            throw new CliException(ExitCode.NOT_FOUND, "the standard input cannot be read: " + e.getMessage());
         }
-        return next;
     }
 
     /** A script that is killed outright passes on no signal, and its request would stay open. */
