@@ -6,7 +6,6 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
-import org.ferrohsm.cli.command.Plural;
 import org.ferrohsm.cli.output.PlainText;
 import org.ferrohsm.core.admin.StoreOperations;
 import org.ferrohsm.core.admin.StoreOperations.BackupPlace;
@@ -54,7 +53,7 @@ public final class BackupFindings {
         }
         return Finding.warning(
                 CHECK,
-                "no backup has " + Plural.of(unsaved.keys(), "key")
+                "no backup has " + unsaved.keys() + (unsaved.keys() == 1 ? " key" : " keys")
                         + unsaved.since()
                                 .filter(time -> time > 0)
                                 .map(time -> " made since " + moment(time))

@@ -3,7 +3,6 @@
 package org.ferrohsm.core.admin.local;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.UUID;
@@ -13,6 +12,7 @@ import org.ferrohsm.core.admin.StoreOperations.Unsaved;
 import org.ferrohsm.core.admin.StoreOperations.UnsavedKey;
 import org.ferrohsm.core.boot.HsmRuntime;
 import org.ferrohsm.core.token.KeySaving;
+import org.ferrohsm.platform.Durable;
 
 /** Says what is in no backup, and how the places of {@code backup.to} are. */
 final class UnsavedViews {
@@ -46,12 +46,9 @@ final class UnsavedViews {
                         .toList());
     }
 
-    /** Two mounts of one file system are different file stores to Java, so the device decides where there is one. */
     private static boolean shareFileSystem(Path one, Path other) {
         try {
-            return one.getFileSystem().supportedFileAttributeViews().contains("unix")
-                    ? Files.getAttribute(one, "unix:dev").equals(Files.getAttribute(other, "unix:dev"))
-                    : Files.getFileStore(one).equals(Files.getFileStore(other));
+            return Durable.isSameVolume(one, other);
         } catch (IOException e) {
             // The sender reports a place that cannot be read.
             return false;
