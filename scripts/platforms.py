@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """platforms.py [RESULTS...]: keeps these results of checks, and rewrites the tables of docs/reference/platforms.md from all that are kept.
 
-A file is named PLATFORM.tsv if the checks ran on that platform, and PLATFORM.wine.tsv, .musl.tsv, .glibc.tsv or .qemu.tsv if they ran on Debian.
+A file is named PLATFORM.tsv if the checks ran on that platform, and PLATFORM.wine.tsv, .musl.tsv, .glibc.tsv or .qemu.tsv if on Debian.
 Each line has a part, a check, "passed", "failed" or "skipped", and a reason.
 """
 import sys

@@ -11,6 +11,7 @@ OPENSSL=$(sed -n '/^name = "openssl-src"/{n;s/.*+\(.*\)"/\1/p;}' scripts/cross/o
 cross=target/cross
 tools=$cross/tools
 # The processor that the packages for Linux are for.
+# shellcheck disable=SC2034 # for the caller
 machine=${MACHINE:-$(uname -m)}
 # shellcheck disable=SC2034 # for the caller
 version=$(sed -n 's|^  <version>\(.*\)</version>|\1|p' pom.xml | head -n 1)
@@ -64,6 +65,7 @@ use_windows_jdk() {
 use_arm_root() {
     arm_root=$tools/debian-arm64
     once "$arm_root" scripts/cross/debian-root.sh "$arm_root" libc6-dev libargon2-dev libssl-dev openjdk-17-jdk-headless
+    # shellcheck disable=SC2034 # for the caller
     arm_jdk=$arm_root/usr/lib/jvm/java-17-openjdk-arm64
 }
 

@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import org.bouncycastle.asn1.x509.TBSCertList;
 import org.ferrohsm.cli.command.DataFiles;
 import org.ferrohsm.cli.command.Hsm;
 import org.ferrohsm.cli.command.Invocation;
@@ -28,6 +27,7 @@ import org.ferrohsm.cli.command.Verb;
 import org.ferrohsm.cli.output.CliException;
 import org.ferrohsm.cli.output.ExitCode;
 import org.ferrohsm.cli.pki.PemText;
+import org.ferrohsm.cli.pki.UnsignedList;
 import org.ferrohsm.client.Session;
 import org.ferrohsm.core.admin.AuthorityOperations.AuthorityStatus;
 import org.ferrohsm.core.admin.AuthorityOperations.ListHash;
@@ -221,14 +221,10 @@ public final class CertCrl extends Verb {
     /** Nobody has named this file, so it may be replaced only if an earlier run can have written it. */
     private static byte[] readUnsigned(Path file) {
         byte[] content = TextFile.bytes(file);
-        try {
-            if (TBSCertList.getInstance(content).getNextUpdate() != null) {
-                return content;
-            }
-        } catch (IllegalArgumentException | IllegalStateException | IndexOutOfBoundsException | ClassCastException e) {
-            // It is refused below.
+        if (!UnsignedList.isOne(content)) {
+            throw new CliException(ExitCode.USAGE, file + " is not a list that waits for approval: move it away");
         }
-        throw new CliException(ExitCode.USAGE, file + " is not a list that waits for approval: move it away");
+        return content;
     }
 
     private static void delete(Path file) {
