@@ -11,6 +11,7 @@ import hashlib
 import json
 import os
 import re
+import shutil
 import subprocess
 import sys
 import tempfile
@@ -129,6 +130,8 @@ def problems(staging: Path, required: list[str]) -> Iterator[str]:
 
 def sign(files: list[Path], key: str, pin: str) -> str:
     """Signs all files with one approval, has GnuPG verify the signatures, and returns the key's certificate."""
+    if not shutil.which("gpgv"):
+        raise Refusal("gpgv, which verifies the signatures, is missing: install GnuPG")
     options = [key, "--format", "openpgp", "--wait", *(["--pin", pin] if pin else [])]
     certificate = subprocess.run([COMMAND, "key", "export", *options], stdout=subprocess.PIPE, text=True, check=True).stdout
     subprocess.run([str(COMMAND), "key", "sign", *options, "--files", *map(str, files)], stdout=subprocess.DEVNULL, check=True)
