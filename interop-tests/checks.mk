@@ -122,6 +122,10 @@ soak.about = makes 10,000 TLS handshakes with keys in a token, and signs with on
 soak.needs = deps
 soak.run = $(JUNIT) jca-provider HandshakesTest,ManyThreadsTest -Dtest.jvm.args="-Dsoak.handshakes=10000 -Dsoak.signatures=1500"
 
+interrupts.about = interrupts CALLS (100,000) Java signatures in each mode, and counts sessions, threads and descriptors
+interrupts.needs = deps
+interrupts.run = $(JUNIT) interop-tests InterruptedCallsTest -Dferrohsm.interrupts=$(or $(CALLS),100000)
+
 large.about = signs and encrypts a file of SIZE (5G) in constant memory
 large.packages = demo large
 large.run = interop-tests/large/run.sh dist $(SIZE)
