@@ -5,7 +5,6 @@ package org.ferrohsm.cli.command;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermission;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -17,6 +16,7 @@ import org.ferrohsm.core.boot.HsmConfig;
 import org.ferrohsm.core.boot.Machine;
 import org.ferrohsm.core.config.ConfigKey;
 import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.core.session.Caller;
 import org.ferrohsm.platform.Accounts;
 import org.ferrohsm.platform.Host;
 
@@ -42,11 +42,11 @@ public final class ServiceAccount {
             return Optional.empty();
         }
         try {
-            // The owner of a shared folder, such as a pod's volume, says nothing about the service.
-            if (Files.getPosixFilePermissions(folder).contains(PosixFilePermission.GROUP_WRITE)) {
+            String owner = Accounts.owning(folder);
+            // A folder of root's, such as a pod's volume, says nothing about the service.
+            if (owner.equals(Caller.accountOf(0))) {
                 return Optional.empty();
             }
-            String owner = Accounts.owning(folder);
             ServiceAccounts accounts = new ServiceAccounts(Machine.clock().millis());
             hsm.admin()
                     .clients()
