@@ -304,6 +304,10 @@ cross.needs = cross-packages
 cross.packages = cross-test
 cross.run = interop-tests/platforms/cross.sh $(ONLY)
 
+arm.about = builds the packages for Linux on aarch64, and tries them in a machine that QEMU emulates; needs micromamba
+arm.packages = cross arm
+arm.run = scripts/cross/build.sh dist arm && interop-tests/platforms/arm.sh dist
+
 windows-test.about = runs the provider, the command and their tests under Wine, or ONLY some checks; needs micromamba for a Windows JDK
 windows-test.needs = windows-packages
 windows-test.packages = windows fuzz
