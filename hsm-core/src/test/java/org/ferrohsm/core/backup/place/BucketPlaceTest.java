@@ -1,0 +1,76 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.core.backup.place;
+
+import static org.ferrohsm.core.fault.FaultAssertions.assertFault;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import org.ferrohsm.core.backup.place.PlaceException.Kind;
+import org.ferrohsm.core.boot.BackupPlaces;
+import org.ferrohsm.core.boot.HsmConfig;
+import org.ferrohsm.core.config.ConfigValues;
+import org.ferrohsm.core.fault.Fault;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Against a double. {@link BucketServerTest} has a real server. */
+class BucketPlaceTest extends PlaceContract {
+    @TempDir
+    Path folder;
+
+    @AutoClose
+    private final BucketDouble bucket = new BucketDouble();
+
+    BucketPlaceTest() throws IOException {}
+
+    /** The key is in {@code folder/s3.key}. */
+    static Place open(Path folder, String name) {
+        return BackupPlaces.of(HsmConfig.of(ConfigValues.only(Map.of(), folder)), name);
+    }
+
+    @Override
+    Place place() throws IOException {
+        Files.writeString(folder.resolve("s3.key"), "access-key-id = KEYID\nsecret-access-key = secret\n");
+        return open(folder, "s3:" + bucket.url() + "/bucket/my%20hsm/");
+    }
+
+    @Test
+    void a_write_whose_answer_is_lost_succeeds() throws IOException {
+        Place place = place();
+        bucket.lostAnswers.set(1);
+        place.add("x", TWO);
+
+        assertArrayEquals(TWO, read(place, "x"));
+    }
+
+    @Test
+    void a_refusal_names_its_cause_and_is_never_taken_for_an_empty_place() throws IOException {
+        Place place = place();
+        bucket.refuses = true;
+
+        assertFails(Kind.UNAVAILABLE, "RequestTimeTooSkewed", () -> place.list(""));
+        assertFails(Kind.UNAVAILABLE, "RequestTimeTooSkewed", () -> place.read("x"));
+        assertFails(Kind.UNAVAILABLE, "RequestTimeTooSkewed", () -> place.add("x", ONE));
+        assertFails(Kind.UNAVAILABLE, "RequestTimeTooSkewed", place::isLocked);
+    }
+
+    @Test
+    void a_key_that_comes_later_needs_no_restart() throws IOException {
+        Place place = place();
+        Files.delete(folder.resolve("s3.key"));
+        assertFails(Kind.UNAVAILABLE, "audit.anchor.s3.key.file", () -> place.list(""));
+
+        place();
+        place.add("x", ONE);
+    }
+
+    @Test
+    void the_short_form_of_other_tools_is_refused_with_the_right_one() {
+        assertFault(Fault.ARGUMENTS_BAD, () -> open(folder, "s3://bucket/hsm"), "s3:https://HOST/BUCKET/PREFIX");
+    }
+}
