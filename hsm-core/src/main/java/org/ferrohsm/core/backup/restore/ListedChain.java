@@ -93,13 +93,15 @@ record ListedChain(Place place, ChainFile first, NavigableMap<Long, Long> sizes)
         }
     }
 
-    /** Empty if the file is missing, or is no increment. */
+    /** Empty if the file is missing, or is not the increment that its name says. */
     Optional<Increment.Header> header(long number) throws IOException {
         if (number < 1 || !sizes.containsKey(number)) {
             return Optional.empty();
         }
         try (InputStream in = place.read(first.at(number).name())) {
-            return Optional.of(Increment.header(in.readNBytes(ENOUGH_FOR_HEADER), describe(number)));
+            return Optional.of(Increment.header(in.readNBytes(ENOUGH_FOR_HEADER), describe(number)))
+                    .filter(header -> header.number() == number
+                            && first.chain().endsWith(header.backup().toString().substring(0, 8)));
         } catch (HsmException e) {
             return Optional.empty();
         } catch (PlaceException e) {

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -67,7 +68,7 @@ public final class PlaceReader {
      */
     public Chosen fetch(Selection selection) {
         try {
-            List<ListedChain> chains = chains(selection.log());
+            List<ListedChain> chains = oldestFirst(chains(selection.log()));
             List<String> leftOut = new ArrayList<>();
             ChainCopy best = furthest(chains, selection, leftOut);
             requireOneHistory(chains, best);
@@ -128,6 +129,26 @@ public final class PlaceReader {
         return String.join(", ", words);
     }
 
+    /** By their records, since names only tell seconds, and a clock can be set back. Only a chain that tells none goes by its name. */
+    private List<ListedChain> oldestFirst(List<ListedChain> byName) throws IOException {
+        if (byName.size() == 1) {
+            return byName;
+        }
+        Map<String, Long> starts = new HashMap<>();
+        long latest = 0;
+        for (ListedChain chain : byName) {
+            Optional<Increment.Header> first = chain.header(1);
+            long start = first.isPresent()
+                    ? first.get().firstRecord()
+                    : recordOfBackup(chain).map(AuditRecord::seq).orElse(latest);
+            starts.put(chain.name(), start);
+            latest = Math.max(latest, start);
+        }
+        return byName.stream()
+                .sorted(Comparator.comparing(chain -> starts.getOrDefault(chain.name(), 0L)))
+                .toList();
+    }
+
     private ChainCopy furthest(List<ListedChain> chains, Selection selection, List<String> leftOut) throws IOException {
         ChainCopy best = null;
         for (int i = chains.size() - 1; i >= 0; i--) {
@@ -149,6 +170,8 @@ public final class PlaceReader {
                     throw Fault.DATA_INVALID.because(e.getMessage() + other, e);
                 }
                 leftOut.add(String.valueOf(e.getMessage()));
+            } catch (HsmException e) {
+                throw e.fault() == Fault.GENERAL_ERROR && i > 0 ? withEarlierSeals(e, chains.get(i - 1)) : e;
             }
         }
         if (best != null) {
@@ -158,6 +181,14 @@ public final class PlaceReader {
                 ? Fault.ARGUMENTS_BAD.because("the place " + place.name() + " does not go back to " + selection.until()
                         + ": its oldest full backup is " + chains.get(0).describe(0))
                 : Fault.DATA_INVALID.because("nothing can be restored: " + String.join("; ", leftOut));
+    }
+
+    private static HsmException withEarlierSeals(HsmException sealed, ListedChain earlier) {
+        return sealed.fault()
+                .because(
+                        sealed.getMessage() + ". If you only have an earlier seal, choose an earlier chain, such as --log "
+                                + earlier.name(),
+                        sealed);
     }
 
     private static void leaveOut(String damage, ChainCopy copy, Selection selection, List<String> leftOut) {

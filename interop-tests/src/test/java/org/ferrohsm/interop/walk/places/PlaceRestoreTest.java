@@ -1,0 +1,221 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.interop.walk.places;
+
+import static org.ferrohsm.interop.walk.places.BackedUpStore.assertRefused;
+import static org.ferrohsm.interop.walk.places.BackedUpStore.files;
+import static org.ferrohsm.interop.walk.places.BackedUpStore.labels;
+import static org.ferrohsm.interop.walk.places.BackedUpStore.makeKey;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.regex.Pattern;
+import org.ferrohsm.client.Cryptoki;
+import org.ferrohsm.core.admin.WebhookFile;
+import org.ferrohsm.core.admin.WebhookOperations.Message;
+import org.ferrohsm.interop.walk.Answer;
+import org.ferrohsm.interop.walk.Node;
+import org.ferrohsm.store.api.Scopes;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@Tag("slow")
+@Tag("one-jdk")
+class PlaceRestoreTest {
+    @TempDir
+    Path folder;
+
+    @AutoClose
+    private BackedUpStore store;
+
+    @BeforeEach
+    void start() {
+        store = new BackedUpStore(folder);
+    }
+
+    private List<String> restored(String options) {
+        Node machine = store.newMachine();
+        machine.run("backup restore {} " + options, store.place).succeeded();
+        return labels(machine);
+    }
+
+    @Test
+    void a_place_is_restored_to_its_last_change_or_to_a_record_or_a_time_in_an_earlier_chain() {
+        long first = makeKey(store.node, "a");
+        makeKey(store.node, "b");
+        Instant second = Instant.now();
+        store.changeSeals("paper");
+        makeKey(store.node, "c");
+        store.node.asUser("key destroy a").succeeded();
+        store.node.run("audit anchor").succeeded();
+        store.close();
+
+        Node machine = store.newMachine();
+        String said = machine.run("backup restore {}", store.place).succeeded().text();
+        assertTrue(said.contains("knows no later record") && said.contains("Do not restart a KMIP client"), said);
+        Path oldLog = files(machine.file(".local/share/ferrohsm/anchors")).get(0);
+        machine.run("audit verify --file {} --anchor {}", oldLog, store.anchor).succeeded();
+        assertEquals(List.of("b", "c"), labels(machine));
+        assertRefused(2, "is in use", machine.run("backup restore {}", store.place));
+
+        assertEquals(List.of("a"), restored("--until " + first));
+        assertEquals(List.of("a", "b"), restored("--until " + second));
+        assertRefused(2, "does not go back to", machine.run("backup verify {} --until 2001-01-01", store.place));
+    }
+
+    @Test
+    void after_a_restore_the_place_has_two_logs_and_the_choice_is_the_owners() {
+        makeKey(store.node, "old");
+        UUID oldLog = store.node.runtime().auditLog().id();
+        store.close();
+        UUID newLog;
+        try (Node second = store.newMachine()) {
+            second.run("backup restore {}", store.place).succeeded();
+            second.start();
+            makeKey(second, "new");
+            newLog = second.runtime().auditLog().id();
+        }
+
+        assertRefused(2, "choose one with --log", store.newMachine().run("backup restore {}", store.place));
+        assertEquals(List.of("old"), restored("--log " + oldLog));
+        assertEquals(List.of("new", "old"), restored("--log " + newLog));
+    }
+
+    @Test
+    void two_copies_of_one_store_are_two_histories_and_neither_is_chosen_in_silence() throws IOException {
+        makeKey(store.node, "common");
+        store.close();
+        Node clone = store.newMachine();
+        clone.write("store.db", Files.readAllBytes(store.node.file("store.db")));
+        for (Node each : List.of(store.node, clone)) {
+            // An anchor would stop the second one.
+            Path conf = each.file("ferrohsm.conf");
+            Files.writeString(conf, Files.readString(conf).replaceFirst("audit.anchors.*", ""));
+            try (each) {
+                each.start();
+                makeKey(each, each == clone ? "second" : "first");
+            }
+        }
+
+        Answer refused = store.newMachine().run("backup restore {}", store.place);
+        assertRefused(2, "two histories of one log", refused);
+        assertEquals(
+                List.of("[common, first]", "[common, second]"),
+                Pattern.compile("--log \\S+")
+                        .matcher(refused.text())
+                        .results()
+                        .map(option -> restored(option.group()).toString())
+                        .sorted()
+                        .toList());
+    }
+
+    @Test
+    void rows_that_the_log_does_not_vouch_for_are_not_restored() {
+        long good = makeKey(store.node, "a");
+        makeKey(store.node, "b");
+        store.node.runtime().store().write(tx -> {
+            UUID token = tx.tokens().get(0).id();
+            return tx.deleteObject(
+                    token, tx.findObjects(token, Map.of(), 0, 1).get(0).id());
+        });
+        store.close();
+
+        Node machine = store.newMachine();
+        assertRefused(10, "is not what its audit log says", machine.run("backup verify {}", store.place));
+        assertRefused(10, "is not what its audit log says", machine.run("backup restore {}", store.place));
+        machine.run("backup restore {} --until {}", store.place, good).succeeded();
+        assertEquals(List.of("a"), labels(machine));
+    }
+
+    @Test
+    void a_trial_sends_nothing_and_its_mark_does_not_silence_the_real_store() throws IOException {
+        store.node.environment().put("URL", "http://127.0.0.1:9/hook");
+        Path hooks = Files.createDirectory(folder.resolve("hooks"));
+        store.node
+                .asOfficer("webhook add chat --format json --url env:URL --out {}", hooks)
+                .succeeded();
+        WebhookFile hook = WebhookFile.parse(Files.readString(files(hooks).get(0)));
+        makeKey(store.node, "a");
+        Path keys = Files.writeString(
+                folder.resolve("keys"),
+                store.node.run("audit checkpoint --keys").result());
+        store.close();
+        List<Path> before = files(store.place);
+        String anchored = Files.readString(store.anchor);
+
+        byte[] mark;
+        try (Node trial = store.newMachine()) {
+            Path scratch = Files.createDirectory(folder.resolve("scratch"));
+            trial.environment().put("TMPDIR", scratch.toString());
+            JsonNode verified = trial.run("backup verify {} --checkpoint-keys {} --json", store.place, keys)
+                    .succeeded()
+                    .json();
+            assertTrue(verified.path("signed").asBoolean());
+            assertEquals(1, verified.path("objects").asInt());
+            assertEquals(List.of(), files(scratch));
+            assertFalse(Files.exists(trial.file("store.db")));
+
+            trial.run("backup restore {} --trial", store.place).succeeded();
+            trial.start();
+            trial.asUser("key generate --type aes:256 --label rehearsed").succeeded();
+            assertEquals(Optional.empty(), messageAfterChange(trial, hook));
+            trial.run("audit checkpoint").succeeded();
+            assertTrue(trial.run("doctor").text().contains("this is a trial copy"));
+            mark = trial.runtime()
+                    .store()
+                    .read(tx -> tx.entry(Scopes.STORE, "audit.trial"))
+                    .orElseThrow();
+        }
+        assertEquals(before, files(store.place));
+        assertEquals(anchored, Files.readString(store.anchor));
+
+        store.node.start();
+        store.node.runtime().store().write(tx -> {
+            tx.putEntry(Scopes.STORE, "audit.trial", mark);
+            return true;
+        });
+        store.node.stop();
+        store.node.start();
+        assertTrue(store.node.runtime().continuousBackups().isOn());
+        assertTrue(messageAfterChange(store.node, hook).isPresent());
+    }
+
+    private static Optional<Message> messageAfterChange(Node node, WebhookFile hook) {
+        node.asUser("key suspend a").succeeded();
+        try (Cryptoki daemon = node.connect()) {
+            return daemon.administration().webhooks().take(hook.credential(), hook.webhook());
+        }
+    }
+
+    @Test
+    void what_is_no_place_or_cannot_be_opened_is_refused_with_the_cause() throws IOException {
+        store.changeSeals("paper");
+        store.node.run("seal remove default --yes --secret env:PHRASE").succeeded();
+        store.close();
+        Node machine = store.newMachine();
+        Path empty = Files.createDirectory(folder.resolve("mount"));
+
+        assertRefused(2, "mount its disk", machine.run("backup restore {}", empty));
+        assertRefused(2, "are for a place", machine.run("backup restore {} --until 5", store.anchor));
+        assertRefused(2, "is not a time", machine.run("backup restore {} --until soon", store.place));
+        Answer sealed = machine.run("backup restore {}", store.place);
+        assertRefused(13, store.place + "/", sealed);
+        assertRefused(13, "Add --secret", sealed);
+        assertFalse(sealed.text().contains("seal unseal"), sealed.text());
+        machine.environment().put("PHRASE", "correct horse battery staple");
+        machine.run("backup restore {} --secret env:PHRASE", store.place).succeeded();
+    }
+}
