@@ -73,7 +73,8 @@ public final class S3Server implements AutoCloseable {
         return send(method, path, headers, new byte[0]);
     }
 
-    public HttpAnswer send(String method, String path, Map<String, String> headers, byte[] body) throws AnchorException {
+    public HttpAnswer send(String method, String path, Map<String, String> headers, byte[] body)
+            throws AnchorException {
         URI uri = URI.create(url + path);
         Map<String, String> signed = new LinkedHashMap<>(
                 new RequestSigner(ID, SecretBytes.adopt(("AWS4" + SECRET).getBytes(UTF_8)), "us-east-1", "s3")

@@ -186,7 +186,8 @@ public final class PlaceReader {
     private static HsmException withEarlierSeals(HsmException sealed, ListedChain earlier) {
         return sealed.fault()
                 .because(
-                        sealed.getMessage() + ". If you only have an earlier seal, choose an earlier chain, such as --log "
+                        sealed.getMessage()
+                                + ". If you only have an earlier seal, choose an earlier chain, such as --log "
                                 + earlier.name(),
                         sealed);
     }

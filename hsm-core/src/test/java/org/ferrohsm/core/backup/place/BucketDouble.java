@@ -39,7 +39,8 @@ final class BucketDouble implements AutoCloseable {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/bucket", exchange -> {
             Reply reply = answer(exchange, exchange.getRequestBody().readAllBytes());
-            boolean isEmpty = reply.body.length == 0 || exchange.getRequestMethod().equals("HEAD");
+            boolean isEmpty =
+                    reply.body.length == 0 || exchange.getRequestMethod().equals("HEAD");
             exchange.getResponseHeaders().add("etag", "\"1\"");
             exchange.sendResponseHeaders(reply.status, isEmpty ? -1 : reply.body.length);
             if (!isEmpty) {
@@ -94,7 +95,8 @@ final class BucketDouble implements AutoCloseable {
         return from >= content.length
                 ? new Reply(416, "")
                 : new Reply(
-                        206, Arrays.copyOfRange(content, from, Math.min(content.length, Integer.parseInt(ends[1]) + 1)));
+                        206,
+                        Arrays.copyOfRange(content, from, Math.min(content.length, Integer.parseInt(ends[1]) + 1)));
     }
 
     private Reply list(String query) {

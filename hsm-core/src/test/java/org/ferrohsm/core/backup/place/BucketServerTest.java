@@ -76,7 +76,8 @@ class BucketServerTest extends PlaceContract {
         place.delete("erased");
 
         assertFalse(place.isLocked());
-        String versions = new String(server.send("GET", "/bucket?versions=", Map.of()).body(), UTF_8);
+        String versions =
+                new String(server.send("GET", "/bucket?versions=", Map.of()).body(), UTF_8);
         assertTrue(versions.contains("ListVersionsResult") && !versions.contains("erased"), versions);
     }
 
