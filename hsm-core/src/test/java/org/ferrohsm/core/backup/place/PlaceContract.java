@@ -88,14 +88,10 @@ abstract class PlaceContract {
     @Test
     void a_file_whose_source_fails_does_not_appear() throws IOException {
         Place place = place();
-        InputStream failing = new InputStream() {
-            @Override
-            public int read() throws IOException {
-                throw new IOException("the source is gone");
-            }
-        };
+        InputStream failing = InputStream.nullInputStream();
+        failing.close();
 
-        assertFails(Kind.UNAVAILABLE, "the source is gone", () -> place.add("x", failing));
+        assertFails(Kind.UNAVAILABLE, "Stream closed", () -> place.add("x", failing));
         assertEquals(List.of(), place.list(""));
     }
 }
