@@ -109,10 +109,11 @@ final class Approvers {
         KeyPair pair = Objects.requireNonNull(KEYS.get(group));
         return Answer.of(() -> {
                     byte[] digest = record.request().digest();
+                    long now = clock.millis();
                     Signature signature = Signature.getInstance("Ed25519");
                     signature.initSign(pair.getPrivate());
-                    signature.update(Vote.signed(digest, verdict, publicKey(pair), clock.millis()));
-                    Vote vote = new Vote(digest, verdict, publicKey(pair), clock.millis(), signature.sign());
+                    signature.update(Vote.signed(digest, verdict, publicKey(pair), now));
+                    Vote vote = new Vote(digest, verdict, publicKey(pair), now, signature.sign());
                     return governance.vote(session, record.request().id(), vote.encode());
                 })
                 .done();

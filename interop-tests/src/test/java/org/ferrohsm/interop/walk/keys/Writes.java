@@ -73,9 +73,9 @@ final class Writes {
         return (TokenStore) Proxy.newProxyInstance(
                 TokenStore.class.getClassLoader(), new Class<?>[] {TokenStore.class}, (proxy, method, arguments) -> {
                     Plan now = plan.get();
-                    // The audit log's own thread writes when it likes, and is no part of the call.
+                    // The threads of the log and of backups write when they like, and are no part of the call.
                     boolean counts = method.getName().equals("write")
-                            && !Thread.currentThread().getName().equals("ferrohsm-audit");
+                            && !Thread.currentThread().getName().matches("ferrohsm-(audit|backup.*)");
                     return now != null && counts
                             ? write(store, now, work(arguments[0]))
                             : invoke(store, method, arguments);
