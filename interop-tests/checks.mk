@@ -31,6 +31,11 @@ walk-keys.needs = deps
 walk-keys.run = $(JUNIT) interop-tests 'NamedKeyWalkTest\#$(if $(ROUND),no_recorded,no_random)*' $(WALK) \
 	-Dferrohsm.walk.steps=$(or $(STEPS),400)
 
+walk-deleted.about = deletes the store at random moments and restores it from its place, in about STEPS (120) steps for each of SEEDS (1-10), or replays ROUND
+walk-deleted.needs = deps
+walk-deleted.run = $(JUNIT) interop-tests 'DeletedStoreWalkTest\#$(if $(ROUND),no_recorded,no_random)*' $(WALK) \
+	-Dferrohsm.walk.steps=$(or $(STEPS),120)
+
 walk-seals.about = changes seals, backups and copies of the store at random, STEPS (100) times for each of SEEDS (1-10), or replays ROUND
 walk-seals.needs = deps
 walk-seals.run = $(JUNIT) interop-tests 'SealWalkTest\#*$(if $(ROUND),recorded,random)*' $(WALK) -Dferrohsm.walk.steps=$(or $(STEPS),100)
@@ -91,11 +96,11 @@ crash-daemon.run = $(JUNIT) interop-tests KilledDaemonIT -Dtest.jvm.args="-Dcras
 anchors.about = signs while the server of every anchor stalls, and checks the evidence afterwards
 anchors.run = scripts/stalled-anchors.py dist
 
-s3.about = installs VersityGW with Go, a real S3 server with object lock, and tries the anchor against it
+s3.about = installs VersityGW with Go, a real S3 server with object lock, and tries the anchor and the place for backups against it
 s3.needs =
 s3.packages = lint-go
 s3.run = GOBIN="$(CURDIR)/target/tools" go install github.com/versity/versitygw/cmd/versitygw@v1.8.0 \
-	&& $(JUNIT) hsm-core ObjectStoreServerTest
+	&& $(JUNIT) hsm-core ObjectStoreServerTest,BucketServerTest
 
 compliance-example.about = writes target/evidence.zip, from a store with a year of mixed use
 compliance-example.needs =

@@ -189,15 +189,7 @@ public final class BackupService {
      */
     public static Checked check(Path file, List<NoteKey> keys, @Nullable SealKeySource seal, Progress progress) {
         Manifest manifest = Manifest.read(file, progress);
-        String unsigned = "give the log's keys with --checkpoint-keys";
-        if (!keys.isEmpty()) {
-            ProofService.Result signed = ProofService.check(manifest.proof(), keys);
-            if (signed.verdict() != ProofService.Verdict.RIGHT) {
-                throw Fault.DATA_INVALID.because("the backup " + file
-                        + " was not made by the store that these keys belong to: " + signed.detail());
-            }
-            unsigned = null;
-        }
+        String unsigned = manifest.unsigned(file.toString(), keys);
         ServiceAccounts accounts = new ServiceAccounts(manifest.madeAt().toEpochMilli());
         return new Checked(
                 manifest,

@@ -93,9 +93,7 @@ final class Deletion {
         acknowledged = call.after();
         acknowledged.where(key -> key.is(Item.ACTIVE)).forEach(key -> stopped.remove(key.uid()));
         if (stops(call.aim().move) && !call.answer().text().contains("not saved yet")) {
-            call.named().stream()
-                    .filter(key -> key.is(Item.ACTIVE))
-                    .forEach(key -> stopped.add(key.uid()));
+            call.named().stream().filter(key -> key.is(Item.ACTIVE)).forEach(key -> stopped.add(key.uid()));
         }
     }
 

@@ -100,7 +100,9 @@ final class Round implements AutoCloseable {
 
     private Answer disturbed(Step step, Supplier<Answer> call) {
         Step second = step.second();
-        return step.failing() ? failingEachWrite(call) : second != null ? racing(step, second, call) : around.apply(call);
+        return step.failing()
+                ? failingEachWrite(call)
+                : second != null ? racing(step, second, call) : around.apply(call);
     }
 
     private Answer failingEachWrite(Supplier<Answer> call) {
