@@ -50,10 +50,13 @@ accepts() {
 
 # publish STEP CERTIFICATE...
 publish() {
-    local user certificate each
+    local user certificate id each
     for user in merging "new-$1"; do
         for certificate in "${@:2}"; do
             receive "$user" "$certificate"
+            # rpm 4 merges nothing: it ignores a certificate whose key it has.
+            id=$(fingerprint "$certificate" | cut -c 33- | tr A-F a-f)
+            rpm --dbpath "$work/rpm-$user" --erase --allmatches "gpg-pubkey-$id" 2>/dev/null || true
             "${at[@]}" rpm --dbpath "$work/rpm-$user" --import "$certificate"
         done
         for each in "${releases[@]}"; do
