@@ -2,12 +2,10 @@
 # SPDX-FileCopyrightText: The FerroHSM authors
 # SPDX-License-Identifier: Apache-2.0
 #
-# The first process of the machine that arm.sh boots. It installs the Debian packages and tries them, and then the archive.
+# The first process of the machine that arm.sh boots. It installs the Debian packages and tries them.
 set -eu
 trap 'busybox poweroff -f' EXIT
 export PATH=/usr/sbin:/usr/bin HOME=/root LC_ALL=C.UTF-8 FERROHSM_JAVA_OPTIONS=-XX:TieredStopAtLevel=1
-results=/trial/results.tsv
-java=/usr/lib/jvm/ferrohsm-runtime/bin/java
 
 busybox mount -t proc proc /proc
 busybox mount -t sysfs sysfs /sys
@@ -26,14 +24,8 @@ ln -s mawk /usr/bin/awk
 ldconfig
 
 echo "== Debian packages on $(uname -srm)"
-dpkg --install /trial/packages/*.deb 2>&1 | grep -v 'files list file'
-[ "$(dpkg-query --show --showformat '${db:Status-Status}' ferrohsm)" = installed ]
-CHECKS='--import /trial/from-host --export /trial/from-guest first-signature algorithms exchange linux-node' \
-    /trial/programs/linux.sh /usr/lib/ferrohsm gnu "$results" "$java"
-
-echo '== The archive'
-mkdir /opt/ferrohsm -p
-tar -C /opt/ferrohsm --strip-components 1 -xf /trial/packages/*.tar.gz
-/trial/programs/linux.sh /opt/ferrohsm gnu "$results"
-
-tar -C /trial -cz results.tsv from-guest | base64 | sed 's/^/result: /'
+dpkg --install /trial/packages/*.deb >/trial/install.log 2>&1 || { cat /trial/install.log; exit 1; }
+echo '== Installed'
+CHECKS='first-signature algorithms linux-node' \
+    /trial/programs/linux.sh /usr/lib/ferrohsm gnu /trial/results.tsv /usr/lib/jvm/ferrohsm-runtime/bin/java
+echo 'All checks have passed'

@@ -14,10 +14,12 @@ import org.ferrohsm.cli.command.ProgressBar;
 import org.ferrohsm.cli.command.Verb;
 import org.ferrohsm.cli.output.CliException;
 import org.ferrohsm.cli.output.ExitCode;
+import org.ferrohsm.core.access.ServiceAccounts;
 import org.ferrohsm.core.backup.place.Place;
 import org.ferrohsm.core.backup.restore.ChainCopy;
 import org.ferrohsm.core.boot.BackupTrial;
 import org.ferrohsm.core.boot.HsmRestore;
+import org.ferrohsm.core.boot.Machine;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.maintenance.BackupService;
 import org.ferrohsm.core.seal.SealKeySource;
@@ -100,7 +102,8 @@ public final class BackupVerify extends Verb {
     }
 
     private ExitCode verify(Path file) {
-        BackupService.Checked checked = check(file);
+        ServiceAccounts accounts = new ServiceAccounts(Machine.clock().millis());
+        BackupService.Checked checked = check(file, accounts);
         boolean failed = !withoutSeal && checked.unopened() != null;
         String intact = file + " is intact, written at " + BackupText.origin(checked.manifest()) + ": "
                 + BackupText.contents(checked.manifest()) + ".";
@@ -122,16 +125,16 @@ public final class BackupVerify extends Verb {
         fields.put("ok", !failed);
         fields.put("signed", checked.unsigned() == null);
         fields.put("opened", checked.unopened() == null);
-        BackupText.addAccounts(checked.accounts(), lines, fields);
+        BackupText.addAccounts(accounts, lines, fields);
         invocation.output().statement(lines, fields);
         return failed ? ExitCode.DAMAGED : ExitCode.OK;
     }
 
-    private BackupService.Checked check(Path file) {
+    private BackupService.Checked check(Path file, ServiceAccounts accounts) {
         try (Ceremony ceremony = new Ceremony(invocation.config().seals(), System::nanoTime)) {
             SealKeySource seals = withoutSeal ? null : ceremony.withEvery(invocation.secrets());
             try (ProgressBar bar = new ProgressBar(invocation, "bytes")) {
-                return BackupService.check(file, signers(), seals, bar);
+                return BackupService.check(file, signers(), seals, bar, accounts::add);
             }
         }
     }

@@ -22,7 +22,6 @@ import org.ferrohsm.audit.log.DurableFiles;
 import org.ferrohsm.audit.log.StoreSource;
 import org.ferrohsm.audit.tlog.NoteKey;
 import org.ferrohsm.audit.verify.ProofService;
-import org.ferrohsm.core.access.ServiceAccounts;
 import org.ferrohsm.core.backup.BackupContents;
 import org.ferrohsm.core.backup.BackupFile;
 import org.ferrohsm.core.backup.Manifest;
@@ -177,8 +176,13 @@ public final class BackupService {
     public record Checked(
             Manifest manifest,
             @Nullable String unsigned,
-            @Nullable String unopened,
-            ServiceAccounts accounts) {}
+            @Nullable String unopened) {}
+
+    /** Is shown each entry of a backup that opens. */
+    @FunctionalInterface
+    public interface Entries {
+        void add(RootKey first, UUID scope, String name, Supplier<byte[]> value);
+    }
 
     /**
      * Looks at a backup as far as the keys that are there allow.
@@ -188,20 +192,22 @@ public final class BackupService {
      * @throws HsmException DATA_INVALID if it is not as it was written or another has signed it
      */
     public static Checked check(Path file, List<NoteKey> keys, @Nullable SealKeySource seal, Progress progress) {
-        Manifest manifest = Manifest.read(file, progress);
-        String unsigned = manifest.unsigned(file.toString(), keys);
-        ServiceAccounts accounts = new ServiceAccounts(manifest.madeAt().toEpochMilli());
-        return new Checked(
-                manifest,
-                unsigned,
-                seal == null ? "no seal was tried" : open(file, manifest, seal, accounts),
-                accounts);
+        return check(file, keys, seal, progress, (first, scope, name, value) -> {});
     }
 
-    private static @Nullable String open(Path file, Manifest manifest, SealKeySource seal, ServiceAccounts accounts) {
+    /** The same for a caller that wants to see the entries. */
+    public static Checked check(
+            Path file, List<NoteKey> keys, @Nullable SealKeySource seal, Progress progress, Entries entries) {
+        Manifest manifest = Manifest.read(file, progress);
+        String unsigned = manifest.unsigned(file.toString(), keys);
+        return new Checked(
+                manifest, unsigned, seal == null ? "no seal was tried" : open(file, manifest, seal, entries));
+    }
+
+    private static @Nullable String open(Path file, Manifest manifest, SealKeySource seal, Entries entries) {
         try (BackupFile backup = BackupFile.open(file, seal);
                 RootKeys keys = backup.keys()) {
-            Counter counter = new Counter(keys.first(), accounts);
+            Counter counter = new Counter(keys.first(), entries);
             backup.rows(counter);
             for (AuditRow row = backup.log().next();
                     row != null;
@@ -220,22 +226,22 @@ public final class BackupService {
         }
     }
 
-    /** Counts what a backup holds, and notes the accounts that it needs. */
+    /** Counts what a backup holds. */
     private static final class Counter implements RowSink {
         private final RootKey first;
-        private final ServiceAccounts accounts;
+        private final Entries entries;
         private long tokens;
         private long objects;
         private long records;
 
-        Counter(RootKey first, ServiceAccounts accounts) {
+        Counter(RootKey first, Entries entries) {
             this.first = first;
-            this.accounts = accounts;
+            this.entries = entries;
         }
 
         @Override
         public void entry(UUID scope, String name, byte[] value) {
-            accounts.add(first, scope, name, () -> value);
+            entries.add(first, scope, name, () -> value);
         }
 
         @Override
