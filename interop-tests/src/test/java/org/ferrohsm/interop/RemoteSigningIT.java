@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.ferrohsm.cli.Main;
@@ -271,9 +272,12 @@ class RemoteSigningIT {
     void an_answer_without_a_valid_signature_leaves_no_file(String answer, String complaint) throws IOException {
         HttpServer wrong = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         String key = Files.readString(home.file("release.pem"));
+        String description =
+                "{\"type\": \"ec:P-256\", \"versions\": [{\"version\": 1, \"state\": \"active\", \"id\": \""
+                        + new UUID(0, 1) + "\"}]}";
         wrong.createContext("/", call -> {
             String path = call.getRequestURI().getPath();
-            String body = path.endsWith("/sign") ? answer : path.endsWith("/public") ? key : "{\"type\": \"ec:P-256\"}";
+            String body = path.endsWith("/sign") ? answer : path.endsWith("/public") ? key : description;
             call.sendResponseHeaders(200, 0);
             call.getResponseBody().write(body.getBytes(UTF_8));
             call.close();

@@ -71,6 +71,7 @@ final class ServiceSigners implements Signers {
     private List<Signer> versions(String label, JsonNode key) {
         List<Signer> found = key.path("versions")
                 .valueStream()
+                .filter(each -> each.path("id").asText().matches("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}"))
                 .map(each -> new Signer(
                         label,
                         each.path("version").asLong(),
