@@ -77,7 +77,10 @@ record TestTokenCustomizer(String profile, Set<String> keys) implements ContextC
         @Override
         public @Nullable ContextCustomizer createContextCustomizer(
                 Class<?> test, List<ContextConfigurationAttributes> attributes) {
-            return of(test);
+            TestTokenCustomizer customizer = of(test);
+            return customizer != null || TestContextAnnotationUtils.hasAnnotation(test, WithRealToken.class)
+                    ? customizer
+                    : new RealTokenGuard();
         }
     }
 
