@@ -186,6 +186,15 @@ class KeyVersionsTest extends LineTest {
     }
 
     @Test
+    void the_successor_of_a_certified_key_comes_with_the_advice_to_retire_the_old_one_last() {
+        operator.makesKey("ec:P-256", "api");
+        user("cert self-sign api --subject CN=localhost");
+        String warning = user("key generate --type ec:P-256 --label api").err();
+        assertContains(warning, "stays active as \"api@1\": retire it with `ferrohsm key retire`");
+        assertFalse(warning.contains("key rotate"), warning);
+    }
+
+    @Test
     void a_name_suspends_and_resumes_every_active_version_and_a_number_only_one() {
         operator.makesKey("hmac:256", "mac");
         operator.makesKey("hmac:256", "mac");

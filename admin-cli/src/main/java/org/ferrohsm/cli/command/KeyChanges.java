@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.ferrohsm.cli.input.Confirmation;
@@ -64,14 +65,15 @@ public final class KeyChanges {
     public Outcome add(NamedChange change, Confirmation confirmation) {
         Plan plan = plan(change);
         String name = change.target().label();
-        boolean inUse = plan.has(Action.ADD)
-                && named.read(session.handle(), name).versions().stream()
-                        .anyMatch(version ->
-                                !version.isHidden() && version.label().equals(name));
-        if (!inUse) {
+        Optional<Version> inUse = plan.has(Action.ADD)
+                ? named.read(session.handle(), name).versions().stream()
+                        .filter(version -> !version.isHidden() && version.label().equals(name))
+                        .findFirst()
+                : Optional.empty();
+        if (inUse.isEmpty()) {
             return apply(change, plan);
         }
-        String advice = "To replace a key and retire the old one, use `ferrohsm key rotate`.";
+        String advice = advice(inUse.get());
         if (confirmation.wouldAsk(invocation.terminal())) {
             invocation.remark("The label " + PlainText.quoted(name) + " is in use. " + advice);
             confirmation.require(invocation.terminal(), plan.text());
@@ -81,6 +83,14 @@ public final class KeyChanges {
         invocation.remark("Warning: the label " + PlainText.quoted(name)
                 + " was in use, and programs that look for it now get the new key. " + advice);
         return outcome;
+    }
+
+    /** A rotation would leave a server without a certified key until the new certificate is there. */
+    private static String advice(Version old) {
+        return old.certificate().isPresent() && old.state().equals("active")
+                ? "The old key stays active as " + PlainText.quoted(old.label() + "@" + old.number())
+                        + ": retire it with `ferrohsm key retire` once programs use the new key and its certificate."
+                : "To replace a key and retire the old one, use `ferrohsm key rotate`.";
     }
 
     /** The keys that an effect concerns, as they are now: the private or secret one first. */

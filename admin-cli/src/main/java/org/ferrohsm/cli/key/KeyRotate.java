@@ -79,7 +79,8 @@ public final class KeyRotate extends Verb {
             if (outcome.key().versions().stream()
                     .anyMatch(version -> version.certificate().isPresent())) {
                 lines.add(
-                        "The new key has no certificate yet: use `ferrohsm cert request` or `ferrohsm cert self-sign`.");
+                        "The new key has no certificate yet, so it cannot serve TLS: use `ferrohsm cert request`,"
+ + " `cert sign --for` or `cert self-sign`.");
             }
             Map<String, Object> fields = made.fields();
             fields.put("replaced", replaced.stream().map(StoredKey::fields).toList());
