@@ -5,8 +5,10 @@ package org.ferrohsm.jca;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyStore;
@@ -112,6 +114,19 @@ class ToolsTest {
             assertEquals(1, result.status());
             assertTrue(result.output().contains("ferrohsm token set-pin"), result.output());
         }
+    }
+
+    @Test
+    void another_password_is_refused_only_if_it_is_all_that_there_is_to_store() throws Exception {
+        char[] other = "changeit".toCharArray();
+        KeyStore keys = KeyStore.getInstance("FERROHSM", token.provider());
+        keys.load(null, TestToken.PIN.toCharArray());
+        keys.setKeyEntry("s", new SecretKeySpec(new byte[32], "AES"), null, null);
+        keys.deleteEntry("s");
+        keys.store(null, other);
+        keys.load(null, TestToken.PIN.toCharArray());
+        assertEquals(0, keys.size());
+        assertThrows(IOException.class, () -> keys.store(null, other));
     }
 
     @Test

@@ -43,6 +43,9 @@ public final class FerroKeyStore extends KeyStoreSpi {
     private final StoreLogin login;
     private volatile Contents contents;
 
+    /** Whether an entry has been set or deleted since the load. */
+    private volatile boolean isEdited;
+
     public FerroKeyStore(TokenSource source) {
         login = new StoreLogin(source);
         contents = new Contents(login);
@@ -51,7 +54,7 @@ public final class FerroKeyStore extends KeyStoreSpi {
     @Override
     public void engineLoad(@Nullable InputStream stream, char @Nullable [] password) throws IOException {
         login.load(stream, password);
-        contents = new Contents(login);
+        startAfresh();
     }
 
     @Override
@@ -66,13 +69,21 @@ public final class FerroKeyStore extends KeyStoreSpi {
         } else {
             throw new IOException("pass the PIN in a PasswordProtection or a CallbackHandlerProtection");
         }
+        startAfresh();
+    }
+
+    private void startAfresh() {
         contents = new Contents(login);
+        isEdited = false;
     }
 
     /** Carries out what is outstanding. A stream gets the configuration that the key store was loaded from. */
     @Override
     public void engineStore(@Nullable OutputStream stream, char @Nullable [] password) throws IOException {
-        login.refuseOther(password);
+        // Programs that store entries pass any password, such as that of the file they would otherwise write.
+        if (!isEdited) {
+            login.refuseOther(password);
+        }
         try {
             contents.store();
         } catch (HsmException e) {
@@ -206,9 +217,10 @@ public final class FerroKeyStore extends KeyStoreSpi {
         void run() throws GeneralSecurityException;
     }
 
-    private static void change(Change change) throws KeyStoreException {
+    private void change(Change change) throws KeyStoreException {
         try {
             change.run();
+            isEdited = true;
         } catch (HsmException e) {
             throw Faults.as(KeyStoreException.class, KeyStoreException::new, e);
         } catch (KeyStoreException e) {
