@@ -110,6 +110,22 @@ class OutputFileTest {
     }
 
     @Test
+    void a_dash_never_becomes_the_name_of_a_backup_or_of_a_folder_with_secrets() {
+        for (String line : List.of("backup create -", "client kmip web --out - --pin env:PIN")) {
+            Outcome outcome = operator.runs(line.split(" "));
+            assertTrue(outcome.err().contains("must be on a disk"), outcome.err());
+        }
+        assertFalse(Files.exists(Path.of("-")));
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void a_pipe_that_sudo_has_closed_is_explained() {
+        Outcome outcome = operator.runs("key", "export", "ca", "--out", "/dev/fd/99999");
+        assertTrue(outcome.err().contains("is not an open pipe"), outcome.err());
+    }
+
+    @Test
     @EnabledOnOs(OS.LINUX)
     void a_link_is_not_followed() throws IOException {
         Files.createSymbolicLink(folder.resolve("device"), Path.of("/dev/null"));

@@ -22,12 +22,17 @@ public final class Pipes {
         return STANDARD_OUTPUT.contains(path.toString());
     }
 
+    /** Whether a path stands for a file descriptor, open or not. */
+    public static boolean isDescriptor(Path path) {
+        return path.toString().matches("/dev/stderr|(/dev|/proc/self)/fd/\\d+");
+    }
+
     /**
      * Whether a path names an inherited pipe, a pipe of this user, or a device such as a terminal. A link, or a pipe of somebody
      * else, does not count: it may have been put in a shared folder to catch a secret.
      */
     public static boolean isPipeOrDevice(Path path) {
-        boolean isInherited = path.toString().matches("/dev/stderr|(/dev|/proc/self)/fd/\\d+");
+        boolean isInherited = isDescriptor(path);
         LinkOption[] links = isInherited ? new LinkOption[0] : new LinkOption[] {LinkOption.NOFOLLOW_LINKS};
         try {
             int type = (int) Files.getAttribute(path, "unix:mode", links) & TYPE;

@@ -45,7 +45,9 @@ public final class DataFiles {
 
     /** The file that an option names; null for the standard input. */
     public static @Nullable Path fileOf(@Nullable Path option) {
-        return OutputFile.STANDARD.equals(option) ? null : option;
+        // Under sudo, this user may not be allowed to open the standard input again.
+        boolean isInherited = option != null && option.toString().equals("/dev/stdin") && !Files.isReadable(option);
+        return isInherited || OutputFile.STANDARD.equals(option) ? null : option;
     }
 
     public boolean isGiven() {

@@ -67,7 +67,8 @@ public final class KeyChanges {
         String name = change.target().label();
         Optional<Version> inUse = plan.has(Action.ADD)
                 ? named.read(session.handle(), name).versions().stream()
-                        .filter(version -> !version.isHidden() && version.label().equals(name))
+                        .filter(version ->
+                                !version.isHidden() && version.label().equals(name))
                         .findFirst()
                 : Optional.empty();
         if (inUse.isEmpty()) {

@@ -22,6 +22,7 @@ import org.ferrohsm.audit.log.DurableFiles;
 import org.ferrohsm.cli.output.CliException;
 import org.ferrohsm.cli.output.ExitCode;
 import org.ferrohsm.platform.Durable;
+import org.ferrohsm.platform.Pipes;
 import org.ferrohsm.platform.PrivateFiles;
 
 /** Writes a file that was not there before: whole, or not at all. */
@@ -110,11 +111,22 @@ public final class NewFile {
         }
     }
 
-    private static void requireUnused(Path file) {
-        if (OutputFile.isStream(file)) {
+    /** Refuses the standard output, a pipe or a device as the place of a file or a folder. */
+    public static void requireOnDisk(Path path) {
+        if (OutputFile.isStream(path)) {
             throw new CliException(
                     ExitCode.USAGE,
-                    file + " is a pipe or a device, but this result must be on a disk: name a new file");
+                    path + " is a pipe or a device, but this result must be on a disk: name a path there");
+        }
+    }
+
+    private static void requireUnused(Path file) {
+        requireOnDisk(file);
+        if (Pipes.isDescriptor(file)) {
+            throw new CliException(
+                    ExitCode.USAGE,
+                    file + " is not an open pipe (sudo closes those of the shell): name a new file, or write to the"
+                            + " standard output with -");
         }
         if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
             throw exists(file);

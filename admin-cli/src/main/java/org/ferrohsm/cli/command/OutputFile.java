@@ -30,6 +30,9 @@ public final class OutputFile {
     public static void requireWritable(Path out) {
         if (!isStream(out)) {
             NewFile.requireNew(out);
+        } else if (!Pipes.isStandardOutput(out) && !Files.isWritable(out)) {
+            throw new CliException(
+                    ExitCode.USAGE, "no permission to write " + out + ": write to the standard output with -");
         }
     }
 

@@ -30,6 +30,9 @@ public abstract class Verb implements Callable<Integer> {
         invocation.approvals().allowRerun(() -> spec != null && Rerun.isPossible(spec));
         OptionSpec out = spec == null ? null : spec.findOption("--out");
         if (out != null && out.getValue() instanceof Path file) {
+            if (out.paramLabel().equals("FOLDER")) {
+                NewFile.requireOnDisk(file);
+            }
             invocation.writesResultTo(file);
         }
         invocation.unsaved().expect(spec == null ? "" : spec.name());

@@ -78,9 +78,8 @@ public final class KeyRotate extends Verb {
                     + " too, and has no successor."));
             if (outcome.key().versions().stream()
                     .anyMatch(version -> version.certificate().isPresent())) {
-                lines.add(
-                        "The new key has no certificate yet, so it cannot serve TLS: use `ferrohsm cert request`,"
- + " `cert sign --for` or `cert self-sign`.");
+                lines.add("The new key has no certificate yet, so it cannot serve TLS: use `ferrohsm cert request`,"
+                        + " `cert sign --for` or `cert self-sign`.");
             }
             Map<String, Object> fields = made.fields();
             fields.put("replaced", replaced.stream().map(StoredKey::fields).toList());

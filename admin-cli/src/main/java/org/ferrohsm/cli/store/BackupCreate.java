@@ -40,6 +40,7 @@ public final class BackupCreate extends Verb {
 
     @Override
     protected ExitCode run() {
+        NewFile.requireOnDisk(file);
         Backup backup = invocation.daemon().map(this::download).orElseGet(this::write);
         Map<String, Object> fields = BackupText.fields(backup.manifest());
         fields.put("file", file.toString());
