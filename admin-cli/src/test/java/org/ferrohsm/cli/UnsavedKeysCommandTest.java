@@ -19,6 +19,7 @@ import java.util.UUID;
 import org.ferrohsm.cli.command.Hsm;
 import org.ferrohsm.core.admin.KeySpec;
 import org.ferrohsm.core.admin.KeyUsage;
+import org.ferrohsm.core.admin.KmipFile;
 import org.ferrohsm.core.admin.NamedChange;
 import org.ferrohsm.core.attribute.Template;
 import org.ferrohsm.core.boot.HsmConfig;
@@ -123,6 +124,39 @@ class UnsavedKeysCommandTest extends KmipFixture {
 
         assertContains(exits(0, "key list" + USER).out(), "files@1");
         assertContains(exits(0, "doctor --keys" + USER).out(), "no key is missing from the backups");
+    }
+
+    @Test
+    void apply_and_issuers_fail_while_the_place_is_away_and_the_approval_stays_good() throws IOException {
+        backUp(60);
+        exits(17, APPLY);
+        approve();
+        leave();
+        String issuer = "issuer create other --audience a --url https://other.example" + SO;
+        assertContains(exits(13, issuer).err(), "backup.to");
+        assertContains(exits(13, APPLY).err(), "backup.to");
+
+        comeBack();
+        exits(0, APPLY);
+        assertContains(exits(0, "doctor").out(), "no key is missing from the backups");
+    }
+
+    @Test
+    void nothing_waits_once_the_setting_has_left_the_file_that_had_it() throws IOException {
+        byte[] before = Files.readAllBytes(operator.configuration());
+        backUp(60);
+        register(credential, "saved");
+        Files.write(operator.configuration(), before);
+
+        register(credential, "unsaved");
+        assertContains(exits(0, "doctor").out(), "set backup.to");
+    }
+
+    @Test
+    void the_doctor_misses_the_file_of_a_kmip_certificate() throws IOException {
+        assertFalse(exits(0, "doctor").out().contains("client reissue"));
+        Files.delete(clients().resolve(KmipFile.name(KmipFile.fingerprint(certificate("db1/client.pem")))));
+        assertContains(exits(0, "doctor").out(), "lacks the file for a KMIP certificate of db1");
     }
 
     private static NamedChange generation(String label) {

@@ -18,6 +18,7 @@ final class IdentityFindings {
     /** Credentials that no service on this machine can present. */
     static Optional<Finding> account(HsmConfig config, Hsm hsm, Token token) {
         return ServiceAccount.problem(config, hsm, hsm.session(token))
+                .or(() -> ServiceAccount.lostFiles(config, hsm, hsm.session(token)))
                 .map(problem -> new Finding(
                         "slot:" + token.slot() + " clients", Finding.Status.WARNING, problem, ServiceAccount.ADVICE));
     }

@@ -210,7 +210,10 @@ public final class ClientLogins {
                     .record(event.failed(Fault.PIN_INCORRECT)
                             .detail("reason", why)
                             .build());
-            throw Fault.PIN_INCORRECT.because(why + ": create a new one with `ferrohsm client`");
+            throw Fault.PIN_INCORRECT.because(why
+                    + (grant.hasExpired(clock)
+                            ? ": create a new one with `ferrohsm client`"
+                            : ": if the service has moved, run `ferrohsm client reissue` as root"));
         }
         audit.append(event.detail("role", Role.USER.name()).build());
 

@@ -53,7 +53,15 @@ final class BackupParts {
                         Duration.ofDays(config.values().number(ConfigKey.BACKUP_DAYS)),
                         clock,
                         random),
-                places);
+                places,
+                origin());
+    }
+
+    /** The configuration file that names the places, or would. Empty if a program's own options name them. */
+    private String origin() {
+        return places.isEmpty() || config.values().isInFile(ConfigKey.BACKUP_TO)
+                ? config.node() + ":" + config.fileToEdit().toAbsolutePath().normalize()
+                : "";
     }
 
     private void tryChain(Place place, String chainPrefix, Progress progress) {

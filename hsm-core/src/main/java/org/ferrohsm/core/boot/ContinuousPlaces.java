@@ -15,6 +15,16 @@ record ContinuousPlaces(ContinuousBackups backups) implements Places {
     }
 
     @Override
+    public boolean exist() {
+        return backups.hasPlaces();
+    }
+
+    @Override
+    public void refresh() {
+        backups.refresh();
+    }
+
+    @Override
     public List<State> states() {
         return backups.places().stream()
                 .map(each ->

@@ -197,8 +197,6 @@ final class DealingMember {
             decoded.checkTrials(Signed.list(fields, 3));
             return decoded;
         });
-        // Once all have confirmed, the members wipe their old shares.
-        session.access().saving().requirePlace();
         try (SecretBytes share = newShare(joined.orElseThrow(), transcript)) {
             requireSame(
                     joins.update(
@@ -210,6 +208,8 @@ final class DealingMember {
                                     : Optional.of(row.confirming(sealer, transcript, share))),
                     transcript);
         }
+        // Once all have confirmed, the members wipe their old shares. So this also holds when it is asked again.
+        session.access().saving().requireCommitsSaved();
         return transcript.outcome().confirm(group, number(), key);
     }
 

@@ -63,7 +63,7 @@ public final class KeySaving {
 
     /** Whether new keys wait for a place. */
     public boolean waits() {
-        return places.isSet() && !wait.isZero();
+        return places.exist() && !wait.isZero();
     }
 
     /** Notes an object that the transaction is about to store. */
@@ -112,6 +112,7 @@ public final class KeySaving {
 
     /** Whether new keys wait, and no place is known to work. */
     public boolean isStalled() {
+        places.refresh();
         return waits() && isAway();
     }
 
@@ -128,6 +129,13 @@ public final class KeySaving {
     public void requirePlace() {
         if (isStalled() && !await(lastRecord(), wait)) {
             throw notSaved(NOT_MADE);
+        }
+    }
+
+    /** Waits until a place has all that has been committed, for a secret that is no key yet. It stays if that fails. */
+    public void requireCommitsSaved() {
+        if (waits() && places.hasUnsent() && !await(lastRecord(), wait)) {
+            throw notSaved("the change is not saved yet");
         }
     }
 
@@ -195,11 +203,12 @@ public final class KeySaving {
         if (!store.read(tx -> isHeld(tx, key))) {
             return;
         }
+        places.refresh();
         if (waits()) {
             requireSaved(List.of(key), () -> false);
             RunningCall.checkpoint();
         } else if (!wait.isZero() && !places.states().isEmpty()) {
-            // This process lacks the setting, but the store's others have it.
+            // The store's other processes have got the setting since this one started.
             throw Reason.NOT_SAVED.because(
                     "the key cannot be used until a place of backup.to has it: " + problems() + ADVICE);
         } else {
@@ -213,7 +222,8 @@ public final class KeySaving {
 
     /** Gives a place a moment to save what has been changed, and says so if it has not. */
     public Optional<String> warning() {
-        return !places.isSet() || !places.hasUnsent() || await(lastRecord(), isAway() ? Duration.ZERO : GRACE)
+        places.refresh();
+        return !places.hasUnsent() || await(lastRecord(), isAway() ? Duration.ZERO : GRACE)
                 ? Optional.empty()
                 : Optional.of("the change is in force, but not saved yet, so a restore would undo it: " + problems());
     }
@@ -282,7 +292,14 @@ public final class KeySaving {
 
     private String problems() {
         return places.states().stream()
-                .map(place -> place.problem().orElse("the backup to " + place.name() + " has not finished"))
+                .map(place -> place.problem().orElseGet(() -> unsent(place.name())))
                 .collect(Collectors.joining("; "));
+    }
+
+    private String unsent(String place) {
+        return places.isSet()
+                ? "the backup to " + place + " has not finished"
+                : "the store has the place " + place
+                        + ", but this configuration lacks backup.to, and no other process has sent the change";
     }
 }

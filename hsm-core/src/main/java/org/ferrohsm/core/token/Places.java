@@ -7,14 +7,20 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** The places of {@code backup.to}, as those see them who wait for one.  */
+/** The places of {@code backup.to}, as those see them who wait for one. */
 public interface Places {
     /** A place. {@code problem} says why the last attempt to write to it failed, and {@code since} when such failures began. */
     record State(
             String name, Optional<Path> folder, Optional<String> problem, Optional<Long> since, List<String> notices) {}
 
-    /** Whether this process has the setting. It can be asked in a transaction. */
+    /** Whether this process has the setting. */
     boolean isSet();
+
+    /** Whether this process or the store's others have it. It can be asked in a transaction. */
+    boolean exist();
+
+    /** Lets {@link #exist} notice that the others no longer have it. */
+    void refresh();
 
     /** Without the setting, those that other processes send to. */
     List<State> states();

@@ -4,11 +4,13 @@ package org.ferrohsm.core.service;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import org.ferrohsm.core.attribute.Template;
@@ -47,6 +49,30 @@ class WaitingKeysTest {
             Files.move(folder.resolve("away"), store.place);
             BackedUpStore.save(fixture);
             assertEquals(objects, store.restoredObjects());
+        }
+    }
+
+    @Test
+    void a_process_without_the_setting_makes_a_key_only_if_another_sends_it(@TempDir Path folder) throws IOException {
+        BackedUpStore store = new BackedUpStore(folder);
+        try (HsmFixture sender = store.openWithToken();
+                HsmFixture other = new HsmFixture(store.home, Map.of("backup.wait", "120"))) {
+            BackedUpStore.key(other, BackedUpStore.login(other), "sent");
+            assertEquals(0, other.hsm.backups().saving().count().keys());
+            assertEquals(BackedUpStore.objects(sender.hsm), store.restoredObjects());
+        }
+        try (HsmFixture alone = new HsmFixture(store.home, Map.of("backup.wait", "1"))) {
+            Session session = BackedUpStore.login(alone);
+            String message = String.valueOf(
+                    assertThrows(HsmException.class, () -> BackedUpStore.key(alone, session, "unsent"))
+                            .getMessage());
+            assertTrue(message.contains(store.place + ", but this configuration lacks backup.to"), message);
+            assertEquals(1, BackedUpStore.objects(alone.hsm).size());
+
+            try (HsmFixture daemon = new HsmFixture(store.home)) {
+                daemon.hsm.servedBy(daemon.hsm.config()::daemon);
+            }
+            BackedUpStore.key(alone, session, "after the removal");
         }
     }
 }

@@ -171,6 +171,11 @@ public final class ConfigValues {
         return values.containsKey(key);
     }
 
+    /** Whether the file has a key, and not only a program's options. It reads the file again. */
+    public boolean isInFile(ConfigKey key) {
+        return file != null && ConfigFile.parse(file.toString(), read(file)).containsKey(key);
+    }
+
     boolean isChanged(ConfigKey key) {
         return !values.getOrDefault(key, key.byDefault()).equals(key.byDefault());
     }

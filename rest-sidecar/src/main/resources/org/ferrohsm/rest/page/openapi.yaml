@@ -7,6 +7,7 @@ info:
   description: >-
     Keys, JWT issuers and approvals. The credential selects the token. A client certificate can take the place of the API token.
     Vault's transit routes, below /v1, are described in docs/reference/vault.md.
+    Any call that suspends, retires, denies or deletes can return the header FerroHSM-Warning, if its change is in force but not saved yet.
   license: {name: Apache-2.0}
 servers:
   - url: /
@@ -329,6 +330,8 @@ paths:
       responses:
         '200':
           description: The key.
+          headers:
+            FerroHSM-Warning: {schema: {type: string}, description: 'Says why a restore would undo the change.'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Key'}
@@ -353,6 +356,7 @@ paths:
         '204':
           description: Changed.
           headers:
+            FerroHSM-Warning: {schema: {type: string}, description: 'Says why a restore would undo the change.'}
             FerroHSM-Effects: {schema: {type: string}, description: 'What was done, in words.'}
         '202': {$ref: '#/components/responses/Waiting'}
         default: {$ref: '#/components/responses/Problem'}

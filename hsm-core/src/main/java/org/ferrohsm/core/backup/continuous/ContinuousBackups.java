@@ -18,7 +18,7 @@ import org.ferrohsm.store.api.StoreReader;
 
 /**
  * Sends a store's changes to the places of {@code backup.to}, and says how far each place is, whichever process has sent to it. A
- * position is a length of the audit log. Only {@link #isOn} may be called in a transaction.
+ * position is a length of the audit log. Only {@link #isOn} and {@link #hasPlaces} may be called in a transaction.
  */
 public final class ContinuousBackups implements AutoCloseable {
     private static final Duration TIME_TO_END = Duration.ofSeconds(30);
@@ -28,16 +28,23 @@ public final class ContinuousBackups implements AutoCloseable {
 
     private final SenderParts parts;
     private final List<String> names;
+    private final String origin;
     private final List<PlaceSender> senders;
     private final Object progress = new Object();
     private final AtomicLong steps = new AtomicLong();
 
     private volatile boolean isRecorded;
+    private volatile boolean othersSend;
     private volatile boolean closed;
 
-    /** Sends nothing before {@link #start}. */
-    public ContinuousBackups(SenderParts parts, List<Place> places) {
+    /**
+     * Sends nothing before {@link #start}.
+     *
+     * @param origin names the configuration file that has the setting, or lacks it
+     */
+    public ContinuousBackups(SenderParts parts, List<Place> places, String origin) {
         this.parts = parts;
+        this.origin = origin;
         this.names = places.stream().map(Place::name).distinct().toList();
         UUID process = Identities.next(parts.random());
         this.senders = names.stream()
@@ -54,6 +61,21 @@ public final class ContinuousBackups implements AutoCloseable {
             parts.entries().bind(parts.audit().id());
             parts.notes().onUrgent(change -> senders.forEach(sender -> sender.want(0, change)));
             senders.forEach(PlaceSender::start);
+        } else if (!parts.store().read(this::recorded).isEmpty()) {
+            othersSend = !parts.store()
+                    .read(tx -> PlaceNames.origin(parts.entries(), tx))
+                    .equals(origin);
+            if (!othersSend) {
+                recordRemoval();
+            }
+        }
+    }
+
+    private void recordRemoval() {
+        try {
+            record(List.of());
+        } catch (HsmException e) {
+            // A full disk must not keep the store from opening. The next process records it.
         }
     }
 
@@ -62,13 +84,26 @@ public final class ContinuousBackups implements AutoCloseable {
         return !names.isEmpty();
     }
 
+    /** Whether this process has the setting, or has found at its start that the store's other processes have it. */
+    public boolean hasPlaces() {
+        return isOn() || othersSend;
+    }
+
+    /** Notices if the setting has been taken from those other processes since. */
+    public void refresh() {
+        if (othersSend && parts.store().read(this::recorded).isEmpty()) {
+            othersSend = false;
+        }
+    }
+
     /**
-     * Records that the setting has been removed, if it has. Only a daemon can tell: any other process may just lack it, and goes on
-     * leaving notes for those that have it.
+     * Records that the setting has been removed, if it has. Any other process than the daemon may just lack it, unless it reads the
+     * very file that named the places.
      */
     public void servedByDaemon() {
         if (!isOn()) {
             record(List.of());
+            othersSend = false;
         }
     }
 
@@ -83,7 +118,7 @@ public final class ContinuousBackups implements AutoCloseable {
     private void record(List<String> setting) {
         if (!parts.store().read(this::recorded).equals(setting)) {
             parts.store().write(tx -> {
-                PlaceNames.record(parts.entries(), tx, parts.audit(), setting);
+                PlaceNames.record(parts.entries(), tx, parts.audit(), setting, origin);
                 return true;
             });
         }
@@ -91,6 +126,11 @@ public final class ContinuousBackups implements AutoCloseable {
 
     private List<String> recorded(StoreReader tx) {
         return PlaceNames.load(parts.entries(), tx);
+    }
+
+    /** The places of this process, or without the setting those that another has recorded. */
+    private List<String> names(StoreReader tx) {
+        return isOn() ? names : recorded(tx);
     }
 
     private void stepped() {
@@ -108,7 +148,7 @@ public final class ContinuousBackups implements AutoCloseable {
     /** Whether any one place has the log up to this position, with the rows as they were then. */
     public boolean isSaved(long position) {
         return parts.store()
-                .read(tx -> names.stream()
+                .read(tx -> names(tx).stream()
                         .anyMatch(name -> state(tx, name)
                                 .saved(tx)
                                 .filter(end -> end.records() >= position)
@@ -122,7 +162,7 @@ public final class ContinuousBackups implements AutoCloseable {
         // The store is only asked if this process's senders take long, since another may have sent it.
         BooleanSupplier isDone = () -> senders.stream().anyMatch(sender -> sender.has(position))
                 || (System.nanoTime() - began >= POLL_NANOS && isSaved(position));
-        return isOn() && (awaitUntil(isDone, most) || isSaved(position));
+        return hasPlaces() && (awaitUntil(isDone, most) || isSaved(position));
     }
 
     private boolean awaitUntil(BooleanSupplier isDone, Duration most) {
@@ -156,10 +196,10 @@ public final class ContinuousBackups implements AutoCloseable {
 
     /** Whether a change of keys or rights is in no place yet. */
     public boolean hasUnsent() {
-        return isOn()
+        return hasPlaces()
                 && parts.store().read(tx -> {
                     Optional<Journal> journal = Journal.load(parts.entries(), tx);
-                    return names.stream()
+                    return names(tx).stream()
                             .map(name -> state(tx, name).chain)
                             .noneMatch(chain -> chain != null
                                     && journal.filter(known -> known.id.equals(
@@ -170,11 +210,9 @@ public final class ContinuousBackups implements AutoCloseable {
                 });
     }
 
-    /** The places of this process, or without the setting those that another has recorded. */
     public List<PlaceStatus> places() {
         return parts.store()
-                .read(tx -> (isOn() ? names : recorded(tx))
-                        .stream().map(name -> status(tx, name)).toList());
+                .read(tx -> names(tx).stream().map(name -> status(tx, name)).toList());
     }
 
     private PlaceState state(StoreReader tx, String name) {
