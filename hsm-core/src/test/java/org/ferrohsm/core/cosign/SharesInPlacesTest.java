@@ -47,7 +47,9 @@ class SharesInPlacesTest extends Federation {
         ams.behaviour = (question, honest) -> {
             if (question.step() == Question.Step.CONFIRM) {
                 ams.hsm.continuousBackups().flush();
-                assertTrue(folder.resolve("place").toFile().renameTo(folder.resolve("away").toFile()));
+                assertTrue(folder.resolve("place")
+                        .toFile()
+                        .renameTo(folder.resolve("away").toFile()));
             }
             return honest.get();
         };

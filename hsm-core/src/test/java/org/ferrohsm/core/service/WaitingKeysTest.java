@@ -63,8 +63,8 @@ class WaitingKeysTest {
         }
         try (HsmFixture alone = new HsmFixture(store.home, Map.of("backup.wait", "1"))) {
             Session session = BackedUpStore.login(alone);
-            String message = String.valueOf(
-                    assertThrows(HsmException.class, () -> BackedUpStore.key(alone, session, "unsent"))
+            String message =
+                    String.valueOf(assertThrows(HsmException.class, () -> BackedUpStore.key(alone, session, "unsent"))
                             .getMessage());
             assertTrue(message.contains(store.place + ", but this configuration lacks backup.to"), message);
             assertEquals(1, BackedUpStore.objects(alone.hsm).size());
