@@ -16,10 +16,12 @@ import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.fault.Reason;
 import org.ferrohsm.core.governance.ActivePolicy;
 import org.ferrohsm.core.governance.GovernedAction;
+import org.ferrohsm.core.governance.policy.FetchRules;
 import org.ferrohsm.core.governance.policy.PolicyDocument;
 import org.ferrohsm.core.named.Reservations.Reservation;
 import org.ferrohsm.core.token.TokenKeys;
 import org.ferrohsm.crypto.object.HsmObject;
+import org.ferrohsm.crypto.object.KmipKey;
 
 /** Invariant 7 for a change by name: only the administration gives a protected name a key, and nothing foreign gets its labels or CKA_IDs. */
 final class NameAdmission {
@@ -42,13 +44,26 @@ final class NameAdmission {
                     + GovernedAction.quoted(covering.get().name()) + ", so no other key can have the label "
                     + GovernedAction.quoted(name) + ": choose another");
         }
-        boolean isReused = draft.authority == Authority.KMIP
-                && covering.filter(reserved -> reserved.isReusableFor(arriving)).isPresent();
-        if (covering.isPresent() && !succeeds && !isReused) {
+        if (covering.isPresent() && !succeeds && !mayReuse(draft, covering.get(), arriving)) {
             requireAdministration(
                     draft, "the policy protects the name " + GovernedAction.quoted(name) + ", so its next key");
         }
         return covering;
+    }
+
+    /** A client can choose a held key's value. If a fetch needs approval, it would so know the name's key without any. */
+    private static boolean mayReuse(Draft draft, Reservation reserved, AttributeSet arriving) {
+        return draft.authority == Authority.KMIP
+                && reserved.isReusableFor(arriving)
+                && !(KmipKey.isHeld(arriving)
+                        && draft.policy
+                                .filter(active -> FetchRules.needsConsent(
+                                        active.policy(),
+                                        reserved.client(),
+                                        reserved.name(),
+                                        reserved.tags(),
+                                        draft.named.clock().instant()))
+                                .isPresent());
     }
 
     /** The change then depends on the answer. */

@@ -38,12 +38,26 @@ public final class FetchRules {
     /** Why the policy denies this client the key. A fetch that needs approval, or is counted, is not denied. */
     public static Optional<String> denial(
             PolicyDocument policy, String client, KeyFacts key, LongPredicate permits, Instant now) {
+        return decide(policy, client, key, permits, now) instanceof Decision.Deny deny
+                ? Optional.of(deny.reason())
+                : Optional.empty();
+    }
+
+    /** Whether approvers or a module would decide each time that this client fetches a key with this label and these tags. */
+    public static boolean needsConsent(
+            PolicyDocument policy, String client, String label, Set<String> tags, Instant now) {
+        return Stream.of(Cko.CKO_SECRET_KEY, Cko.CKO_PRIVATE_KEY)
+                .map(objectClass -> new KeyFacts(tags, objectClass, label))
+                .map(key -> decide(policy, client, key, USES_OF_HELD_KEYS::contains, now))
+                .anyMatch(each -> each instanceof Decision.NeedsApproval || each instanceof Decision.AsksModules);
+    }
+
+    private static Decision decide(
+            PolicyDocument policy, String client, KeyFacts key, LongPredicate permits, Instant now) {
         List<Ask> asks = Stream.concat(
                         Stream.of(Ask.called(GovernedOperation.FETCH, key)), implied(key, permits).stream())
                 .toList();
-        return policy.decide(asks, null, "client:" + client, now) instanceof Decision.Deny deny
-                ? Optional.of(deny.reason())
-                : Optional.empty();
+        return policy.decide(asks, null, "client:" + client, now);
     }
 
     /**

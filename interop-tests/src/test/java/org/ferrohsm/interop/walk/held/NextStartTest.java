@@ -57,8 +57,12 @@ class NextStartTest {
 
     /** The manual's policy. */
     private void guard() {
+        guard(GUARDED);
+    }
+
+    private void guard(String fields) {
         server.govern("'default': 'allow'");
-        Path file = policy(2, GUARDED);
+        Path file = policy(2, fields);
         server.approved(() -> server.node.asOfficer("policy apply {}", file));
     }
 
@@ -101,6 +105,17 @@ class NextStartTest {
             assertEquals(List.of(next), server.locate(named("volume")));
             assertArrayEquals(value(round), server.fetch(next));
         }
+    }
+
+    @Test
+    void a_client_cannot_put_a_known_value_under_a_name_whose_fetch_needs_approval() {
+        UUID guarded = server.register("master");
+        guard(GUARDED.replace("'destroy'", "'fetch'"));
+        server.edit(guarded, named("aside"));
+        UUID known = server.register("known");
+
+        refused(Fault.FUNCTION_REJECTED, "protects the name", () -> server.register("master"));
+        refused(Fault.FUNCTION_REJECTED, "protects the name", () -> server.edit(known, named("master")));
     }
 
     @Test
