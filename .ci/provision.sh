@@ -29,6 +29,7 @@ test  sqlite3          sqlite3
 test  python3          python3
 test  git              git
 test  curl             curl
+test  gpg              gnupg
 test  gpgv             gpgv
 test  sqv              sqv
 test  node             nodejs

@@ -55,7 +55,8 @@ final class OpenPgpImport {
             if (signing.equals(certificate.key()) || primaryLabel.equals(label) || asked.get(Cka.CKA_ID) != null) {
                 throw new CliException(
                         ExitCode.USAGE,
-                        "--primary needs a file with a signing subkey, and a label of its own. It does not go with --id");
+                        "--primary needs a label of its own, and a signing subkey: if that has expired, choose it with --entry."
+                                + " It does not go with --id");
             }
             parts.add(new Part(primaryLabel, certificate.key(), file.halves(certificate.key(), asked)));
         }

@@ -22,7 +22,6 @@ import org.bouncycastle.bcpg.PublicKeyPacket;
 import org.bouncycastle.bcpg.PublicSubkeyPacket;
 import org.bouncycastle.bcpg.S2K;
 import org.bouncycastle.bcpg.SecretKeyPacket;
-import org.bouncycastle.bcpg.UserAttributePacket;
 import org.bouncycastle.crypto.params.AsymmetricKeyParameter;
 import org.bouncycastle.crypto.util.PrivateKeyInfoFactory;
 import org.bouncycastle.openpgp.PGPException;
@@ -75,8 +74,6 @@ public final class OpenPgpKeyFile implements AutoCloseable {
         for (ContainedPacket packet : chosen) {
             if (packet instanceof SecretKeyPacket secret) {
                 secrets.put(new OpenPgpKey(secret.getPublicKeyPacket()), secret);
-            } else if (packet instanceof UserAttributePacket) {
-                others.add("a photo");
             }
         }
         if (certificate.certifications() > 0) {

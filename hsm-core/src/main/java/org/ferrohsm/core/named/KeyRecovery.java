@@ -29,7 +29,7 @@ import org.ferrohsm.core.governance.CallBytes;
 import org.ferrohsm.core.governance.Governance;
 import org.ferrohsm.core.governance.policy.GovernedOperation;
 import org.ferrohsm.core.governance.policy.PolicyDocument;
-import org.ferrohsm.core.service.OpenPgpEntry;
+import org.ferrohsm.core.service.OpenPgpRows;
 import org.ferrohsm.core.session.Session;
 import org.ferrohsm.core.token.DestroyedKeys;
 import org.ferrohsm.core.token.Identities;
@@ -267,11 +267,13 @@ public record KeyRecovery(NamedKeys named, Session session, EventLog log, KeyBin
     void carryOver(StoreWriter tx, HsmObject key) {
         DestroyedKeys.forget(tx, token(), key.id());
         bindings.addEarlier(tx, token(), key, bindingInSource(key));
-        for (String name : List.of(OpenPgpEntry.name(session, key), "encryptions/" + key.id())) {
-            source.entries()
-                    .read(entries -> entries.entry(token(), name))
-                    .filter(value -> tx.entry(token(), name).isEmpty())
-                    .ifPresent(value -> tx.putEntry(token(), name, value));
-        }
+        source.entries().read(entries -> {
+            new OpenPgpRows(session, named.random()).recover(entries, tx, key);
+            String encryptions = "encryptions/" + key.id();
+            entries.entry(token(), encryptions)
+                    .filter(value -> tx.entry(token(), encryptions).isEmpty())
+                    .ifPresent(value -> tx.putEntry(token(), encryptions, value));
+            return key;
+        });
     }
 }

@@ -12,6 +12,7 @@ import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.bouncycastle.bcpg.PublicKeyPacket;
@@ -109,11 +110,13 @@ public final class Amendment {
                 List.of(new RevocationReason(false, RevocationReasonTags.USER_NO_LONGER_VALID, "")));
     }
 
-    /** Signs these user IDs again, and the primary key itself if it has been, unless they have that expiry and a strong hash. */
+    /** Signs again these user IDs, the photos, and the primary key if it has been, unless they have that expiry and a strong hash. */
     public Amendment renew(Predicate<String> userIds, Optional<Instant> expires) {
-        Stream.concat(
+        Stream.of(
                         Stream.of(before.component(issuer)),
+                        before.photos().filter(photo -> !photo.isRevoked()),
                         before.users().filter(user -> !user.isRevoked() && userIds.test(user.userId())))
+                .flatMap(Function.identity())
                 .forEach(each -> renew(each, issuer, expires, false));
         return this;
     }
@@ -138,7 +141,7 @@ public final class Amendment {
      */
     public Amendment strengthen(Predicate<OpenPgpKey> atHand) {
         for (Component component : before.components()) {
-            boolean isAtHand = !component.isUserId() && atHand.test(component.key());
+            boolean isAtHand = component.isKey() && atHand.test(component.key());
             for (SelfSignature old : component.own()) {
                 Instant time = old.time().plusSeconds(1);
                 if (!old.isRevocation()
@@ -276,7 +279,7 @@ public final class Amendment {
     /** Of two signatures from the same second, verifiers do not agree on which counts. */
     private Instant next(Component component) {
         Instant created =
-                component.isUserId() ? before.key().created() : component.key().created();
+                component.isKey() ? component.key().created() : before.key().created();
         return Stream.concat(Stream.of(now, created), times(component).map(time -> time.plusSeconds(1)))
                 .max(Comparator.naturalOrder())
                 .orElseThrow();

@@ -30,7 +30,7 @@ final class CertificateReader {
 
     private CertificateReader() {}
 
-    /** The primary key comes first. Photos are left out, and what other keys have signed except user IDs. */
+    /** The primary key comes first. What other keys have signed is left out, except on user IDs. */
     static List<Component> components(List<ContainedPacket> packets) {
         if (packets.isEmpty() || !(packets.get(0) instanceof PublicKeyPacket first) || !isPrimaryKey(first)) {
             throw invalid(
@@ -53,7 +53,8 @@ final class CertificateReader {
                 signatures.add(signature);
                 at++;
             }
-            if (!(head instanceof UserAttributePacket)) {
+            // gpg takes an expiry from a photo too, so a renewal has to sign it again.
+            if (!(head instanceof UserAttributePacket) || signatures.stream().anyMatch(primary::isIssuerOf)) {
                 components.add(component(primary, head, signatures));
             }
         }
@@ -65,11 +66,11 @@ final class CertificateReader {
     }
 
     private static Component component(OpenPgpKey primary, ContainedPacket head, List<SignaturePacket> signatures) {
-        if (!(head instanceof PublicKeyPacket || head instanceof UserIDPacket)) {
+        if (!(head instanceof PublicKeyPacket || head instanceof UserIDPacket || head instanceof UserAttributePacket)) {
             throw invalid("has a secret key: import that with `ferrohsm key import`");
         }
         Set<Integer> types =
-                head instanceof UserIDPacket ? ON_USER_ID : isPrimaryKey(head) ? ON_PRIMARY_KEY : ON_SUBKEY;
+                isPrimaryKey(head) ? ON_PRIMARY_KEY : head instanceof PublicKeyPacket ? ON_SUBKEY : ON_USER_ID;
         List<SelfSignature> own = new ArrayList<>();
         List<SignaturePacket> foreign = new ArrayList<>();
         for (SignaturePacket signature : signatures) {
@@ -81,7 +82,7 @@ final class CertificateReader {
                 own.add(new SelfSignature(signature));
             } else if (fits && head instanceof UserIDPacket) {
                 foreign.add(signature);
-            } else if (fits && new SelfSignature(signature).isRevocation()) {
+            } else if (fits && head instanceof PublicKeyPacket && new SelfSignature(signature).isRevocation()) {
                 throw invalid("has been revoked by another key, which cannot be checked here");
             }
         }

@@ -18,7 +18,7 @@ import org.bouncycastle.bcpg.SignaturePacket;
 import org.bouncycastle.bcpg.UserIDPacket;
 
 /**
- * The primary key, a user ID or a subkey of a certificate, with its signatures.
+ * The primary key, a user ID, a photo or a subkey of a certificate, with its signatures.
  *
  * @param own those of the primary key
  * @param foreign certifications by other keys, which cannot be verified here
@@ -37,6 +37,10 @@ record Component(ContainedPacket packet, List<SelfSignature> own, List<Signature
     static String identity(SignaturePacket signature) {
         return HexFormat.of().formatHex(signature.getSignatureTrailer())
                 + HexFormat.of().formatHex(signature.getFingerPrint());
+    }
+
+    boolean isKey() {
+        return packet instanceof PublicKeyPacket;
     }
 
     boolean isUserId() {
@@ -62,7 +66,7 @@ record Component(ContainedPacket packet, List<SelfSignature> own, List<Signature
     boolean isRevoked() {
         return own.stream()
                 .filter(SelfSignature::isRevocation)
-                .anyMatch(revocation -> !isUserId()
+                .anyMatch(revocation -> isKey()
                         || binding()
                                 .filter(newest -> newest.time().isAfter(revocation.time()))
                                 .isEmpty());

@@ -25,7 +25,7 @@ public final class OpenPgpCertificate {
 
     private final OpenPgpKey key;
 
-    /** The primary key, then the user IDs, then the subkeys. */
+    /** The primary key, then the user IDs and photos, then the subkeys. */
     private final List<Component> components;
 
     /** The primary key comes first. Equal components become one. */
@@ -39,7 +39,7 @@ public final class OpenPgpCertificate {
         key = primary.key();
         components = Stream.concat(
                         Stream.of(primary),
-                        distinct.values().stream().skip(1).sorted(Comparator.comparing(each -> !each.isUserId())))
+                        distinct.values().stream().skip(1).sorted(Comparator.comparing(Component::isKey)))
                 .toList();
         if (selfSignatures() > MAX_SELF_SIGNATURES) {
             throw invalid("has more than " + MAX_SELF_SIGNATURES + " self-signatures");
@@ -84,10 +84,7 @@ public final class OpenPgpCertificate {
 
     /** The primary key, then all subkeys. */
     public List<OpenPgpKey> keys() {
-        return components.stream()
-                .filter(each -> !each.isUserId())
-                .map(Component::key)
-                .toList();
+        return components.stream().filter(Component::isKey).map(Component::key).toList();
     }
 
     public List<OpenPgpKey> subkeys() {
@@ -114,13 +111,15 @@ public final class OpenPgpCertificate {
         return users().filter(Component::isRevoked).map(Component::userId).toList();
     }
 
-    /** When the primary key expires. gpg takes the date from any user ID that has one, even if a newer has none. */
+    /** When the primary key expires. gpg takes the date from any user ID or photo that has one, even if a newer has none. */
     public Optional<Instant> expires() {
         return components
                 .get(0)
                 .binding()
                 .flatMap(direct -> direct.expiryOf(key))
-                .or(() -> userBindings()
+                .or(() -> components.stream()
+                        .filter(each -> !each.isKey() && !each.isRevoked())
+                        .flatMap(each -> each.binding().stream())
                         .filter(each -> each.expiryOf(key).isPresent())
                         .max(Comparator.comparing(SelfSignature::time))
                         .flatMap(newest -> newest.expiryOf(key)));
@@ -221,6 +220,10 @@ public final class OpenPgpCertificate {
 
     Stream<Component> users() {
         return components.stream().filter(Component::isUserId);
+    }
+
+    Stream<Component> photos() {
+        return components.stream().filter(each -> !each.isKey() && !each.isUserId());
     }
 
     Stream<SelfSignature> userBindings() {

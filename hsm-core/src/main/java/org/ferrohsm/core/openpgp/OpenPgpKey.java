@@ -5,6 +5,7 @@ package org.ferrohsm.core.openpgp;
 import static org.bouncycastle.util.Arrays.concatenate;
 
 import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -39,6 +40,8 @@ import org.bouncycastle.bcpg.PublicKeyPacket;
 import org.bouncycastle.bcpg.RSAPublicBCPGKey;
 import org.bouncycastle.bcpg.SignaturePacket;
 import org.bouncycastle.bcpg.SignatureSubpacket;
+import org.bouncycastle.bcpg.UserAttributePacket;
+import org.bouncycastle.bcpg.UserAttributeSubpacket;
 import org.bouncycastle.bcpg.UserIDPacket;
 import org.bouncycastle.bcpg.sig.IssuerFingerprint;
 import org.bouncycastle.bcpg.sig.SignatureCreationTime;
@@ -275,17 +278,19 @@ public final class OpenPgpKey {
         return packet;
     }
 
-    /** A key or a user ID as a signature covers it (RFC 9580 section 5.2.4). */
+    /** A key, a user ID or a photo as a signature covers it (RFC 9580 section 5.2.4). */
     static byte[] hashed(ContainedPacket part) {
         if (part instanceof UserIDPacket user) {
-            byte[] id = user.getRawID();
-            return ByteBuffer.allocate(1 + Integer.BYTES + id.length)
-                    .put((byte) 0xb4)
-                    .putInt(id.length)
-                    .put(id)
-                    .array();
+            return hashed(0xb4, user.getRawID());
         }
         try {
+            if (part instanceof UserAttributePacket photo) {
+                ByteArrayOutputStream content = new ByteArrayOutputStream();
+                for (UserAttributeSubpacket each : photo.getSubpackets()) {
+                    each.encode(content);
+                }
+                return hashed(0xd1, content.toByteArray());
+            }
             byte[] key = ((PublicKeyPacket) part).getEncodedContents();
             return ByteBuffer.allocate(1 + Short.BYTES + key.length)
                     .put((byte) 0x99)
@@ -295,5 +300,13 @@ public final class OpenPgpKey {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    private static byte[] hashed(int tag, byte[] content) {
+        return ByteBuffer.allocate(1 + Integer.BYTES + content.length)
+                .put((byte) tag)
+                .putInt(content.length)
+                .put(content)
+                .array();
     }
 }

@@ -10,7 +10,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Predicate;
 import org.ferrohsm.audit.record.AuditAction;
 import org.ferrohsm.core.admin.ClientOperations.Right;
 import org.ferrohsm.core.admin.KeyAction.CertifyOpenPgp;
@@ -50,6 +49,9 @@ public record OpenPgpCertificates(BatchSigning signing, NamedKeys named) {
     /** 2000-01-01. Some programs take a time of zero for an error. */
     private static final long UNKNOWN_AGE = 946_684_800_000L;
 
+    /** With its armor and later signatures, a certificate must stay a file that can be read. */
+    private static final int LARGEST_IMPORT = 512 * 1024;
+
     /** A key as its signatures name it, and the primary key by which people know it. */
     record Issuer(OpenPgpKey key, OpenPgpKey primary) {}
 
@@ -82,22 +84,18 @@ public record OpenPgpCertificates(BatchSigning signing, NamedKeys named) {
         return new Issuer(member, certificate.key());
     }
 
-    /** Verifiers take the primary key's signature wherever they take a subkey's. */
+    /** Verifiers take the primary key's signature wherever they take a subkey's, also after that has been destroyed. */
     private void requireNoWayRoundSubkeys(OpenPgpStore store, HsmObject primary, OpenPgpCertificate certificate) {
         ActivePolicy active =
                 signing.governance().activePolicy(store.session().access().token());
-        if (active == null) {
-            return;
-        }
-        Predicate<HsmObject> needsVotes = key -> active.policy()
-                .approvalFor(GovernedOperation.SIGN, GovernedAction.facts(key))
-                .isPresent();
-        if (!needsVotes.test(primary)
-                && certificate.subkeys().stream()
-                        .flatMap(subkey -> store.objects(subkey).stream())
-                        .anyMatch(needsVotes)) {
+        if (active != null
+                && active.policy().protectsNames()
+                && store.hasSubkeys(certificate.key())
+                && active.policy()
+                        .approvalFor(GovernedOperation.SIGN, GovernedAction.facts(primary))
+                        .isEmpty()) {
             throw Reason.POLICY_DENIED.because("the policy does not allow it: " + GovernedAction.version(primary)
-                    + " is the primary key of a subkey whose signatures need approval, and no rule asks that for its own."
+                    + " is a primary key with subkeys, and no rule asks for approval of its signatures."
                     + " Sign with the subkey");
         }
     }
@@ -189,6 +187,11 @@ public record OpenPgpCertificates(BatchSigning signing, NamedKeys named) {
             store.watch(key, result);
             return result;
         }
+        if (result.encoded().length > LARGEST_IMPORT) {
+            throw Fault.DATA_LEN_RANGE.because(
+                    "the OpenPGP certificate would have more than 512 KiB: leave out its photos, with"
+                            + " `--export-options no-export-attributes` in gpg");
+        }
         own.ifPresent(old -> requireReplaceable(store, key, old, order, displaced.isPresent()));
         String description = "give " + GovernedAction.version(key)
                 + (isSubkey ? ", as the subkey " + member.fingerprint() + "," : "")
@@ -266,9 +269,11 @@ public record OpenPgpCertificates(BatchSigning signing, NamedKeys named) {
 
     private static OpenPgpCertificate require(OpenPgpStore store, HsmObject key) {
         return store.of(key)
-                .orElseThrow(() -> Fault.KEY_FUNCTION_NOT_PERMITTED.because(GovernedAction.version(key)
-                        + " has no OpenPGP certificate: create one with `ferrohsm key export --format openpgp --user-id`,"
-                        + " or bring the published one with `ferrohsm cert import`"));
+                .orElseThrow(
+                        () -> Fault.KEY_FUNCTION_NOT_PERMITTED.because(
+                                GovernedAction.version(key)
+                                        + " has no OpenPGP certificate: create one with `ferrohsm key export --format openpgp --user-id`,"
+                                        + " bring the published one with `ferrohsm cert import`, or make it a subkey with `ferrohsm openpgp add-subkey`"));
     }
 
     /** It must be the same when the call is repeated after its approval. Keys of early releases do not know their age. */

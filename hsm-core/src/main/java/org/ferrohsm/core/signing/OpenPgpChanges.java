@@ -83,11 +83,8 @@ record OpenPgpChanges(OpenPgpWriter writer, HsmObject primary, OpenPgpCertificat
             return amend(
                     Kind.REVOCATION,
                     amendment().revoke(subkey, order.cause()),
-                    "revoke the subkey " + subkey.fingerprint()
-                            + store().usable(subkey)
-                                    .map(key -> " (" + GovernedAction.version(key) + ")")
-                                    .orElse("")
-                            + " of the OpenPGP key " + name() + because(order.cause()));
+                    "revoke the subkey " + described(subkey) + " of the OpenPGP key " + name()
+                            + because(order.cause()));
         }
         return certify(OpenPgpCertificate.read(((CertifySuccessor) change).certificate()));
     }
@@ -149,28 +146,39 @@ record OpenPgpChanges(OpenPgpWriter writer, HsmObject primary, OpenPgpCertificat
     /** A subkey without an expiry of its own lives as long as its primary key. */
     private String andSubkeys(List<OpenPgpKey> renewed) {
         List<OpenPgpKey> outside = certificate.signingKeys().stream()
-                .filter(each ->
-                        !each.equals(certificate.key()) && store().objects(each).isEmpty())
+                .filter(each -> !each.equals(certificate.key())
+                        && store().member(certificate, each).isEmpty())
                 .filter(each -> renewed.contains(each) || certificate.endsWithPrimaryKey(each, now))
                 .toList();
-        return (renewed.isEmpty() ? "" : ", and likewise the subkeys " + fingerprints(renewed))
+        return (renewed.isEmpty()
+                        ? ""
+                        : ", and likewise the subkeys "
+                                + GovernedAction.some(
+                                        renewed.stream().map(this::described).toList()))
                 + (outside.isEmpty()
                         ? ""
                         : "; this extends signing subkeys that are OUTSIDE the token: " + fingerprints(outside));
+    }
+
+    private String described(OpenPgpKey subkey) {
+        return subkey.fingerprint()
+                + store().member(certificate, subkey)
+                        .map(key -> " (" + GovernedAction.version(key) + ")")
+                        .orElse("");
     }
 
     /** Retired ones count too, because gpg refuses even the earlier signatures of a subkey that has expired. */
     private List<OpenPgpKey> subkeysAtHand() {
         return certificate.signingKeys().stream()
                 .filter(each -> !each.equals(certificate.key()))
-                .filter(each -> store().usable(each)
+                .filter(each -> store().member(certificate, each)
                         .filter(key -> store().state(key) != KeyState.COMPROMISED)
                         .isPresent())
                 .toList();
     }
 
     private boolean isAtHand(OpenPgpKey key) {
-        return store().usable(key)
+        return store().member(certificate, key)
                 .filter(each -> store().state(each) == KeyState.ACTIVE)
                 .isPresent();
     }

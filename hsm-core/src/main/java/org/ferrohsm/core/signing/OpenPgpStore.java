@@ -8,9 +8,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Function;
-import org.ferrohsm.audit.cbor.CborWriter;
-import org.ferrohsm.audit.cbor.RecordFields;
-import org.ferrohsm.audit.cbor.RowFields;
 import org.ferrohsm.core.admin.NamedKeyOperations.OpenPgpExpiry;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Cko;
@@ -21,9 +18,9 @@ import org.ferrohsm.core.named.ValueIndex;
 import org.ferrohsm.core.openpgp.OpenPgpCertificate;
 import org.ferrohsm.core.openpgp.OpenPgpKey;
 import org.ferrohsm.core.service.OpenPgpEntry;
+import org.ferrohsm.core.service.OpenPgpRows;
 import org.ferrohsm.core.session.Session;
 import org.ferrohsm.core.token.OpenPgpExpiries;
-import org.ferrohsm.core.token.PrivateRows;
 import org.ferrohsm.crypto.object.HsmObject;
 import org.ferrohsm.crypto.object.KeyState;
 import org.ferrohsm.store.api.ObjectPosition;
@@ -36,11 +33,7 @@ import org.ferrohsm.store.api.StoreWriter;
  * trash, and are there again when a destroyed key is imported.
  */
 record OpenPgpStore(NamedKeys named, Session session) {
-    private static final long SUBKEY_FORMAT = 2;
     private static final int PAGE = 256;
-
-    /** An entry has either a certificate, or the name of the entry that has it. */
-    private record Row(byte[] certificate, Optional<String> primary) {}
 
     /** The certificate that a key belongs to, as its primary key or as a subkey. */
     Optional<OpenPgpCertificate> of(HsmObject key) {
@@ -48,9 +41,11 @@ record OpenPgpStore(NamedKeys named, Session session) {
     }
 
     Optional<OpenPgpCertificate> of(StoreReader tx, HsmObject key) {
-        return row(tx, OpenPgpEntry.name(session, key))
-                .flatMap(row -> row.primary.isPresent() ? row(tx, row.primary.get()) : Optional.of(row))
-                .map(row -> OpenPgpCertificate.stored(row.certificate));
+        return rows().read(tx, OpenPgpEntry.name(session, key))
+                .flatMap(row -> row.primary().isPresent()
+                        ? rows().read(tx, row.primary().get())
+                        : Optional.of(row))
+                .map(OpenPgpRows.Row::certificate);
     }
 
     /** What is stored for the same public key. Its fingerprint differs if it has another creation time. */
@@ -59,12 +54,12 @@ record OpenPgpStore(NamedKeys named, Session session) {
     }
 
     Optional<OpenPgpCertificate> of(StoreReader tx, OpenPgpKey primary) {
-        return row(tx, name(primary)).map(row -> {
-            if (row.primary.isPresent()) {
+        return rows().read(tx, name(primary)).map(row -> {
+            if (row.primary().isPresent()) {
                 throw Fault.DATA_INVALID.because("the primary key " + primary.fingerprint()
                         + " is a subkey of another OpenPGP certificate in this token");
             }
-            return OpenPgpCertificate.stored(row.certificate);
+            return row.certificate();
         });
     }
 
@@ -86,22 +81,24 @@ record OpenPgpStore(NamedKeys named, Session session) {
                 .min(Comparator.comparing(each -> state(each) != KeyState.ACTIVE));
     }
 
+    /** The same if it has been given that certificate. Whoever has a subkey's secret can import it, and that needs no approval. */
+    Optional<HsmObject> member(OpenPgpCertificate certificate, OpenPgpKey key) {
+        return usable(key)
+                .filter(each -> of(each).filter(own -> own.key().equals(certificate.key()))
+                        .isPresent());
+    }
+
     KeyState state(HsmObject key) {
         return named.states().of(token(), key).state();
     }
 
     void put(StoreWriter tx, OpenPgpCertificate certificate) {
-        RecordFields row = RowFields.begin();
-        row.put(2, certificate.encoded());
-        put(tx, name(certificate.key()), row);
+        rows().put(tx, name(certificate.key()), certificate);
     }
 
     /** Makes a key of the token a subkey of a stored certificate. */
     void link(StoreWriter tx, HsmObject subkey, OpenPgpKey primary) {
-        RecordFields row = RowFields.begin(SUBKEY_FORMAT);
-        row.put(3, name(primary));
-        put(tx, OpenPgpEntry.name(session, subkey), row);
-        put(tx, OpenPgpEntry.subkeys(name(primary)), RowFields.begin());
+        rows().link(tx, subkey, name(primary));
     }
 
     /** Repeats a key's expiry for monitoring. */
@@ -155,24 +152,12 @@ record OpenPgpStore(NamedKeys named, Session session) {
         return OpenPgpEntry.name(session, key.publicKeyInfo());
     }
 
-    private Optional<Row> row(StoreReader tx, String entry) {
-        return tx.entry(token(), entry)
-                .map(value -> RowFields.decode(rows().open(entry, value), SUBKEY_FORMAT, fields -> {
-                    Optional<String> primary = Optional.ofNullable(fields.optionalText(3));
-                    return new Row(primary.isPresent() ? new byte[0] : fields.anyBytes(2), primary);
-                }));
-    }
-
-    private void put(StoreWriter tx, String entry, RecordFields row) {
-        tx.putEntry(token(), entry, rows().seal(entry, CborWriter.encode(row.dictionary())));
-    }
-
     private <T> T read(Function<StoreReader, T> work) {
         return session.access().store().read(work);
     }
 
-    private PrivateRows rows() {
-        return new PrivateRows(session.access().keys(), named.random());
+    private OpenPgpRows rows() {
+        return new OpenPgpRows(session, named.random());
     }
 
     private UUID token() {

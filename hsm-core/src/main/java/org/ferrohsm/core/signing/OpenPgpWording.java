@@ -37,6 +37,10 @@ final class OpenPgpWording {
         if (after.isRevoked(after.key())) {
             news.add("the key is REVOKED");
         }
+        if (before.flatMap(OpenPgpCertificate::expires).isPresent()
+                && after.expires().isEmpty()) {
+            news.add("the key no longer expires");
+        }
         List<String> dropped = before.stream()
                 .flatMap(old -> old.userIds().stream())
                 .filter(userId -> !after.userIds().contains(userId))

@@ -103,7 +103,7 @@ record OpenPgpWriter(BatchSigning signing, OpenPgpStore store) {
                 Digests.of(OpenPgpEntry.PURPOSE, SignFiles.pack(List.of(proposal.content, planned))),
                 new byte[0],
                 Collections.nCopies(proposal.signatures, Map.of("format", CertifyOpenPgp.RESULT)),
-                policy.filter(each -> isOutOfUse || isAdministered(each, proposal.kind, key, members.keySet()))
+                policy.filter(each -> isOutOfUse || isAdministered(each, proposal, members.keySet()))
                         .isPresent());
         return signing.signTogether(
                 session,
@@ -135,8 +135,14 @@ record OpenPgpWriter(BatchSigning signing, OpenPgpStore store) {
                 });
     }
 
-    private static boolean isAdministered(PolicyDocument policy, Kind kind, HsmObject key, Set<HsmObject> members) {
-        if (members.stream().map(GovernedAction::facts).noneMatch(policy::protects)) {
+    private boolean isAdministered(PolicyDocument policy, Proposal proposal, Set<HsmObject> members) {
+        Kind kind = proposal.kind;
+        Map.Entry<OpenPgpKey, HsmObject> first =
+                proposal.signers.entrySet().iterator().next();
+        HsmObject key = first.getValue();
+        // Users go on trusting a primary key after its protected subkey has been destroyed.
+        boolean hasSubkeys = kind != Kind.ARRIVAL && policy.protectsNames() && store.hasSubkeys(first.getKey());
+        if (!hasSubkeys && members.stream().map(GovernedAction::facts).noneMatch(policy::protects)) {
             return false;
         }
         KeyFacts facts = GovernedAction.facts(key);
@@ -146,8 +152,9 @@ record OpenPgpWriter(BatchSigning signing, OpenPgpStore store) {
                                 .activationUses()
                         == null;
         if (!policy.administersEverything()) {
-            boolean isAlone = members.stream()
-                    .allMatch(each -> Arrays.equals(OpenPgpStore.publicKey(each), OpenPgpStore.publicKey(key)));
+            boolean isAlone = !hasSubkeys
+                    && members.stream()
+                            .allMatch(each -> Arrays.equals(OpenPgpStore.publicKey(each), OpenPgpStore.publicKey(key)));
             return !((kind == Kind.ARRIVAL || kind == Kind.REPLACEMENT) && (isVoted || isAlone));
         }
         return policy.administered().contains(GovernedOperation.CERTIFICATE) && !(kind == Kind.ARRIVAL && isVoted);

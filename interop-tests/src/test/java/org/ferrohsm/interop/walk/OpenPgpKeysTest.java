@@ -12,6 +12,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -21,6 +22,8 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
+import java.util.zip.GZIPInputStream;
 import org.ferrohsm.client.Cryptoki;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -34,6 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 class OpenPgpKeysTest {
     private static final Path SEEDS =
             Path.of("../admin-cli/src/test/fuzz/openpgp-key").toAbsolutePath();
+    private static final Path WITH_PHOTO = SEEDS.resolve("gpg-photo-and-two-subkeys.seed");
     private static final String POLICY = """
             {"ferrohsm-policy": 2, "version": 1, "default": "allow",
              "administration": {"approvals": [{"group": "admins", "count": 1}]},
@@ -55,6 +59,12 @@ class OpenPgpKeysTest {
     @BeforeEach
     void start() {
         node = new Node(home, "memory:");
+        startNode();
+        node.asOfficer("token init --label acme --pin env:PIN").succeeded();
+        node.environment().put("PHRASE", "p\u00e4ssword");
+    }
+
+    private void startNode() {
         node.start(
                 new Clock() {
                     @Override
@@ -73,8 +83,6 @@ class OpenPgpKeysTest {
                     }
                 },
                 store -> store);
-        node.asOfficer("token init --label acme --pin env:PIN").succeeded();
-        node.environment().put("PHRASE", "p\u00e4ssword");
     }
 
     @AfterEach
@@ -189,17 +197,7 @@ class OpenPgpKeysTest {
     @Test
     void the_administrators_decide_on_the_certificate_of_a_protected_subkey_and_approve_exactly_what_they_read()
             throws Exception {
-        now = Instant.now();
-        node.environment().put("PHRASE", "six words make a long passphrase");
-        for (String group : List.of("admins", "signers")) {
-            node.run("approver keygen {} --passphrase env:PHRASE", node.file(group))
-                    .succeeded();
-            node.asOfficer("approver enroll {} --group {} --public {}", group, group, node.file(group + ".pub"))
-                    .succeeded();
-        }
-        Path policy = node.write("policy.json", POLICY.getBytes(UTF_8));
-        vote(requestOf(node.asOfficer("policy apply {}", policy)), "admins");
-        node.asOfficer("policy apply {}", policy).succeeded();
+        applyPolicy();
         Answer answer = importRelease();
         for (int round = 0; !answer.done() && round < 3; round++) {
             String request = requestOf(answer);
@@ -208,7 +206,7 @@ class OpenPgpKeysTest {
         }
         answer.succeeded();
         refused(sign("main"), "Sign with the subkey");
-        refused(node.asUser("key sign main --in {}", policy), "only OpenPGP signatures");
+        refused(node.asUser("key sign main --in {}", node.file("policy.json")), "only OpenPGP signatures");
 
         String renew = "openpgp renew release --expires ";
         String request = requestOf(node.asUser(renew + "2090-01-01"));
@@ -231,6 +229,107 @@ class OpenPgpKeysTest {
         node.asUser(certify).succeeded();
         assertEquals(1, read(certificate("own")).certifications());
         node.run("audit verify").succeeded();
+    }
+
+    @Test
+    void a_renewal_reaches_a_user_who_has_the_key_with_its_photo() throws Exception {
+        node.asUser("key import {} --label sub --primary main", WITH_PHOTO).succeeded();
+        now = Instant.parse("2022-01-01T00:00:00Z");
+        node.asUser("openpgp renew sub --expires never").succeeded();
+        release("sub");
+
+        Path merged = node.file("merged.gpg");
+        String gpg = "gpg --batch --no-autostart ";
+        assertTrue(runs(gpg + "--import", Path.of("../hsm-core/src/test/fuzz/openpgp/with-photo"), certificate("sub")));
+        assertTrue(runs(gpg + "--export --output", merged));
+        assertTrue(runs("gpgv --keyring", merged, Path.of(releases.get(0) + ".asc"), releases.get(0)));
+        assertTrue(verifies("sqv", certificate("sub")));
+    }
+
+    @Test
+    void a_pin_holder_gets_no_old_subkey_renewed_and_no_use_of_a_primary_key_whose_subkey_is_gone() throws Exception {
+        node.asUser("key import {} --label release --primary main", WITH_PHOTO).succeeded();
+        String old = read(certificate("release")).subkeys().get(0).fingerprint();
+        node.asUser("openpgp renew main --expires never").succeeded();
+        applyPolicy();
+
+        requestOf(node.asUser("key import {} --label mine --entry {}", WITH_PHOTO, old));
+        Answer shown = node.run("approval show {}", requestOf(node.asUser("openpgp renew main --expires 1y")));
+        says(shown, "\"release\"");
+        assertFalse(shown.text().contains(old), shown::toString);
+
+        node.asUser("key destroy release --yes").succeeded();
+        refused(sign("main"), "Sign with the subkey");
+        node.asUser("key generate --type ed25519 --label own").succeeded();
+        requestOf(node.asUser("openpgp add-subkey main --subkey own"));
+    }
+
+    @Test
+    void a_recovered_subkey_has_its_certificate_unless_the_store_has_one_without_it() throws Exception {
+        stop();
+        node = new Node(home.resolve("site"), "sqlite:" + home.resolve("site/first.db"));
+        startNode();
+        node.asOfficer("token init --label acme --pin env:PIN").succeeded();
+        node.asUser("key generate --type ed25519 --label main").succeeded();
+        node.asUser("key export main --format openpgp --user-id Acme --out {}", node.file("first.asc"))
+                .succeeded();
+        node.run("backup create {}", node.file("early.backup")).succeeded();
+        node.asUser("key import {} --label sub", SEEDS.resolve("gpg-offline-primary.seed"))
+                .succeeded();
+        node.asUser("key generate --type ed25519 --label next").succeeded();
+        node.asUser("openpgp add-subkey main --subkey next").succeeded();
+        Path published = certificate("next");
+        byte[] imported = Files.readAllBytes(certificate("sub"));
+        node.run("backup create {}", node.file("late.backup")).succeeded();
+        node.stop();
+        node.useStore("sqlite:" + node.file("restored.db"));
+        node.run("backup restore {}", node.file("early.backup")).succeeded();
+        startNode();
+
+        node.asUser("key recover --all --from {}", node.file("late.backup")).succeeded();
+
+        assertArrayEquals(imported, Files.readAllBytes(certificate("sub")));
+        refused(sign("next"), "cert import");
+        node.asUser("cert import {}", published).succeeded();
+        sign("next").succeeded();
+    }
+
+    @Test
+    void a_certificate_of_release_1_0_0_grows_and_its_releases_stay_valid() throws Exception {
+        Path old = Path.of("src/test/resources/released/1.0.0/openpgp");
+        now = read(old.resolve("certificate.asc")).key().created().plus(Duration.ofHours(1));
+        stop();
+        node = new Node(home.resolve("old"), "sqlite:" + home.resolve("old/store.db"));
+        node.write(".config/ferrohsm/seal.key", Files.readAllBytes(old.resolve("seal.key")));
+        try (InputStream packed = new GZIPInputStream(Files.newInputStream(old.resolve("store.db.gz")))) {
+            node.write("store.db", packed.readAllBytes());
+        }
+        startNode();
+        releases.add(old.resolve("release"));
+        assertEquals(-1, Files.mismatch(old.resolve("certificate.asc"), certificate("main")));
+
+        node.asUser("key generate --type ed25519 --label next").succeeded();
+        node.asUser("openpgp add-subkey main --subkey next").succeeded();
+        node.asUser("key export main --format openpgp --user-id New --replace --out {}", node.file("new.asc"))
+                .succeeded();
+
+        sign("next").succeeded();
+        assertEquals(List.of("New"), read(certificate("next")).userIds());
+        assertTrue(verifies("gpgv", certificate("next")) && verifies("sqv", certificate("next")));
+    }
+
+    private void applyPolicy() {
+        now = Instant.now();
+        node.environment().put("PHRASE", "six words make a long passphrase");
+        for (String group : List.of("admins", "signers")) {
+            node.run("approver keygen {} --passphrase env:PHRASE", node.file(group))
+                    .succeeded();
+            node.asOfficer("approver enroll {} --group {} --public {}", group, group, node.file(group + ".pub"))
+                    .succeeded();
+        }
+        Path policy = node.write("policy.json", POLICY.getBytes(UTF_8));
+        vote(requestOf(node.asOfficer("policy apply {}", policy)), "admins");
+        node.asOfficer("policy apply {}", policy).succeeded();
     }
 
     private String statusPage() {
@@ -277,16 +376,21 @@ class OpenPgpKeysTest {
     private boolean verifies(String program, Path certificate) throws Exception {
         Path ring = node.write("ring.gpg", read(certificate).encoded());
         for (Path release : releases) {
-            ProcessBuilder command = new ProcessBuilder(
-                            program, "--keyring", ring.toString(), release + ".asc", release.toString())
-                    .redirectErrorStream(true);
-            command.environment().put("GNUPGHOME", home.toString());
-            Process process = command.start();
-            String said = new String(process.getInputStream().readAllBytes(), UTF_8);
-            if (process.waitFor() != 0 || said.contains("expired")) {
+            if (!runs(program + " --keyring", ring, Path.of(release + ".asc"), release)) {
                 return false;
             }
         }
         return true;
+    }
+
+    /** Whether a command succeeds, and finds nothing expired. */
+    private boolean runs(String words, Path... paths) throws Exception {
+        List<String> line = new ArrayList<>(List.of(words.split(" ", -1)));
+        Stream.of(paths).forEach(path -> line.add(path.toString()));
+        ProcessBuilder command = new ProcessBuilder(line).redirectErrorStream(true);
+        command.environment().put("GNUPGHOME", home.toString());
+        Process process = command.start();
+        String said = new String(process.getInputStream().readAllBytes(), UTF_8);
+        return process.waitFor() == 0 && !said.contains("expired");
     }
 }
