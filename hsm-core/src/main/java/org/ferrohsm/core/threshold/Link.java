@@ -3,14 +3,11 @@
 package org.ferrohsm.core.threshold;
 
 import java.io.IOException;
-import java.net.NetworkInterface;
-import java.net.SocketException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Objects;
@@ -24,6 +21,7 @@ import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.http.Authorities;
 import org.ferrohsm.core.http.HttpAnswer;
 import org.ferrohsm.core.http.HttpSender;
+import org.ferrohsm.core.http.Network;
 import org.ferrohsm.core.http.NoAnswerException;
 import org.ferrohsm.core.http.Proxies;
 import org.ferrohsm.core.remote.FlatJson;
@@ -39,9 +37,6 @@ final class Link {
 
     private static final int LONGEST_REASON = 400;
     private static final Duration CONNECT = Duration.ofSeconds(30);
-
-    private static final String NO_NETWORK =
-            "; this process has no network interface but loopback, as under the shipped systemd unit: see docs/start/production.md";
 
     private record Sender(byte[] authorities, HttpSender http) {}
 
@@ -103,7 +98,7 @@ final class Link {
             return unavailable(
                     member,
                     e instanceof NoAnswerException ? "does not answer" : "cannot be reached",
-                    e.getMessage() + (hasNetwork() ? "" : NO_NETWORK));
+                    e.getMessage() + Network.advice());
         }
         if (reply.status() != 200) {
             return refusal(member, reply);
@@ -112,19 +107,6 @@ final class Link {
             return new Answer(member, Kind.OK, question.contentOf(reply.body()), "");
         } catch (HsmException e) {
             return Answer.wrong(member, String.valueOf(e.getMessage()));
-        }
-    }
-
-    private static boolean hasNetwork() {
-        try {
-            for (NetworkInterface each : Collections.list(NetworkInterface.getNetworkInterfaces())) {
-                if (!each.isLoopback()) {
-                    return true;
-                }
-            }
-            return false;
-        } catch (SocketException e) {
-            return false;
         }
     }
 

@@ -20,6 +20,7 @@ import org.ferrohsm.core.backup.place.PlaceException.Kind;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.http.HttpAnswer;
 import org.ferrohsm.core.http.HttpSender;
+import org.ferrohsm.core.http.Network;
 import org.ferrohsm.core.http.Retries;
 import org.ferrohsm.core.remote.AccessKey;
 import org.ferrohsm.core.remote.RequestSigner;
@@ -91,7 +92,9 @@ final class Bucket {
             if (e instanceof HsmException) {
                 keys = null;
             }
-            throw new PlaceException(Kind.UNAVAILABLE, "cannot use the place " + name + ": " + e.getMessage(), e);
+            String advice = e instanceof IOException ? Network.advice() : "";
+            throw new PlaceException(
+                    Kind.UNAVAILABLE, "cannot use the place " + name + ": " + e.getMessage() + advice, e);
         }
     }
 

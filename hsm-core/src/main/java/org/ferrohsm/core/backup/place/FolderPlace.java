@@ -232,9 +232,21 @@ public final class FolderPlace implements Place {
         }
     }
 
+    /** Names the owner of what is in the way, since a command that root has run leaves files that the daemon cannot open. */
+    private static String culprit(AccessDeniedException denied) {
+        for (Path path = Path.of(String.valueOf(denied.getFile())); path != null; path = path.getParent()) {
+            try {
+                return ": " + path + " belongs to " + Files.getOwner(path).getName();
+            } catch (IOException e) {
+                // It does not exist, or the folder above it is closed.
+            }
+        }
+        return "";
+    }
+
     private PlaceException failure(String verb, IOException cause) {
-        String why = cause instanceof AccessDeniedException
-                ? "permission denied"
+        String why = cause instanceof AccessDeniedException denied
+                ? "permission denied" + culprit(denied)
                 : cause instanceof FileSystemException named && named.getReason() != null
                         ? named.getReason()
                         : cause instanceof FileSystemException ? cause.toString() : cause.getMessage();
