@@ -11,6 +11,8 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.ferrohsm.audit.cbor.RecordFields;
+import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.store.api.ObjectPosition;
 import org.ferrohsm.store.api.Scopes;
 import org.ferrohsm.store.api.StoreReader;
@@ -200,7 +202,7 @@ public final class UnsavedKeys {
         long backup = BackupHistory.newest(tx).orElse(-1L);
         earlierSeq = tx.lastAudit().orElse(0);
         earlierSince = Long.MAX_VALUE;
-        for (TokenRow token : tx.tokens()) {
+        for (TokenRow token : countable()) {
             List<ObjectPosition> page;
             long after = 0;
             do {
@@ -214,6 +216,18 @@ public final class UnsavedKeys {
                     }
                 }
             } while (page.size() == PAGE);
+        }
+    }
+
+    /** A token that somebody has hidden has stopped, which `doctor` reports. That must not stop the others. */
+    private List<TokenRow> countable() {
+        try {
+            return tx.tokens();
+        } catch (HsmException e) {
+            if (e.fault() != Fault.DEVICE_ERROR) {
+                throw e;
+            }
+            return List.of();
         }
     }
 

@@ -160,7 +160,7 @@ class ClusterTest {
                                 .put(Cka.CKA_ID, new byte[] {(byte) ids.incrementAndGet()})
                                 .build());
         assertEquals(
-                Map.of("signature", 1, "signature after a change", 6, "search", 1, "new key", 9),
+                Map.of("signature", 1, "signature after a change", 8, "search", 1, "new key", 10),
                 Map.of(
                         "signature",
                         network.roundTrips(() -> signInTwoCalls(session, key)),

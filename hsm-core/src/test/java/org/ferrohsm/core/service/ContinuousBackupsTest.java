@@ -188,7 +188,8 @@ class ContinuousBackupsTest {
         }
         try (HsmFixture fixture = store.open()) {
             key(fixture, login(fixture), "second");
-            save(fixture);
+            // Until the new chain has its first increment, a restore cannot know that the damaged one has nothing more.
+            fixture.hsm.continuousBackups().flush();
             assertEquals(1, failures(fixture).size());
             assertEquals(objects(fixture.hsm), store.restoredObjects());
         }

@@ -71,13 +71,9 @@ public final class FetchRules {
                         .filter(key ->
                                 before.flatMap(old -> denial(old, client, key)).isEmpty())
                         .flatMap(key -> denial(after, client, key)
-                                .map(reason -> "the client " + client.name() + " can then no longer fetch its keys "
-                                        + key.label()
-                                        + key.tags().stream()
-                                                .map(tag -> " with the tag " + tag)
-                                                .findAny()
-                                                .orElse("")
-                                        + " (" + reason + ")")
+                                .map(reason -> "the client " + client.name() + " can then no longer fetch its "
+                                        + (key.tags().isEmpty() ? "" : "tagged ") + "keys " + key.label() + " ("
+                                        + reason + ")")
                                 .stream())
                         .limit(1))
                 .toList();
