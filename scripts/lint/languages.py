@@ -57,7 +57,7 @@ def language_of(file: Path) -> Language:
         return Language.WORKFLOW
     if file.parent.match("deploy/helm/*/templates"):
         return Language.HELM
-    if file.parent.match("META-INF/services"):
+    if file.parent.match("META-INF/services") or file.match("META-INF/spring.factories") or file.parent.match("META-INF/spring"):
         return Language.DATA
     if file.name in NAMES:
         return NAMES[file.name]
