@@ -180,7 +180,7 @@ class NoKeyIsLostTest {
 
         assertArrayEquals(value(1), server.fetch(old));
         assertArrayEquals(value(2), server.fetch(next));
-        assertEquals(List.of(old, next), server.locate(named("master")));
+        assertEquals(List.of(next), server.locate(named("master")));
     }
 
     @Test
