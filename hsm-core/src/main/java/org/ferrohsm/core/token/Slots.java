@@ -38,8 +38,8 @@ public final class Slots {
     /** Among a token's entries, what tells that it is governed. */
     private static final String GOVERNANCE = "governance/book";
 
-    /** Which token is in which slot. Whatever changes that also moves the free slot. */
-    private record Listing(long revision, long storedFree, NavigableMap<Long, Optional<UUID>> contents) {
+    /** Which token is in which slot. Whatever changes that also moves the free slot. It was last read whole at {@code readAt}. */
+    private record Listing(long revision, long readAt, long storedFree, NavigableMap<Long, Optional<UUID>> contents) {
         long free() {
             return contents.lastKey();
         }
@@ -105,6 +105,11 @@ public final class Slots {
             return Optional.of(last.slot.sound());
         }
         Listing now = list();
+        // A row that was hidden when the list was read may be back, and that moves no slot.
+        if (slot < now.free() && !now.contents.containsKey(slot) && now.readAt != now.revision) {
+            listing = null;
+            now = list();
+        }
         if (slot == now.free()) {
             return Optional.empty();
         }
@@ -289,7 +294,7 @@ public final class Slots {
             return last;
         }
         Listing now = unchecked.lookup(reader -> last != null && last.storedFree == storedFree(reader)
-                ? new Listing(revision, last.storedFree, last.contents)
+                ? new Listing(revision, last.readAt, last.storedFree, last.contents)
                 : list(reader, revision));
         listing = now;
         return now;
@@ -303,7 +308,7 @@ public final class Slots {
             contents.put((long) row.slot(), Optional.of(row.id()));
         }
         contents.put(free(reader, rows), Optional.empty());
-        return new Listing(revision, storedFree(reader), Collections.unmodifiableNavigableMap(contents));
+        return new Listing(revision, revision, storedFree(reader), Collections.unmodifiableNavigableMap(contents));
     }
 
     /** Opens a row, unless it is the one that was opened last time. */

@@ -104,6 +104,15 @@ class DatabaseInsiderTest {
                         .collect(Collectors.joining("\n")));
     }
 
+    @Test
+    void a_daemon_that_starts_while_a_token_is_hidden_finds_it_once_it_is_back() {
+        List<Move> hideToken = cases(new Random(1))
+                .filter(moves -> moves.toString().equals("[hide token]"))
+                .findFirst()
+                .orElseThrow();
+        assertEquals(Optional.empty(), play(hideToken, true));
+    }
+
     /** One move of each kind, those on the token first. Then all the other moves, with a pair after each. */
     private Stream<List<Move>> cases(Random random) {
         Map<RowName, List<String>> now = past.get(past.size() - 1);
