@@ -35,7 +35,7 @@ class NamedKeyWalkTest {
     private static final Pattern HARMLESS = Pattern.compile(
             String.join(
                     "|",
-                    "key (list|show|export|wrap|sign|verify|encrypt|decrypt|unreserve)",
+                    "key (list|show|export|wrap|sign|gpg|verify|encrypt|decrypt|unreserve)",
                     "cert (request|sign|issued|revoke|crl|export|list|show)",
                     "job (list|pause|resume|cancel)",
                     "(GET|LIST) .*",
@@ -44,6 +44,9 @@ class NamedKeyWalkTest {
 
     /** These differ from {@code import pem} only in how they read their source, and have tests with real ones. */
     private static final Pattern LIKE_IMPORT_PEM = Pattern.compile("import (pkcs12|softhsm|nss|pkcs11)");
+
+    /** It needs a backup, which this walk's store in memory has none of. {@code OperatorInsiderTest} has it among its moves. */
+    private static final String RECOVERY = "key recover";
 
     /** These would need a new RSA-4096 key in each round, and have tests of their own. */
     private static final Pattern WRAPPED_IMPORTS = Pattern.compile("(POST|PUT) /v1/.*/import(_version)?");
@@ -97,6 +100,7 @@ class NamedKeyWalkTest {
                                 .or(LIKE_IMPORT_PEM.asMatchPredicate())
                                 .or(WRAPPED_IMPORTS.asMatchPredicate())
                                 .or(DEALING::equals)
+                                .or(RECOVERY::equals)
                                 .or(covered::contains)))
                         .toList(),
                 "add a move to Moves, and a round with it to keys.txt");
