@@ -25,7 +25,7 @@ class PackageOrderTest {
     static Stream<Order> orders() {
         return Stream.of(
                 new Order("hsm-core", "org.ferrohsm.core", """
-                        admin > boot > apply > protection > keyring, issuer, overview, webhook, cosign, revocation > access > lifecycle, maintenance, signing > named
+                        admin > findings > boot > apply > protection > keyring, issuer, overview, webhook, cosign, revocation > access > lifecycle, maintenance, signing > named
                         > service > governance, session, backup, threshold > token > seal, anchor, operation > profile, remote, quota, openpgp
                         """),
                 new Order(

@@ -59,6 +59,7 @@ import org.ferrohsm.store.api.TokenStore;
 /** Everything of one store: what an interface opens, and closes when it is done. */
 public final class HsmRuntime implements AutoCloseable {
     private final HsmConfig config;
+    private final Clock clock;
     private final TokenStore store;
     private final EngineParts computing;
     private final ServiceParts parts;
@@ -75,6 +76,7 @@ public final class HsmRuntime implements AutoCloseable {
             LongSupplier nanos,
             Function<Profile, ProfileRules> policies) {
         this.config = config;
+        this.clock = clock;
         this.store = store;
         this.computing = computing;
         parts = new ServiceParts(config, computing, store, clock, nanos, policies);
@@ -190,6 +192,10 @@ public final class HsmRuntime implements AutoCloseable {
 
     public HsmConfig config() {
         return config;
+    }
+
+    public Clock clock() {
+        return clock;
     }
 
     public Engines engines() {

@@ -299,6 +299,11 @@ public final class SlotService {
                         .orElseThrow(() -> Fault.TOKEN_NOT_RECOGNIZED.because("slot " + slot + " has no token")));
     }
 
+    /** The token in a slot; empty for the free one. */
+    public Optional<TokenDescription> description(long slot) {
+        return token(slot);
+    }
+
     /** The profile of the token in a slot; of the free slot's, the one that is configured. */
     public Profile profile(long slot) {
         return token(slot).map(TokenDescription::profile).orElse(byDefault);

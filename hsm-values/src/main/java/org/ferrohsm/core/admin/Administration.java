@@ -35,6 +35,7 @@ public final class Administration {
             Map.entry("authorities", AuthorityOperations.class),
             Map.entry("kmip", KmipOperations.class),
             Map.entry("protection", ProtectionOperations.class),
+            Map.entry("findings", FindingOperations.class),
             Map.entry("recovery", RecoveryOperations.class),
             Map.entry("credentials", CredentialOperations.class));
 
@@ -125,6 +126,10 @@ public final class Administration {
 
     public ProtectionOperations protection() {
         return (ProtectionOperations) group("protection");
+    }
+
+    public FindingOperations findings() {
+        return (FindingOperations) group("findings");
     }
 
     public RecoveryOperations recovery() {

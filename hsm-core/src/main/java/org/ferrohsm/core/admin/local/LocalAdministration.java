@@ -52,6 +52,7 @@ public record LocalAdministration(HsmRuntime runtime, Application application) {
             case "authorities" -> new LocalAuthorities(this);
             case "kmip" -> new LocalKmip(this);
             case "protection" -> new LocalProtection(this);
+            case "findings" -> new LocalFindings(this);
             case "recovery" -> new LocalRecovery(this);
             case "credentials" -> new LocalCredentials(this);
             default -> throw new IllegalArgumentException(name);

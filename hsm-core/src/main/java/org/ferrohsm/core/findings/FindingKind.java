@@ -1,0 +1,65 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.core.findings;
+
+import java.util.Locale;
+
+/** What a finding is about. docs/reference/findings.md has a row for each, and its name is an interface. */
+public enum FindingKind {
+    STORE("store", "the store cannot be read completely"),
+    TOKEN("", "a token is damaged, or has stopped"),
+    DISK_SPACE("disk", "the store's volume is running out of space"),
+    LOG_SIZE("audit log", "the audit log should be archived"),
+    CLOCK("clock", "the time on record is ahead of the clock"),
+    SEAL("seal", "a seal does not open, so the daemon may stay sealed after a restart"),
+    SEAL_CREDENTIAL("seals", "the credentials of a seal expire"),
+    SEAL_RISK("seals", "a seal protects less than it seems to, or will stop working"),
+    ROOT_KEY("root key", "the rotation of the root key has not ended"),
+    BACKUP("backups", "the last backup is old, or there is none"),
+    BACKUP_PLACE("backups", "a place of backup.to needs attention"),
+    BACKUP_TRIAL("backups", "no recent backup has been tried with success"),
+    UNSAVED_KEYS("backups", "keys are in no backup"),
+    ANCHOR("anchor", "an anchor cannot be reached"),
+    ANCHOR_CHECK("anchor", "the log has not been verified against its anchors lately"),
+    VERIFICATION_KEY("audit key", "the log's verification key is still on this machine"),
+    SERVICE_CERTIFICATE("service", "a certificate in the service's TLS chain expires"),
+    CLIENT_TRUST("service", "a CA or a revocation list by which the service judges clients expires"),
+    PIN("PINs", "a PIN is locked or not set"),
+    SINGLE_SO("PINs", "only one security officer has a PIN, and nothing else can replace it"),
+    CREDENTIAL("credential", "a client's credential expires, and nothing has replaced it"),
+    EVIDENCE("evidence", "the evidence that a client is accepted with expires"),
+    SERVICE_ACCOUNT("clients", "the service cannot present some credentials"),
+    IDENTITY("identity", "two tokens have the same identity of a client or an issuer"),
+    CERTIFICATE("certificate", "a stored certificate expires, and nothing has replaced it"),
+    OPENPGP("openpgp", "an OpenPGP key expires"),
+    REVOCATION_LIST("crl", "a revocation list expires, or is incomplete"),
+    POLICY("policy", "the policy or its approvers need attention"),
+    LABEL("label", "another token has the label of one whose policy protects names"),
+    REVIEW("review", "an emergency use or a restored backup waits for its review"),
+    WEBHOOK("webhook", "a webhook does not deliver its messages"),
+    COSIGNER("cosigner", "a co-signer needs attention"),
+    PROTECTION("protection", "a key under a quorum is not protected");
+
+    private final String check;
+    private final String summary;
+
+    FindingKind(String check, String summary) {
+        this.check = check;
+        this.summary = summary;
+    }
+
+    /** The word in {@code doctor}'s second column. */
+    String check() {
+        return check;
+    }
+
+    /** What a reader is told who may not know the details. */
+    String summary() {
+        return summary;
+    }
+
+    @Override
+    public String toString() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+}
