@@ -12,6 +12,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiFunction;
 import org.ferrohsm.crypto.object.HsmObject;
 import org.ferrohsm.store.api.ObjectRow;
+import org.ferrohsm.store.api.TokenStore;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,12 +24,16 @@ final class ObjectCache {
         final HsmObject object;
         volatile long goodAt;
 
+        /** If not, its commit may fail, and another change may get the same version. */
+        final boolean wasCommitted;
+
         /** Whether somebody asked for it again since the last sweep. */
         volatile boolean wanted;
 
         Opened(HsmObject object, long goodAt) {
             this.object = object;
             this.goodAt = goodAt;
+            this.wasCommitted = !TokenStore.isUncommitted(goodAt);
         }
     }
 
@@ -70,13 +75,15 @@ final class ObjectCache {
             }
             return known.object;
         }
-        if (known != null) {
+        if (known != null && known.wasCommitted) {
             OptionalLong version = store.lookup(reader -> reader.objectVersion(keys.token(), id));
             if (version.isPresent() && version.getAsLong() == known.object.version()) {
                 known.goodAt = revision;
                 known.wanted = true;
                 return known.object;
             }
+        }
+        if (known != null) {
             forget(id);
         }
         Optional<ObjectRow> row = rows.apply(keys.token(), id);
@@ -87,7 +94,7 @@ final class ObjectCache {
         long size = object.footprint();
         Opened mine = new Opened(object, revision);
         Opened other = opened.putIfAbsent(object.id(), mine);
-        if (other == null || other.object.version() != object.version()) {
+        if (other == null || !other.wasCommitted || other.object.version() != object.version()) {
             if (other != null) {
                 dropped(opened.put(object.id(), mine));
             }

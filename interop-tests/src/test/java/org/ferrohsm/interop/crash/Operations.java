@@ -3,10 +3,14 @@
 package org.ferrohsm.interop.crash;
 
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.Stream;
+import java.util.concurrent.Phaser;
+import java.util.function.Consumer;
 import org.ferrohsm.client.Cryptoki;
 import org.ferrohsm.client.Session;
 import org.ferrohsm.core.attribute.Template;
@@ -28,12 +32,14 @@ final class Operations {
     private static final int SIGNERS = 3;
     private static final int SIGNATURES = 3;
 
-    private final Runnable onSignature;
+    /** Hears of each signature and each key of a step with several threads, as soon as its call has returned. */
+    private final Consumer<String> progress;
+
     private @Nullable Cryptoki tokens;
     private @Nullable Session session;
 
-    Operations(Runnable onSignature) {
-        this.onSignature = onSignature;
+    Operations(Consumer<String> progress) {
+        this.progress = progress;
     }
 
     /** Opens what a step needs. This must not be stopped, because it holds a lock that other stores of the process need. */
@@ -75,6 +81,7 @@ final class Operations {
                         .change(
                                 find(Cko.CKO_PUBLIC_KEY, "draft"),
                                 Template.builder().put(Cka.CKA_LABEL, "signer").build());
+            case CREATE_TOGETHER -> createInThreads();
             case PIN_CHANGE -> session().setPin(pin(OLD_PIN), pin(NEW_PIN));
             case ROTATE -> tokens().administration().keys().rotate(session().handle(), "signer", "");
             case IMPORT ->
@@ -96,9 +103,31 @@ final class Operations {
     }
 
     private void signInThreads(long key) {
-        CompletableFuture.allOf(Stream.generate(
-                                () -> CompletableFuture.runAsync(() -> sign(key), work -> new Thread(work).start()))
-                        .limit(SIGNERS)
+        inThreads(Collections.nCopies(SIGNERS, () -> sign(key)));
+    }
+
+    private void createInThreads() {
+        List<Runnable> missing = new ArrayList<>();
+        Phaser start = new Phaser();
+        for (String label : Step.TOGETHER) {
+            if (session().search(named(label).build()).length == 0) {
+                Session own = tokens().open(0);
+                start.register();
+                missing.add(() -> {
+                    start.arriveAndAwaitAdvance();
+                    own.generate(
+                            MechanismCall.of(Ckm.CKM_AES_KEY_GEN),
+                            named(label).put(Cka.CKA_VALUE_LEN, 32L).build());
+                    progress.accept("made secret " + label);
+                });
+            }
+        }
+        inThreads(missing);
+    }
+
+    private static void inThreads(List<Runnable> tasks) {
+        CompletableFuture.allOf(tasks.stream()
+                        .map(task -> CompletableFuture.runAsync(task, work -> new Thread(work).start()))
                         .toArray(CompletableFuture<?>[]::new))
                 .join();
     }
@@ -108,7 +137,7 @@ final class Operations {
         for (int i = 0; i < SIGNATURES; i++) {
             own.signInit(MechanismCall.of(Ckm.CKM_ECDSA), key);
             own.sign(new byte[32]);
-            onSignature.run();
+            progress.accept("signed");
         }
     }
 

@@ -9,7 +9,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
@@ -33,6 +32,9 @@ final class Scenario {
     private boolean acknowledged;
     private boolean unfinished;
     private long signatures;
+
+    /** The keys that single threads of this step have acknowledged. */
+    private final List<String> made = new ArrayList<>();
 
     /** {@code stores} has the first store, and one more for each step that moves. */
     Scenario(Path home, String auditMode, List<String> stores) throws IOException {
@@ -92,7 +94,7 @@ final class Scenario {
 
     /** Takes note of what a killed worker's other threads still acknowledged. */
     void drain(WorkerProcess worker) {
-        signatures += Collections.frequency(worker.replies(home), "signed");
+        worker.replies(home).forEach(this::noteProgress);
         acknowledged |= worker.replies(home).contains("ok ");
         trigger.reset();
     }
@@ -114,6 +116,7 @@ final class Scenario {
         while (!matches(stages.get(stage), found)) {
             assertTrue(stage++ < last, this + ": found " + found + " after " + expected);
         }
+        assertTrue(found.keySet().containsAll(made), this + ": found " + found + " after " + made + " were made");
         if (step() == Step.SIGN || step() == Step.CHANGE) {
             assertTrue(
                     Long.parseLong(require(checker, "signatures", 0)) >= signatures,
@@ -140,6 +143,7 @@ final class Scenario {
 
     private void advance(Map<String, String> state) {
         expected = state;
+        made.clear();
         acknowledged = false;
         unfinished = false;
         if (steps.removeFirst().moves()) {
@@ -177,11 +181,19 @@ final class Scenario {
                 isOver() ? "" : stores.get(1));
         while (true) {
             String reply = Objects.requireNonNullElse(worker.replies(home).poll(3, TimeUnit.MINUTES), "no reply");
-            if (!reply.equals("signed")) {
+            if (!noteProgress(reply)) {
                 return reply;
             }
-            signatures++;
         }
+    }
+
+    /** Returns false for a reply that ends a request. */
+    private boolean noteProgress(String reply) {
+        if (reply.equals("signed")) {
+            signatures++;
+            return true;
+        }
+        return reply.startsWith("made ") && made.add(reply.substring("made ".length()));
     }
 
     @Override

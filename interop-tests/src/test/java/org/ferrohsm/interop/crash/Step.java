@@ -17,6 +17,7 @@ enum Step {
     CREATE,
     SIGN,
     CHANGE,
+    CREATE_TOGETHER,
     PIN_CHANGE,
     ROTATE,
     IMPORT,
@@ -33,6 +34,9 @@ enum Step {
 
     /** One more than a job rotates in a transaction. */
     static final int IMPORTED = 9;
+
+    /** The keys of {@link #CREATE_TOGETHER}. Each has a thread, so that they share commits. */
+    static final List<String> TOGETHER = List.of("one", "two", "three", "four");
 
     /** Whether the step fills a new store, which later steps use. */
     boolean moves() {
@@ -56,6 +60,16 @@ enum Step {
             }
             case CREATE -> List.of("private signer", "public draft").forEach(name -> state.put(name, "active " + ANY));
             case CHANGE -> state.put("public signer", state.remove("public draft"));
+            case CREATE_TOGETHER -> {
+                for (String label : TOGETHER) {
+                    for (Map<String, String> without : List.copyOf(stages)) {
+                        Map<String, String> with = new TreeMap<>(without);
+                        with.put("secret " + label, "active " + ANY);
+                        stages.add(with);
+                    }
+                }
+                return stages;
+            }
             case PIN_CHANGE -> state.put("pin", Operations.NEW_PIN);
             case ROTATE -> List.of("private signer", "public signer").forEach(name -> rotate(state, name));
             case IMPORT ->

@@ -24,7 +24,7 @@ import org.ferrohsm.core.fault.HsmException;
 final class Worker {
     private final ExecutorService thread = Executors.newSingleThreadExecutor();
     private final Path home;
-    private final Operations operations = new Operations(() -> reply("signed"));
+    private final Operations operations = new Operations(this::reply);
 
     private Worker(String folder) {
         home = Path.of(folder);

@@ -23,11 +23,17 @@ public interface TokenStore extends AutoCloseable {
      * A number that changes with every commit, by this process or any other, before the commit's writer is told of its
      * success, and that never returns to an earlier value. Ask first, then read: what was read is right for as long as the
      * answer stays the same. A commit that only changes {@linkplain Scopes#belongsToLog the audit log} may leave it as it is.
-     * Inside a {@link #read}, it is never the number of a commit that the snapshot lacks.
+     * Inside a {@link #read}, it is never the number of a commit that the snapshot lacks. A {@link #write} that sees the changes of
+     * other writers of its commit gets a number of its own, which {@link #isUncommitted}.
      *
      * <p>A local store answers without a system call. A remote one needs a round trip, but see {@link #beginCall}.
      */
     long revision();
+
+    /** Whether what was read at this {@link #revision} may never be committed. An object's version can then be used again. */
+    static boolean isUncommitted(long revision) {
+        return revision < NO_REVISION;
+    }
 
     /**
      * The {@link #revision} that a remote store reported moments ago, without asking it again. It may be out of date, so it can only
@@ -74,7 +80,7 @@ public interface TokenStore extends AutoCloseable {
      * Runs {@code work} alone (no other writer, in any process, runs meanwhile) and commits it durably before it returns;
      * if {@code work} throws, nothing is changed and the exception passes through. A {@link StoreException} met inside ends
      * the transaction, even where {@code work} catches it: it is thrown again instead of committing. If {@code work} changes
-     * nothing, nothing is committed and the revision stays.
+     * nothing, nothing is committed and the revision stays. Writers of one process may share a commit: if that fails, all of them do.
      *
      * @throws StoreException if the store cannot be written
      * @throws IllegalStateException inside another transaction of the same thread, a read included

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.store.postgres;
 
+import org.ferrohsm.store.api.TokenStore;
 import org.jspecify.annotations.Nullable;
 
 /** The latest commit that this node has seen, and the revision that its caches go by. */
@@ -26,9 +27,14 @@ final class History {
         return revision;
     }
 
-    /** A revision for uncommitted or outdated data: nobody else gets it, so nobody else trusts what is cached under it. */
+    /** A revision for outdated data: nobody else gets it, so nobody else trusts what is cached under it. */
     synchronized long privateRevision() {
         return ++revisions;
+    }
+
+    /** The same for data that has not been committed. */
+    long uncommittedRevision() {
+        return TokenStore.NO_REVISION - privateRevision();
     }
 
     synchronized void saw(Commit commit) {

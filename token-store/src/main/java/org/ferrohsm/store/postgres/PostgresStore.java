@@ -17,6 +17,7 @@ import org.ferrohsm.store.api.StoreException.Kind;
 import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.StoreWriter;
 import org.ferrohsm.store.api.TokenStore;
+import org.ferrohsm.store.support.GroupCommit;
 import org.ferrohsm.store.support.ThreadTransaction;
 
 /** A store in PostgreSQL, which any number of nodes can share (ADR 19). */
@@ -42,7 +43,7 @@ public final class PostgresStore implements TokenStore {
     private final Primary primary;
     private final SessionPool readers;
     private final Map<RowKey, List<RowKey>> readTogether = new ConcurrentHashMap<>();
-    private final SessionPool writer;
+    private final WriteTransactions writes;
     private final Semaphore snapshots = new Semaphore(READERS, true);
     private final SharedQuery refresh;
     private final GroupCommit commits;
@@ -61,14 +62,14 @@ public final class PostgresStore implements TokenStore {
         lastAnswer = node.nanos().getAsLong() - RECENT_NANOS;
         primary = new Primary(url, node, history);
         readers = new SessionPool(primary, Timeouts.BULK);
-        writer = new SessionPool(primary, Timeouts.SILENT_WRITER);
         // It needs no permit, because every snapshot may be waiting for it.
         refresh = new SharedQuery(() -> readers.use(session -> {
             primary.refresh(session);
             return true;
         }));
         refresh.run();
-        commits = new GroupCommit(rows -> new WriteTransaction(url, primary, history, writer, rows, node));
+        writes = new WriteTransactions(url, primary, history, node);
+        commits = new GroupCommit(writes::begin, Timeouts::acquire);
     }
 
     /**
@@ -207,9 +208,8 @@ public final class PostgresStore implements TokenStore {
     public void close() {
         transaction.refuseInside("Closing the store");
         closed = true;
-        commits.close();
         readers.close();
-        writer.close();
+        writes.close();
     }
 
     private void requireOpen() {

@@ -9,6 +9,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
+import org.ferrohsm.store.support.Outcome;
 
 /**
  * Small values from one state of the store. Its first miss also fetches what was read in the last few states, because calls keep

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.store.postgres;
 
+import org.ferrohsm.store.support.Outcome;
 import org.jspecify.annotations.Nullable;
 
 /** Runs a query once for all threads that are waiting. None is served by a run that began before it asked. */

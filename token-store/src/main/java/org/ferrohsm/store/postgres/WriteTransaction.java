@@ -11,10 +11,12 @@ import java.util.function.LongSupplier;
 import org.ferrohsm.store.api.Node;
 import org.ferrohsm.store.api.StoreException;
 import org.ferrohsm.store.api.StoreException.Kind;
+import org.ferrohsm.store.api.StoreWriter;
+import org.ferrohsm.store.support.GroupCommit;
 import org.jspecify.annotations.Nullable;
 
 /** One database transaction that holds the store's lock. Several writers can use it in turn, each after a savepoint. */
-final class WriteTransaction {
+final class WriteTransaction implements GroupCommit.Transaction {
     private static final Duration RETRY = Duration.ofMillis(200);
     private static final String COMMIT = """
             INSERT INTO recent_commit (slot, id) VALUES (?, ?) ON CONFLICT (slot) DO UPDATE SET id = excluded.id;
@@ -30,6 +32,8 @@ final class WriteTransaction {
     private final Session session;
     private final Commit parent;
     private final long beganMillis;
+    private final long id;
+    private volatile boolean finishing;
     private WriteBuffer buffer;
     private int writers;
     private boolean changed;
@@ -38,8 +42,10 @@ final class WriteTransaction {
     /** Why nothing can be committed any more. */
     private @Nullable StoreException failure;
 
-    /** Waits for the lock. */
-    WriteTransaction(PostgresUrl url, Primary primary, History history, SessionPool pool, RowCache rows, Node node) {
+    /** Waits for the lock. {@code id} is the random name of its commit. */
+    WriteTransaction(
+            PostgresUrl url, Primary primary, History history, SessionPool pool, RowCache rows, Node node, long id) {
+        this.id = id;
         this.buffer = new WriteBuffer(rows);
         this.nanos = node.nanos();
         this.beganMillis = node.clock().millis();
@@ -52,20 +58,22 @@ final class WriteTransaction {
         this.parent = started.result();
     }
 
-    /** Whether it has changes that can be committed. If not, it has to be finished before the next writer. */
-    boolean hasChanges() {
+    @Override
+    public boolean hasChanges() {
         return changed && failure == null;
     }
 
     void keepAlive() {
-        session.keepAlive();
+        if (!finishing) {
+            session.keepAlive();
+        }
     }
 
-    /** Runs one writer's work, and undoes only that if it throws. */
-    <T> T apply(Function<PostgresWriter, T> work) {
+    @Override
+    public <T> T apply(Function<? super StoreWriter, T> work) {
         WriteBuffer before = buffer.copy();
-        PostgresWriter writer =
-                new PostgresWriter(url, session, buffer, changedData ? history.privateRevision() : history.revision());
+        PostgresWriter writer = new PostgresWriter(
+                url, session, buffer, changedData ? history.uncommittedRevision() : history.revision());
         if (changed) {
             // If setting it fails, a shared name would lead back to an earlier writer's savepoint.
             writer.useSavepoint("writer" + ++writers);
@@ -97,8 +105,9 @@ final class WriteTransaction {
         }
     }
 
-    /** Commits under a random {@code id} if there is anything to commit, and releases the lock. */
-    void finish(long id) {
+    @Override
+    public void finish() {
+        finishing = true;
         if (!hasChanges()) {
             session.rollback();
             pool.giveBack(session);

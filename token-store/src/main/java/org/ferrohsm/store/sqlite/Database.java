@@ -80,7 +80,12 @@ final class Database {
 
     /** The connection that changes rows. */
     Session openWriter() {
-        Session session = connect(BUSY_TIMEOUT_MILLIS, "PRAGMA secure_delete = ON", "PRAGMA foreign_keys = ON");
+        // Savepoints would otherwise copy pages with sealed keys to a temporary folder, which may be full or missing.
+        Session session = connect(
+                BUSY_TIMEOUT_MILLIS,
+                "PRAGMA secure_delete = ON",
+                "PRAGMA foreign_keys = ON",
+                "PRAGMA temp_store = MEMORY");
         check(session);
         try {
             protectCompanions();

@@ -28,6 +28,7 @@ final class Session implements AutoCloseable {
     private final Connection connection;
     private final Map<String, PreparedStatement> statements = new HashMap<>();
     private boolean inTransaction;
+    private boolean hasSavepoint;
     private @Nullable StoreException failure;
 
     Session(Path file, Connection connection) {
@@ -121,15 +122,44 @@ final class Session implements AutoCloseable {
         inTransaction = false;
     }
 
-    /** The failure that this transaction can no longer get over, if there was one. */
-    @Nullable
-    StoreException failure() {
-        return failure;
+    void setSavepoint() {
+        update("SAVEPOINT writer");
+        hasSavepoint = true;
+    }
+
+    /** Keeps the changes since the savepoint, if there is one. They can then only be undone with the whole transaction. */
+    void releaseSavepoint() {
+        if (hasSavepoint) {
+            update("RELEASE writer");
+            hasSavepoint = false;
+        }
+    }
+
+    /**
+     * Undoes the changes since the savepoint, and gets over a conflict.
+     *
+     * @throws StoreException if only {@link #rollback} is left
+     */
+    void rollBackToSavepoint() {
+        if (failure instanceof StoreConflictException) {
+            failure = null;
+        }
+        refuseAfterFailure();
+        if (!hasSavepoint) {
+            throw fail(new StoreException(
+                    StoreException.Kind.BUSY,
+                    "Nothing was changed in the store " + file
+                            + ", because a large deletion in the same commit failed; try again",
+                    null));
+        }
+        update("ROLLBACK TO writer");
+        releaseSavepoint();
     }
 
     /** Ends the transaction; false if that was not possible and the session must be thrown away. */
     boolean rollback() {
         failure = null;
+        hasSavepoint = false;
         try {
             tryUpdate("ROLLBACK");
             inTransaction = false;
@@ -211,7 +241,8 @@ final class Session implements AutoCloseable {
         return statement;
     }
 
-    private void refuseAfterFailure() {
+    /** Throws the failure that this transaction can no longer get over, if there was one. */
+    void refuseAfterFailure() {
         if (failure != null) {
             throw failure;
         }

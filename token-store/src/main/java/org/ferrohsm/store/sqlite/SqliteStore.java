@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.locks.ReentrantLock;
+import java.util.concurrent.Semaphore;
 import java.util.function.Function;
 import org.ferrohsm.store.api.Migration;
 import org.ferrohsm.store.api.StoreException;
@@ -17,12 +17,13 @@ import org.ferrohsm.store.api.StoreException.Kind;
 import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.StoreWriter;
 import org.ferrohsm.store.api.TokenStore;
+import org.ferrohsm.store.support.GroupCommit;
 import org.ferrohsm.store.support.ThreadTransaction;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A store in one SQLite file with its companions {@code -wal}, {@code -shm} and {@code -rev}, and those of {@link #shared}. One
- * connection writes, under a lock of this object and SQLite's lock between processes; readers have their own connections and
+ * connection writes, for all threads that share its commit and under SQLite's lock between processes; readers have their own connections and
  * wait for no writer.
  */
 public final class SqliteStore implements TokenStore {
@@ -36,8 +37,16 @@ public final class SqliteStore implements TokenStore {
     private final SessionPool readers;
     private final ThreadTransaction transaction = new ThreadTransaction();
 
-    private final ReentrantLock writerLock = new ReentrantLock(true);
+    /** Also guards all that belongs to the writer. */
+    private final GroupCommit commits = new GroupCommit(this::begin, Semaphore::acquireUninterruptibly);
+
     private @Nullable Session writer;
+    private @Nullable WriteTransaction open;
+
+    /** The revision of the writer that is at work, if it sees what others have not committed yet. */
+    private long uncommitted = NO_REVISION;
+
+    private long lastUncommitted = NO_REVISION;
 
     /** Since the last commit. Writes that were undone count too, because their thread may have read them and kept the result. */
     private WrittenRows written = new WrittenRows();
@@ -121,7 +130,12 @@ public final class SqliteStore implements TokenStore {
     @Override
     public long revision() {
         refuseIfClosed();
-        if (transaction.current() instanceof SqliteReader snapshot && !(snapshot instanceof SqliteWriter)) {
+        StoreReader current = transaction.current();
+        if (current instanceof SqliteWriter) {
+            if (uncommitted != NO_REVISION) {
+                return uncommitted;
+            }
+        } else if (current instanceof SqliteReader snapshot) {
             return storedRevision(snapshot.session());
         }
         long revision = bell.revision();
@@ -164,36 +178,11 @@ public final class SqliteStore implements TokenStore {
     @Override
     public <T> T write(Function<? super StoreWriter, T> work) {
         transaction.refuseInside("A write");
-        writerLock.lock();
-        try {
-            refuseIfClosed();
-            Session session = writer();
-            session.begin("BEGIN IMMEDIATE");
-            boolean ended = false;
-            SqliteWriter changes = new SqliteWriter(session, written);
-            try {
-                T result = transaction.run(changes, work);
-                changes.end();
-                StoreException failure = session.failure();
-                if (failure != null) {
-                    throw failure;
-                }
-                if (changes.hasChanged()) {
-                    commit(session);
-                    ended = true;
-                    oldRows.afterCommit(changes.hasErased());
-                }
-                return result;
-            } finally {
-                changes.end();
-                if (!ended && !session.rollback()) {
-                    writer = null;
-                    session.close();
-                }
-            }
-        } finally {
-            writerLock.unlock();
-        }
+        return commits.write(changes -> {
+            // No cache may stand for what earlier writers of the same commit have changed.
+            uncommitted = open != null && open.hasChanges() ? --lastUncommitted : NO_REVISION;
+            return transaction.run(changes, work);
+        });
     }
 
     @Override
@@ -214,13 +203,10 @@ public final class SqliteStore implements TokenStore {
     @Override
     public void discardOldRows() {
         transaction.refuseInside("A checkpoint");
-        writerLock.lock();
-        try {
+        commits.exclusively(() -> {
             refuseIfClosed();
             oldRows.discard();
-        } finally {
-            writerLock.unlock();
-        }
+        });
     }
 
     @Override
@@ -236,8 +222,7 @@ public final class SqliteStore implements TokenStore {
     @Override
     public void close() {
         transaction.refuseInside("Closing the store");
-        writerLock.lock();
-        try {
+        commits.exclusively(() -> {
             closed = true;
             readers.close();
             askers.close();
@@ -245,26 +230,42 @@ public final class SqliteStore implements TokenStore {
                 writer.close();
                 writer = null;
             }
-        } finally {
-            writerLock.unlock();
-        }
+        });
     }
 
-    private void commit(Session session) {
-        long revision =
-                session.value("UPDATE state SET revision = revision + 1 RETURNING revision", row -> row.getLong(1));
-        try {
-            file.requireInPlace();
-            companions.forEach(OpenFile::requireInPlace);
-            bell.announce(revision);
-            session.commit();
-        } catch (RuntimeException | Error e) {
-            bell.abandon();
-            throw e;
+    private WriteTransaction begin() {
+        refuseIfClosed();
+        open = new WriteTransaction(writer(), written, new Ending());
+        return open;
+    }
+
+    private final class Ending implements WriteTransaction.Ending {
+        @Override
+        public void commit(Session session, boolean hasErased) {
+            long revision =
+                    session.value("UPDATE state SET revision = revision + 1 RETURNING revision", row -> row.getLong(1));
+            try {
+                file.requireInPlace();
+                companions.forEach(OpenFile::requireInPlace);
+                bell.announce(revision);
+                session.commit();
+            } catch (RuntimeException | Error e) {
+                bell.abandon();
+                throw e;
+            }
+            lastCommit = new Commit(revision, written);
+            written = new WrittenRows();
+            bell.settle();
+            oldRows.afterCommit(hasErased);
         }
-        lastCommit = new Commit(revision, written);
-        written = new WrittenRows();
-        bell.settle();
+
+        @Override
+        public void rollBack(Session session) {
+            if (!session.rollback()) {
+                writer = null;
+                session.close();
+            }
+        }
     }
 
     private Session writer() {

@@ -12,7 +12,7 @@ import org.ferrohsm.store.api.TokenRow;
 import org.ferrohsm.store.support.Rows;
 import org.jspecify.annotations.Nullable;
 
-/** The changes of one transaction. */
+/** The changes of one writer. */
 final class SqliteWriter extends SqliteReader implements StoreWriter {
     private static final String INSERT_OBJECT = "INSERT INTO object (token, id, version, private, sealed, "
             + ObjectColumns.NAMES + ") VALUES ((SELECT number FROM token WHERE id = ?1), ?2, ?3, ?4, ?5, "
@@ -81,8 +81,9 @@ final class SqliteWriter extends SqliteReader implements StoreWriter {
 
     @Override
     public void deleteToken(UUID token) {
-        erasesSecret();
         written.addToken();
+        // The foreign key would delete them too, but SQLite would keep a copy of their pages for that statement.
+        deleteObjects(token);
         update("DELETE FROM entry WHERE scope = (SELECT id FROM token WHERE id = ?)", token);
         update("DELETE FROM token WHERE id = ?", token);
     }
@@ -138,7 +139,7 @@ final class SqliteWriter extends SqliteReader implements StoreWriter {
     @Override
     public void deleteObjects(UUID token) {
         erasesSecret();
-        update("DELETE FROM object WHERE token = (SELECT number FROM token WHERE id = ?)", token);
+        deleteMany("DELETE FROM object WHERE token = (SELECT number FROM token WHERE id = ?)", token);
     }
 
     @Override
@@ -167,7 +168,14 @@ final class SqliteWriter extends SqliteReader implements StoreWriter {
 
     @Override
     public void dropAudit(long before) {
-        update("DELETE FROM audit WHERE seq < ?", Math.min(before, lastAudit().orElse(0)));
+        deleteMany(
+                "DELETE FROM audit WHERE seq < ?", Math.min(before, lastAudit().orElse(0)));
+    }
+
+    /** A savepoint keeps each page that is changed in memory, and these can be most of the store. */
+    private void deleteMany(String sql, Object parameter) {
+        session().releaseSavepoint();
+        update(sql, parameter);
     }
 
     private int update(String sql, @Nullable Object... parameters) {

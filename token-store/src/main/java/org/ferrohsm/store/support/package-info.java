@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: The FerroHSM authors
 // SPDX-License-Identifier: Apache-2.0
-/** What every store implementation shares: the rules of nesting and of row checks. */
+/** What the store implementations share: the rules of nesting and of row checks, and the commit of several writers. */
 @NullMarked
 package org.ferrohsm.store.support;
 

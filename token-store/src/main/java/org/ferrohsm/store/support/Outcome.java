@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: The FerroHSM authors
 // SPDX-License-Identifier: Apache-2.0
-package org.ferrohsm.store.postgres;
+package org.ferrohsm.store.support;
 
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -8,10 +8,10 @@ import org.ferrohsm.store.api.StoreException;
 import org.ferrohsm.store.api.StoreException.Kind;
 
 /** The end of work that one thread does for several. The work's own timeouts bound the wait. */
-final class Outcome {
+public final class Outcome {
     private final CompletableFuture<Optional<Throwable>> failure = new CompletableFuture<>();
 
-    void completeBy(Runnable work) {
+    public void completeBy(Runnable work) {
         try {
             work.run();
             failure.complete(Optional.empty());
@@ -20,12 +20,12 @@ final class Outcome {
         }
     }
 
-    void await() {
+    public void await() {
         failure.join();
     }
 
     /** Waits, and gives each thread an exception of its own if the work failed. */
-    void require() {
+    public void require() {
         failure.join().ifPresent(cause -> {
             throw new StoreException(
                     cause instanceof StoreException known ? known.kind() : Kind.INACCESSIBLE,
