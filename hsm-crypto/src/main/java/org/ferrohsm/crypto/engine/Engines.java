@@ -119,6 +119,18 @@ public final class Engines {
         return generators.open(algorithm);
     }
 
+    public MlDsaEngine mlDsa() {
+        return new BouncyCastleMlDsa();
+    }
+
+    public MlKemEngine mlKem() {
+        return new BouncyCastleMlKem();
+    }
+
+    public SlhDsaEngine slhDsa() {
+        return new BouncyCastleSlhDsa();
+    }
+
     /** Random numbers for keys and callers: thread-safe, never blocking. */
     public SecureRandom random() {
         return sole == null ? random.get() : sole.random();

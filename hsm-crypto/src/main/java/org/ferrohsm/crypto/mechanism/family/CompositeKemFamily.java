@@ -3,6 +3,7 @@
 package org.ferrohsm.crypto.mechanism.family;
 
 import java.util.List;
+import org.bouncycastle.crypto.SecretWithEncapsulation;
 import org.bouncycastle.pqc.crypto.xwing.XWingKEMExtractor;
 import org.bouncycastle.pqc.crypto.xwing.XWingKEMGenerator;
 import org.bouncycastle.pqc.crypto.xwing.XWingPrivateKeyParameters;
@@ -16,7 +17,9 @@ import org.ferrohsm.core.ck.Ckp;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.mechanism.parameter.MechanismParameters;
 import org.ferrohsm.core.secret.SecretBytes;
+import org.ferrohsm.crypto.engine.EncodedPair;
 import org.ferrohsm.crypto.engine.Engines;
+import org.ferrohsm.crypto.engine.MlKemEngine.Encapsulated;
 import org.ferrohsm.crypto.mechanism.Flow;
 import org.ferrohsm.crypto.mechanism.Gives;
 import org.ferrohsm.crypto.mechanism.KeyCodec;
@@ -46,7 +49,7 @@ final class CompositeKemFamily implements MechanismFamily {
                     PUBLIC_LENGTH,
                     SEED_LENGTH,
                     0,
-                    seed -> seed,
+                    seed -> new EncodedPair(seed.clone(), publicOf(seed)),
                     CompositeKemFamily::publicOf,
                     XWingPublicKeyParameters::new)));
 
@@ -81,9 +84,7 @@ final class CompositeKemFamily implements MechanismFamily {
 
     private NewKeyPair generate(Template publicTemplate, Template privateTemplate, MechanismParameters parameters) {
         Checks.noParameters(parameters);
-        PqcParameterSet set = CODEC.required(publicTemplate);
-        SecretBytes seed = SecretBytes.random(SEED_LENGTH, engines.random());
-        return PqcKeyCodec.pairOf(set, seed, seed.use(CompositeKemFamily::publicOf));
+        return PqcKeyCodec.pairOf(CODEC.required(publicTemplate), SecretBytes.random(SEED_LENGTH, engines.random()));
     }
 
     private static byte[] publicOf(byte[] seed) {
@@ -96,8 +97,13 @@ final class CompositeKemFamily implements MechanismFamily {
                     publicKey(key);
                     return CIPHERTEXT_LENGTH;
                 },
-                key -> new XWingKEMGenerator(engines.random()).generateEncapsulated(publicKey(key)),
-                key -> new XWingKEMExtractor(privateKey(key)));
+                key -> {
+                    SecretWithEncapsulation made =
+                            new XWingKEMGenerator(engines.random()).generateEncapsulated(publicKey(key));
+                    return new Encapsulated(made.getSecret(), made.getEncapsulation());
+                },
+                key -> new EngineKem.Extractor(
+                        CIPHERTEXT_LENGTH, new XWingKEMExtractor(privateKey(key))::extractSecret));
     }
 
     private static XWingPublicKeyParameters publicKey(HsmObject key) {

@@ -5,19 +5,19 @@ package org.ferrohsm.crypto.mechanism.family;
 import java.util.Arrays;
 import java.util.function.Function;
 import java.util.function.ToIntFunction;
-import org.bouncycastle.crypto.EncapsulatedSecretExtractor;
-import org.bouncycastle.crypto.SecretWithEncapsulation;
+import java.util.function.UnaryOperator;
 import org.ferrohsm.core.attribute.Template;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.mechanism.parameter.MechanismParameters;
 import org.ferrohsm.core.secret.SecretBytes;
+import org.ferrohsm.crypto.engine.MlKemEngine.Encapsulated;
 import org.ferrohsm.crypto.mechanism.Encapsulator;
 import org.ferrohsm.crypto.mechanism.NewKey;
 import org.ferrohsm.crypto.object.HsmObject;
 
 /**
- * A key encapsulation of Bouncy Castle, whose shared secrets have 32 bytes.
+ * A key encapsulation whose shared secrets have 32 bytes.
  *
  * @param length the ciphertext's length in bytes for a public key
  * @param generator a new secret for a public key
@@ -25,10 +25,13 @@ import org.ferrohsm.crypto.object.HsmObject;
  */
 record EngineKem(
         ToIntFunction<HsmObject> length,
-        Function<HsmObject, SecretWithEncapsulation> generator,
-        Function<HsmObject, EncapsulatedSecretExtractor> extractor)
+        Function<HsmObject, Encapsulated> generator,
+        Function<HsmObject, Extractor> extractor)
         implements Encapsulator {
     private static final int SECRET_LENGTH = 32;
+
+    /** Gives the secrets of ciphertexts that have this length. */
+    record Extractor(int ciphertextLength, UnaryOperator<byte[]> secretOf) {}
 
     @Override
     public int ciphertextLength(HsmObject publicKey, MechanismParameters parameters) {
@@ -41,21 +44,21 @@ record EngineKem(
             HsmObject publicKey, Template template, long keyType, MechanismParameters parameters) {
         Checks.noParameters(parameters);
         int bytes = keyLength(template, keyType);
-        SecretWithEncapsulation made = generator.apply(publicKey);
-        return new Encapsulation(made.getEncapsulation(), key(made.getSecret(), bytes));
+        Encapsulated made = generator.apply(publicKey);
+        return new Encapsulation(made.ciphertext(), key(made.secret(), bytes));
     }
 
     @Override
     public NewKey decapsulate(
             HsmObject privateKey, byte[] ciphertext, Template template, long keyType, MechanismParameters parameters) {
         Checks.noParameters(parameters);
-        EncapsulatedSecretExtractor prepared = extractor.apply(privateKey);
-        if (ciphertext.length != prepared.getEncapsulationLength()) {
+        Extractor prepared = extractor.apply(privateKey);
+        if (ciphertext.length != prepared.ciphertextLength()) {
             throw Fault.WRAPPED_KEY_LEN_RANGE.because(
                     "invalid ciphertext length for this key: " + ciphertext.length + " bytes");
         }
         int bytes = keyLength(template, keyType);
-        return key(prepared.extractSecret(ciphertext), bytes);
+        return key(prepared.secretOf().apply(ciphertext), bytes);
     }
 
     private static int keyLength(Template template, long keyType) {

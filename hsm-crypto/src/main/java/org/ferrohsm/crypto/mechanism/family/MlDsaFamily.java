@@ -3,10 +3,8 @@
 package org.ferrohsm.crypto.mechanism.family;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
-import org.bouncycastle.crypto.CryptoException;
-import org.bouncycastle.crypto.params.ParametersWithRandom;
-import org.bouncycastle.crypto.signers.MLDSASigner;
 import org.ferrohsm.core.attribute.Template;
 import org.ferrohsm.core.ck.Ckk;
 import org.ferrohsm.core.ck.Ckm;
@@ -14,6 +12,7 @@ import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.mechanism.parameter.MechanismParameters;
 import org.ferrohsm.core.secret.SecretBytes;
 import org.ferrohsm.crypto.engine.Engines;
+import org.ferrohsm.crypto.engine.MlDsaEngine;
 import org.ferrohsm.crypto.mechanism.Gives;
 import org.ferrohsm.crypto.mechanism.KeyCodec;
 import org.ferrohsm.crypto.mechanism.Mechanism;
@@ -25,28 +24,29 @@ import org.ferrohsm.crypto.object.HsmObject;
 
 /** ML-DSA, pure and over digests (PKCS#11 3.2 section 6.67, FIPS 204). */
 final class MlDsaFamily implements MechanismFamily {
-    private static final int MU_LENGTH = 64;
     private static final long MIN_KEY = 1312;
     private static final long MAX_KEY = 2592;
 
     private final Engines engines;
+    private final MlDsaKeys keys;
 
     MlDsaFamily(Engines engines) {
         this.engines = engines;
+        this.keys = new MlDsaKeys(engines);
     }
 
     @Override
     public List<Mechanism> mechanisms() {
         List<Mechanism> rows = new ArrayList<>();
         rows.add(row(Ckm.CKM_ML_DSA_KEY_PAIR_GEN).makesKeyPairs(this::generate).build());
-        rows.addAll(new ContextSignatures(engines, MlDsaFamily::row, this::signer, MlDsaFamily::verifier)
+        rows.addAll(new ContextSignatures(engines, MlDsaFamily::row, this::signer, this::verifier)
                 .rows(Ckm.CKM_ML_DSA, Ckm.CKM_HASH_ML_DSA, PreHash::mlDsaRow));
         return rows;
     }
 
     @Override
     public List<KeyCodec> codecs() {
-        return List.of(MlDsaKeys.CODEC);
+        return List.of(keys.codec());
     }
 
     private static Mechanism.Builder row(long type) {
@@ -55,23 +55,23 @@ final class MlDsaFamily implements MechanismFamily {
 
     private NewKeyPair generate(Template publicTemplate, Template privateTemplate, MechanismParameters parameters) {
         Checks.noParameters(parameters);
-        PqcParameterSet set = MlDsaKeys.CODEC.required(publicTemplate);
-        return PqcKeyCodec.pairOf(set, SecretBytes.random(MlDsaKeys.SEED_LENGTH, engines.random()));
+        PqcParameterSet set = keys.codec().required(publicTemplate);
+        return PqcKeyCodec.pairOf(set, SecretBytes.random(MlDsaEngine.SEED_LENGTH, engines.random()));
     }
 
     private Signer signer(HsmObject key, SignContext context) {
-        MlDsaKeys.Private prepared = MlDsaKeys.privateKey(key);
+        MlDsaKeys.Private prepared = keys.privateKey(key);
         return new Signing(new Message(prepared.publicKeyHash(), context), prepared, context.deterministic());
     }
 
-    private static Verifier verifier(HsmObject key, SignContext context) {
-        MlDsaKeys.Public prepared = MlDsaKeys.publicKey(key);
-        return new Verifying(new Message(prepared.publicKeyHash(), context), prepared);
+    private Verifier verifier(HsmObject key, SignContext context) {
+        MlDsaKeys.Public prepared = keys.publicKey(key);
+        return new Verifying(engines.mlDsa(), new Message(prepared.publicKeyHash(), context), prepared);
     }
 
     /** The message representative mu, to which any length of message runs down (FIPS 204 section 6.2). */
     private static final class Message {
-        private final ShakeDigester mu = new ShakeDigester(256, MU_LENGTH);
+        private final ShakeDigester mu = new ShakeDigester(256, MlDsaEngine.MU_LENGTH);
         private final SignContext context;
         private long length;
 
@@ -112,22 +112,24 @@ final class MlDsaFamily implements MechanismFamily {
         @Override
         public byte[] sign() {
             byte[] mu = message.finish();
-            MLDSASigner signer = new MLDSASigner();
-            signer.init(true, deterministic ? key.key() : new ParametersWithRandom(key.key(), engines.random()));
+            int length = MlDsaEngine.RANDOM_LENGTH;
+            byte[] random = deterministic ? new byte[length] : engines.randomBytes(length);
             try {
-                return signer.generateMuSignature(mu);
-            } catch (CryptoException e) {
+                return key.value().use(value -> engines.mlDsa().sign(key.set(), value, mu, random));
+            } catch (IllegalArgumentException e) {
                 throw Fault.FUNCTION_FAILED.because("signing failed", e);
+            } finally {
+                Arrays.fill(random, (byte) 0);
             }
         }
 
         @Override
         public int signatureLength() {
-            return key.signatureLength();
+            return key.set().signatureLength;
         }
     }
 
-    private record Verifying(Message message, MlDsaKeys.Public key) implements Verifier {
+    private record Verifying(MlDsaEngine engine, Message message, MlDsaKeys.Public key) implements Verifier {
         @Override
         public void update(byte[] data, int offset, int length) {
             message.update(data, offset, length);
@@ -136,13 +138,11 @@ final class MlDsaFamily implements MechanismFamily {
         @Override
         public void verify(byte[] signature) {
             byte[] mu = message.finish();
-            if (signature.length != key.signatureLength()) {
+            if (signature.length != key.set().signatureLength) {
                 throw Fault.SIGNATURE_LEN_RANGE.because(
                         "invalid signature length for this key: " + signature.length + " bytes");
             }
-            MLDSASigner engine = new MLDSASigner();
-            engine.init(false, key.key());
-            if (!engine.verifyMuSignature(mu, signature)) {
+            if (!engine.verify(key.set(), key.value(), mu, signature)) {
                 throw Fault.SIGNATURE_INVALID.because("the signature does not match");
             }
         }

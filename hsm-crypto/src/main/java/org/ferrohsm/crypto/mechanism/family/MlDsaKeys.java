@@ -13,13 +13,15 @@ import org.ferrohsm.core.ck.Ckk;
 import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.ck.Ckp;
 import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.core.secret.SecretBytes;
+import org.ferrohsm.crypto.engine.Engines;
+import org.ferrohsm.crypto.engine.MlDsaEngine;
+import org.ferrohsm.crypto.engine.MlDsaEngine.Parameters;
 import org.ferrohsm.crypto.mechanism.Digester;
 import org.ferrohsm.crypto.object.HsmObject;
 
-/** Keys of CKK_ML_DSA: the parameter sets of FIPS 204 section 4 and the engine's forms. */
+/** Keys of CKK_ML_DSA: the parameter sets of FIPS 204 section 4 and the checks of imported keys. */
 final class MlDsaKeys {
-    static final int SEED_LENGTH = 32;
-
     /** The offset of the public key's hash in an expanded private key (FIPS 204 section 7.2), and its length. */
     private static final int HASH_AT = 64;
 
@@ -27,38 +29,51 @@ final class MlDsaKeys {
 
     private static final byte[] SIGNATURE_ALGORITHMS = {0x60, (byte) 0x86, 0x48, 1, 0x65, 3, 4, 3};
 
-    static final PqcKeyCodec CODEC = new PqcKeyCodec(
-            Ckk.CKK_ML_DSA,
-            List.of(
-                    set(Ckp.CKP_ML_DSA_44, 17, 1312, 2560, () -> MLDSAParameters.ml_dsa_44),
-                    set(Ckp.CKP_ML_DSA_65, 18, 1952, 4032, () -> MLDSAParameters.ml_dsa_65),
-                    set(Ckp.CKP_ML_DSA_87, 19, 2592, 4896, () -> MLDSAParameters.ml_dsa_87)));
+    private static final List<Parameters> SETS = List.of(Parameters.values());
 
-    /** A private key and the hash of its public key. */
-    record Private(MLDSAPrivateKeyParameters key, byte[] publicKeyHash, int signatureLength) {}
+    /** A private key, whose value stays the object's, and the hash of its public key. */
+    record Private(Parameters set, SecretBytes value, byte[] publicKeyHash) {}
 
     /** A public key and its hash. */
-    record Public(MLDSAPublicKeyParameters key, byte[] publicKeyHash, int signatureLength) {}
+    record Public(Parameters set, byte[] value, byte[] publicKeyHash) {}
 
-    private MlDsaKeys() {}
+    private final Engines engines;
+    private final PqcKeyCodec codec;
 
-    private static PqcParameterSet set(
-            long number, int oid, int publicLength, int privateLength, Supplier<MLDSAParameters> parameters) {
+    MlDsaKeys(Engines engines) {
+        this.engines = engines;
+        this.codec = new PqcKeyCodec(
+                Ckk.CKK_ML_DSA,
+                List.of(
+                        set(Ckp.CKP_ML_DSA_44, 17, () -> MLDSAParameters.ml_dsa_44),
+                        set(Ckp.CKP_ML_DSA_65, 18, () -> MLDSAParameters.ml_dsa_65),
+                        set(Ckp.CKP_ML_DSA_87, 19, () -> MLDSAParameters.ml_dsa_87)));
+    }
+
+    PqcKeyCodec codec() {
+        return codec;
+    }
+
+    /** Bouncy Castle checks imported keys, so that every node accepts the same ones whatever its engine. */
+    private PqcParameterSet set(long number, int oid, Supplier<MLDSAParameters> checker) {
+        Parameters set = parameters(number);
         return new PqcParameterSet(
                 number,
                 SIGNATURE_ALGORITHMS,
                 oid,
-                publicLength,
-                privateLength,
-                SEED_LENGTH,
-                seed -> new MLDSAPrivateKeyParameters(parameters.get(), seed).getEncoded(),
-                expanded -> publicOf(parameters.get(), expanded),
-                value -> new MLDSAPublicKeyParameters(parameters.get(), value));
+                set.publicLength,
+                set.privateLength,
+                MlDsaEngine.SEED_LENGTH,
+                seed -> engines.mlDsa().generate(set, seed),
+                expanded -> publicOf(checker.get(), expanded),
+                value -> new MLDSAPublicKeyParameters(checker.get(), value));
     }
 
     private static byte[] publicOf(MLDSAParameters parameters, byte[] expanded) {
         checkRange(parameters, expanded);
-        byte[] value = new MLDSAPrivateKeyParameters(parameters, expanded).getPublicKey();
+        MLDSAPrivateKeyParameters key = new MLDSAPrivateKeyParameters(parameters, expanded);
+        byte[] value = key.getPublicKey();
+        key.destroy();
         if (!Arrays.equals(hashOf(value), hashIn(expanded))) {
             throw new IllegalArgumentException("the public key hash in the private key does not match");
         }
@@ -92,37 +107,27 @@ final class MlDsaKeys {
         return digester.digest();
     }
 
-    private static MLDSAParameters parameters(HsmObject key) {
-        return List.of(MLDSAParameters.ml_dsa_44, MLDSAParameters.ml_dsa_65, MLDSAParameters.ml_dsa_87)
-                .get((int) (CODEC.of(key).number() - Ckp.CKP_ML_DSA_44));
-    }
-
-    private static int signatureLength(HsmObject key) {
-        return List.of(2420, 3309, 4627).get((int) (CODEC.of(key).number() - Ckp.CKP_ML_DSA_44));
+    private static Parameters parameters(long number) {
+        return SETS.get((int) (number - Ckp.CKP_ML_DSA_44));
     }
 
     /** KEY_TYPE_INCONSISTENT unless {@code key} is such a private key. */
-    static Private privateKey(HsmObject key) {
+    Private privateKey(HsmObject key) {
         Checks.key(key, Cko.CKO_PRIVATE_KEY, Ckk.CKK_ML_DSA);
-        return key.prepared(
-                Private.class,
-                k -> k.secret(Cka.CKA_VALUE)
-                        .use(expanded -> new Private(
-                                new MLDSAPrivateKeyParameters(parameters(k), expanded),
-                                hashIn(expanded),
-                                signatureLength(k))));
+        SecretBytes value = key.secret(Cka.CKA_VALUE);
+        return new Private(parameters(codec.of(key).number()), value, value.use(MlDsaKeys::hashIn));
     }
 
     /** KEY_TYPE_INCONSISTENT unless {@code key} is such a public key. */
-    static Public publicKey(HsmObject key) {
+    Public publicKey(HsmObject key) {
         Checks.key(key, Cko.CKO_PUBLIC_KEY, Ckk.CKK_ML_DSA);
         return key.prepared(Public.class, k -> {
+            Parameters set = parameters(codec.of(k).number());
             byte[] value = k.attributes().bytes(Cka.CKA_VALUE);
-            return EngineCall.orFault(
-                    Fault.PUBLIC_KEY_INVALID,
-                    "the public key is not valid for this parameter set",
-                    () -> new Public(
-                            new MLDSAPublicKeyParameters(parameters(k), value), hashOf(value), signatureLength(k)));
+            if (value.length != set.publicLength) {
+                throw Fault.PUBLIC_KEY_INVALID.because("the public key is not valid for this parameter set");
+            }
+            return new Public(set, value, hashOf(value));
         });
     }
 }

@@ -4,8 +4,6 @@ package org.ferrohsm.crypto.mechanism.family;
 
 import java.util.List;
 import java.util.function.Supplier;
-import org.bouncycastle.crypto.kems.MLKEMExtractor;
-import org.bouncycastle.crypto.kems.MLKEMGenerator;
 import org.bouncycastle.crypto.params.MLKEMParameters;
 import org.bouncycastle.crypto.params.MLKEMPrivateKeyParameters;
 import org.bouncycastle.crypto.params.MLKEMPublicKeyParameters;
@@ -19,6 +17,9 @@ import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.mechanism.parameter.MechanismParameters;
 import org.ferrohsm.core.secret.SecretBytes;
 import org.ferrohsm.crypto.engine.Engines;
+import org.ferrohsm.crypto.engine.MlKemEngine;
+import org.ferrohsm.crypto.engine.MlKemEngine.Encapsulated;
+import org.ferrohsm.crypto.engine.MlKemEngine.Parameters;
 import org.ferrohsm.crypto.mechanism.Flow;
 import org.ferrohsm.crypto.mechanism.Gives;
 import org.ferrohsm.crypto.mechanism.KeyCodec;
@@ -29,36 +30,44 @@ import org.ferrohsm.crypto.object.HsmObject;
 
 /** ML-KEM (PKCS#11 3.2 section 6.68, FIPS 203). */
 final class MlKemFamily implements MechanismFamily {
-    private static final int SEED_LENGTH = 64;
     private static final long MIN_KEY = 800;
     private static final long MAX_KEY = 1568;
     private static final byte[] KEMS = {0x60, (byte) 0x86, 0x48, 1, 0x65, 3, 4, 4};
 
-    private static final PqcKeyCodec CODEC = new PqcKeyCodec(
-            Ckk.CKK_ML_KEM,
-            List.of(
-                    set(Ckp.CKP_ML_KEM_512, 1, 800, 1632, () -> MLKEMParameters.ml_kem_512),
-                    set(Ckp.CKP_ML_KEM_768, 2, 1184, 2400, () -> MLKEMParameters.ml_kem_768),
-                    set(Ckp.CKP_ML_KEM_1024, 3, 1568, 3168, () -> MLKEMParameters.ml_kem_1024)));
+    private static final List<Parameters> SETS = List.of(Parameters.values());
 
     private final Engines engines;
+    private final PqcKeyCodec codec;
 
     MlKemFamily(Engines engines) {
         this.engines = engines;
+        this.codec = new PqcKeyCodec(
+                Ckk.CKK_ML_KEM,
+                List.of(
+                        set(Ckp.CKP_ML_KEM_512, 1, () -> MLKEMParameters.ml_kem_512),
+                        set(Ckp.CKP_ML_KEM_768, 2, () -> MLKEMParameters.ml_kem_768),
+                        set(Ckp.CKP_ML_KEM_1024, 3, () -> MLKEMParameters.ml_kem_1024)));
     }
 
-    private static PqcParameterSet set(
-            long number, int oid, int publicLength, int privateLength, Supplier<MLKEMParameters> parameters) {
+    /** Bouncy Castle checks imported keys, so that every node accepts the same ones whatever its engine. */
+    private PqcParameterSet set(long number, int oid, Supplier<MLKEMParameters> checker) {
+        Parameters set = parameters(number);
         return new PqcParameterSet(
                 number,
                 KEMS,
                 oid,
-                publicLength,
-                privateLength,
-                SEED_LENGTH,
-                seed -> new MLKEMPrivateKeyParameters(parameters.get(), seed).getEncoded(),
-                expanded -> new MLKEMPrivateKeyParameters(parameters.get(), expanded).getPublicKey(),
-                value -> new MLKEMPublicKeyParameters(parameters.get(), value));
+                set.publicLength,
+                set.privateLength,
+                MlKemEngine.SEED_LENGTH,
+                seed -> engines.mlKem().generate(set, seed),
+                expanded -> publicOf(new MLKEMPrivateKeyParameters(checker.get(), expanded)),
+                value -> new MLKEMPublicKeyParameters(checker.get(), value));
+    }
+
+    private static byte[] publicOf(MLKEMPrivateKeyParameters key) {
+        byte[] value = key.getPublicKey();
+        key.destroy();
+        return value;
     }
 
     @Override
@@ -70,14 +79,12 @@ final class MlKemFamily implements MechanismFamily {
 
     private EngineKem kem() {
         return new EngineKem(
-                key -> publicKey(key).getParameters().getEncapsulationLength(),
-                key -> new MLKEMGenerator(engines.random()).generateEncapsulated(publicKey(key)),
-                key -> new MLKEMExtractor(privateKey(key)));
+                key -> parameters(key, Cko.CKO_PUBLIC_KEY).ciphertextLength, this::encapsulate, this::extractor);
     }
 
     @Override
     public List<KeyCodec> codecs() {
-        return List.of(CODEC);
+        return List.of(codec);
     }
 
     private static Mechanism.Builder row(long type) {
@@ -86,29 +93,36 @@ final class MlKemFamily implements MechanismFamily {
 
     private NewKeyPair generate(Template publicTemplate, Template privateTemplate, MechanismParameters parameters) {
         Checks.noParameters(parameters);
-        return PqcKeyCodec.pairOf(CODEC.required(publicTemplate), SecretBytes.random(SEED_LENGTH, engines.random()));
+        return PqcKeyCodec.pairOf(
+                codec.required(publicTemplate), SecretBytes.random(MlKemEngine.SEED_LENGTH, engines.random()));
     }
 
-    private static MLKEMParameters parameters(HsmObject key) {
-        return List.of(MLKEMParameters.ml_kem_512, MLKEMParameters.ml_kem_768, MLKEMParameters.ml_kem_1024)
-                .get((int) (CODEC.of(key).number() - Ckp.CKP_ML_KEM_512));
+    private Encapsulated encapsulate(HsmObject key) {
+        Parameters set = parameters(key, Cko.CKO_PUBLIC_KEY);
+        byte[] value = key.attributes().bytes(Cka.CKA_VALUE);
+        try (SecretBytes random = SecretBytes.random(MlKemEngine.RANDOM_LENGTH, engines.random())) {
+            return EngineCall.orFault(
+                    Fault.PUBLIC_KEY_INVALID,
+                    "the public key is not valid for this parameter set",
+                    () -> random.use(bytes -> engines.mlKem().encapsulate(set, value, bytes)));
+        }
     }
 
-    private static MLKEMPublicKeyParameters publicKey(HsmObject key) {
-        Checks.key(key, Cko.CKO_PUBLIC_KEY, Ckk.CKK_ML_KEM);
-        return key.prepared(
-                MLKEMPublicKeyParameters.class,
-                k -> EngineCall.orFault(
-                        Fault.PUBLIC_KEY_INVALID,
-                        "the public key is not valid for this parameter set",
-                        () -> new MLKEMPublicKeyParameters(
-                                parameters(k), k.attributes().bytes(Cka.CKA_VALUE))));
+    private EngineKem.Extractor extractor(HsmObject key) {
+        Parameters set = parameters(key, Cko.CKO_PRIVATE_KEY);
+        return new EngineKem.Extractor(
+                set.ciphertextLength,
+                ciphertext ->
+                        key.secret(Cka.CKA_VALUE).use(value -> engines.mlKem().decapsulate(set, value, ciphertext)));
     }
 
-    private static MLKEMPrivateKeyParameters privateKey(HsmObject key) {
-        Checks.key(key, Cko.CKO_PRIVATE_KEY, Ckk.CKK_ML_KEM);
-        return key.prepared(
-                MLKEMPrivateKeyParameters.class,
-                k -> k.secret(Cka.CKA_VALUE).use(value -> new MLKEMPrivateKeyParameters(parameters(k), value)));
+    /** KEY_TYPE_INCONSISTENT unless {@code key} is an ML-KEM key of this class. */
+    private Parameters parameters(HsmObject key, long objectClass) {
+        Checks.key(key, objectClass, Ckk.CKK_ML_KEM);
+        return parameters(codec.of(key).number());
+    }
+
+    private static Parameters parameters(long number) {
+        return SETS.get((int) (number - Ckp.CKP_ML_KEM_512));
     }
 }

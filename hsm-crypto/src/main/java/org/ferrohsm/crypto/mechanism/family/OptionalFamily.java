@@ -14,7 +14,7 @@ import org.ferrohsm.crypto.mechanism.MechanismFamily;
  */
 record OptionalFamily(List<Mechanism> mechanisms, List<KeyCodec> codecs, String absence) implements MechanismFamily {
     private static final String TOO_OLD = "the Bouncy Castle on the class path is too old for some mechanisms;"
-            + " put version 1.84 or later before it";
+            + " put version 1.87 or later before it";
 
     static MechanismFamily of(Supplier<MechanismFamily> family) {
         try {

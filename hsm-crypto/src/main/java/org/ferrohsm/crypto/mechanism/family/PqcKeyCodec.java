@@ -14,6 +14,7 @@ import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.secret.SecretBytes;
+import org.ferrohsm.crypto.engine.EncodedPair;
 import org.ferrohsm.crypto.mechanism.KeyCodec;
 import org.ferrohsm.crypto.mechanism.NewKey;
 import org.ferrohsm.crypto.mechanism.NewKeyPair;
@@ -57,26 +58,22 @@ final class PqcKeyCodec implements KeyCodec {
                 .orElseThrow(() -> Fault.ATTRIBUTE_VALUE_INVALID.because("unknown parameter set " + number));
     }
 
-    /** A new key pair of a seed, which it takes over. */
+    /** A new key pair of a seed, which it takes over. The private key keeps it if the set's keys have seeds. */
     static NewKeyPair pairOf(PqcParameterSet set, SecretBytes seed) {
-        NewKey privateKey = ofSeed(set, seed);
-        byte[] info = privateKey.attributes().bytes(Cka.CKA_PUBLIC_KEY_INFO);
-        return new NewKeyPair(
-                publicKey(set, Arrays.copyOfRange(info, info.length - set.publicLength(), info.length)), privateKey);
-    }
-
-    /** A new key pair of an expanded private key, which it takes over. */
-    static NewKeyPair pairOf(PqcParameterSet set, SecretBytes expanded, byte[] publicValue) {
-        return new NewKeyPair(publicKey(set, publicValue), privateKey(set, publicValue, expanded, null));
+        try (seed) {
+            EncodedPair pair = seed.use(set.expand());
+            return new NewKeyPair(
+                    publicKey(set, pair.publicKey()),
+                    privateKey(
+                            set,
+                            pair.publicKey(),
+                            SecretBytes.adopt(pair.privateKey()),
+                            set.seedLength() == 0 ? null : seed.copy()));
+        }
     }
 
     private static NewKey publicKey(PqcParameterSet set, byte[] value) {
         return new NewKey(common(set, value).put(Cka.CKA_VALUE, value).build(), SecretAttributes.none());
-    }
-
-    private static NewKey ofSeed(PqcParameterSet set, SecretBytes seed) {
-        byte[] expanded = seed.use(set.expand());
-        return privateKey(set, set.publicOf().apply(expanded), SecretBytes.adopt(expanded), seed);
     }
 
     private static NewKey privateKey(
@@ -153,7 +150,7 @@ final class PqcKeyCodec implements KeyCodec {
         if (seed.length() != set.seedLength()) {
             throw otherwise.because("invalid seed length: " + seed.length() + " bytes");
         }
-        NewKey key = ofSeed(set, seed.copy());
+        NewKey key = pairOf(set, seed.copy()).privateKey();
         SecretBytes made = key.secrets().get(Cka.CKA_VALUE);
         if (expanded != null && expanded.length() > 0 && (made == null || !made.matches(expanded))) {
             key.secrets().close();

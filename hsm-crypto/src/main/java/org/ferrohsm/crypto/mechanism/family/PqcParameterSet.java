@@ -4,7 +4,9 @@ package org.ferrohsm.crypto.mechanism.family;
 
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import org.ferrohsm.crypto.engine.EncodedPair;
 
 /**
  * One parameter set of ML-DSA, ML-KEM, SLH-DSA or a composite KEM and what a key codec asks of it.
@@ -15,7 +17,7 @@ import java.util.function.UnaryOperator;
  * @param publicLength bytes of a public key
  * @param privateLength bytes of a private key in its expanded form
  * @param seedLength bytes of a seed, 0 if keys have none
- * @param expand the expanded private key of a seed
+ * @param expand the key pair of a seed
  * @param publicOf the public key of an expanded private key; throws IllegalArgumentException for one whose parts do not
  *     belong together
  * @param publicKey throws IllegalArgumentException for what cannot be a public key
@@ -27,7 +29,7 @@ record PqcParameterSet(
         int publicLength,
         int privateLength,
         int seedLength,
-        UnaryOperator<byte[]> expand,
+        Function<byte[], EncodedPair> expand,
         UnaryOperator<byte[]> publicOf,
         Consumer<byte[]> publicKey) {
     /** The whole AlgorithmIdentifier, which has no parameters. */

@@ -3,18 +3,18 @@
 package org.ferrohsm.crypto.mechanism.family;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
-import java.util.Objects;
-import org.bouncycastle.crypto.params.SLHDSAParameters;
-import org.bouncycastle.crypto.params.SLHDSAPrivateKeyParameters;
-import org.bouncycastle.crypto.signers.slhdsa.SLHDSAEngine;
 import org.ferrohsm.core.attribute.Template;
+import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Ckk;
 import org.ferrohsm.core.ck.Ckm;
+import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.mechanism.parameter.MechanismParameters;
 import org.ferrohsm.core.secret.SecretBytes;
 import org.ferrohsm.crypto.engine.Engines;
+import org.ferrohsm.crypto.engine.SlhDsaEngine.Parameters;
 import org.ferrohsm.crypto.mechanism.Gives;
 import org.ferrohsm.crypto.mechanism.KeyCodec;
 import org.ferrohsm.crypto.mechanism.Mechanism;
@@ -33,23 +33,25 @@ final class SlhDsaFamily implements MechanismFamily {
     private static final long MAX_KEY = 64;
 
     private final Engines engines;
+    private final SlhDsaKeys keys;
 
     SlhDsaFamily(Engines engines) {
         this.engines = engines;
+        this.keys = new SlhDsaKeys(engines);
     }
 
     @Override
     public List<Mechanism> mechanisms() {
         List<Mechanism> rows = new ArrayList<>();
         rows.add(row(Ckm.CKM_SLH_DSA_KEY_PAIR_GEN).makesKeyPairs(this::generate).build());
-        rows.addAll(new ContextSignatures(engines, SlhDsaFamily::row, this::signer, SlhDsaFamily::verifier)
+        rows.addAll(new ContextSignatures(engines, SlhDsaFamily::row, this::signer, this::verifier)
                 .rows(Ckm.CKM_SLH_DSA, Ckm.CKM_HASH_SLH_DSA, PreHash::slhDsaRow));
         return rows;
     }
 
     @Override
     public List<KeyCodec> codecs() {
-        return List.of(SlhDsaKeys.CODEC);
+        return List.of(keys.codec());
     }
 
     private static Mechanism.Builder row(long type) {
@@ -58,53 +60,40 @@ final class SlhDsaFamily implements MechanismFamily {
 
     private NewKeyPair generate(Template publicTemplate, Template privateTemplate, MechanismParameters given) {
         Checks.noParameters(given);
-        PqcParameterSet set = SlhDsaKeys.CODEC.required(publicTemplate);
-        SLHDSAParameters parameters = SlhDsaKeys.parameters(set);
-        SLHDSAPrivateKeyParameters key = (SLHDSAPrivateKeyParameters)
-                SLHDSAEngine.implGenerateKeyPair(parameters, random(parameters), random(parameters), random(parameters))
-                        .getPrivate();
-        return PqcKeyCodec.pairOf(set, SecretBytes.adopt(key.getEncoded()), key.getEncodedPublicKey());
+        PqcParameterSet set = keys.codec().required(publicTemplate);
+        return PqcKeyCodec.pairOf(set, SecretBytes.random(3 * SlhDsaKeys.parameters(set).n, engines.random()));
     }
 
-    private byte[] random(SLHDSAParameters parameters) {
-        byte[] bytes = new byte[parameters.getN()];
-        engines.random().nextBytes(bytes);
-        return bytes;
-    }
-
-    /** Deterministic signatures take the public seed for random numbers (FIPS 205 section 9.2). */
     private Signer signer(HsmObject key, SignContext context) {
-        SlhDsaKeys.Form prepared = SlhDsaKeys.privateKey(key);
-        SLHDSAPrivateKeyParameters secret = Objects.requireNonNull(prepared.privateKey());
-        return new WholeSigner(MAX_MESSAGE, prepared.signatureLength(), message -> {
+        Parameters set = keys.parameters(key, Cko.CKO_PRIVATE_KEY);
+        SecretBytes secret = key.secret(Cka.CKA_VALUE);
+        return new WholeSigner(MAX_MESSAGE, set.signatureLength, message -> {
             context.checkDigest(message.length);
-            return SLHDSAEngine.internalGenerateSignature(
-                    prepared.parameters(),
-                    secret.getSeed(),
-                    secret.getPrf(),
-                    secret.getPublicSeed(),
-                    secret.getRoot(),
-                    context.prefix(),
-                    message,
-                    context.deterministic() ? secret.getPublicSeed() : random(prepared.parameters()));
+            return secret.use(value -> sign(set, value, context, message));
         });
     }
 
-    private static Verifier verifier(HsmObject key, SignContext context) {
-        SlhDsaKeys.Form prepared = SlhDsaKeys.publicKey(key);
+    /** Deterministic signatures take the public seed for random numbers (FIPS 205 section 9.2). */
+    private byte[] sign(Parameters set, byte[] key, SignContext context, byte[] message) {
+        byte[] random =
+                context.deterministic() ? Arrays.copyOfRange(key, 2 * set.n, 3 * set.n) : engines.randomBytes(set.n);
+        try {
+            return engines.slhDsa().sign(set, key, context.prefix(), message, random);
+        } finally {
+            Arrays.fill(random, (byte) 0);
+        }
+    }
+
+    private Verifier verifier(HsmObject key, SignContext context) {
+        Parameters set = keys.parameters(key, Cko.CKO_PUBLIC_KEY);
+        byte[] value = key.attributes().bytes(Cka.CKA_VALUE);
         return new WholeVerifier(MAX_MESSAGE, (message, signature) -> {
             context.checkDigest(message.length);
-            if (signature.length != prepared.signatureLength()) {
+            if (signature.length != set.signatureLength) {
                 throw Fault.SIGNATURE_LEN_RANGE.because(
                         "invalid signature length for this key: " + signature.length + " bytes");
             }
-            if (!SLHDSAEngine.internalVerifySignature(
-                    prepared.parameters(),
-                    prepared.publicSeed(),
-                    prepared.publicRoot(),
-                    context.prefix(),
-                    message,
-                    signature)) {
+            if (!engines.slhDsa().verify(set, value, context.prefix(), message, signature)) {
                 throw Fault.SIGNATURE_INVALID.because("the signature does not match");
             }
         });
