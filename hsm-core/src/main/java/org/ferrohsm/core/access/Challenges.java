@@ -10,11 +10,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.UUID;
 import org.ferrohsm.core.seal.RootKey;
-import org.ferrohsm.core.seal.RootLabel;
-import org.ferrohsm.core.secret.SecretBytes;
 import org.ferrohsm.crypto.primitive.Binding;
-import org.ferrohsm.crypto.primitive.Hkdf;
-import org.ferrohsm.crypto.primitive.HmacSha256;
 
 /** Challenges that carry their own time and MAC, so that any node can check one and a stranger's call stores nothing. */
 public final class Challenges {
@@ -61,12 +57,9 @@ public final class Challenges {
     }
 
     private byte[] authenticated(byte[] body) {
-        try (SecretBytes key =
-                Hkdf.key(root.key(RootLabel.STATE), Binding.of(purpose).with(log))) {
-            return ByteBuffer.allocate(BODY_BYTES + MAC_BYTES)
-                    .put(body)
-                    .put(HmacSha256.of(key, body), 0, MAC_BYTES)
-                    .array();
-        }
+        return ByteBuffer.allocate(BODY_BYTES + MAC_BYTES)
+                .put(body)
+                .put(root.mac(Binding.of(purpose).with(log), body), 0, MAC_BYTES)
+                .array();
     }
 }

@@ -26,13 +26,13 @@ import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.governance.Registry;
 import org.ferrohsm.core.governance.people.Requesters;
-import org.ferrohsm.core.seal.CredentialWrap;
 import org.ferrohsm.core.service.Gate;
 import org.ferrohsm.core.service.SessionService;
 import org.ferrohsm.core.session.Application;
 import org.ferrohsm.core.session.Caller;
 import org.ferrohsm.core.session.Session;
 import org.ferrohsm.core.text.Trace;
+import org.ferrohsm.core.token.CredentialLogins;
 import org.ferrohsm.core.token.Holder;
 import org.ferrohsm.core.token.Role;
 import org.ferrohsm.core.token.Slots;
@@ -221,13 +221,13 @@ public final class ClientLogins {
         Supplier<Session> open =
                 () -> sessions.open(application, token.slot(), Ckf.CKF_SERIAL_SESSION | Ckf.CKF_RW_SESSION);
         Session first = open.get();
-        first.access()
-                .login(
-                        holder,
-                        first.access().mark(holder),
-                        token.initialisation(),
-                        CredentialWrap.unwrap(
-                                secret, token.id(), grant.credential().wrappedKey()));
+        CredentialLogins.login(
+                first.access(),
+                holder,
+                first.access().mark(holder),
+                token,
+                secret,
+                grant.credential().wrappedKey());
         return new ClientLogin(watched, first, open, audit, clock.millis());
     }
 

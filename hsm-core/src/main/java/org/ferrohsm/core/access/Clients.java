@@ -28,12 +28,11 @@ import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.governance.Registry;
 import org.ferrohsm.core.governance.people.Requesters;
 import org.ferrohsm.core.governance.policy.FetchRules;
-import org.ferrohsm.core.seal.CredentialWrap;
 import org.ferrohsm.core.service.Gate;
 import org.ferrohsm.core.session.Session;
+import org.ferrohsm.core.token.CredentialLogins;
 import org.ferrohsm.core.token.Holder;
 import org.ferrohsm.core.token.PinGuard;
-import org.ferrohsm.core.token.PrivateRows;
 import org.ferrohsm.core.token.Role;
 import org.ferrohsm.core.token.TokenKeys;
 
@@ -235,8 +234,7 @@ public final class Clients {
 
     private Credential credential(
             Session session, String secret, boolean certificate, long expires, Optional<String> account) {
-        TokenKeys keys = session.access().keys();
-        byte[] wrapped = CredentialWrap.wrap(secret, keys.token(), new PrivateRows(keys, random).tokenKey(), random);
+        byte[] wrapped = CredentialLogins.wrapFor(session.access(), secret, random);
         return new Credential(Credential.digestOf(secret), certificate, expires, account, wrapped);
     }
 

@@ -17,10 +17,8 @@ import org.ferrohsm.core.admin.CredentialOperations.FileForm;
 import org.ferrohsm.core.admin.CredentialOperations.Reissued;
 import org.ferrohsm.core.admin.KmipFile;
 import org.ferrohsm.core.governance.Registry;
-import org.ferrohsm.core.seal.CredentialWrap;
 import org.ferrohsm.core.session.Session;
-import org.ferrohsm.core.token.PrivateRows;
-import org.ferrohsm.core.token.TokenKeys;
+import org.ferrohsm.core.token.CredentialLogins;
 
 /**
  * The rows that give the service's credentials to another account, and new secrets to those whose files are lost. Each keeps its
@@ -142,8 +140,7 @@ public final class CredentialMove {
             files.add(new ServiceFile(client + form.extension(), account, form.before() + secret + form.after()));
         }
         newIds.put(old.info().id(), idOf(secret));
-        TokenKeys keys = officer.access().keys();
-        byte[] wrapped = CredentialWrap.wrap(secret, keys.token(), new PrivateRows(keys, random).tokenKey(), random);
+        byte[] wrapped = CredentialLogins.wrapFor(officer.access(), secret, random);
         return new Credential(Credential.digestOf(secret), true, old.expires(), old.account(), wrapped);
     }
 

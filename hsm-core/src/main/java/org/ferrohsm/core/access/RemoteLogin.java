@@ -19,10 +19,10 @@ import org.ferrohsm.core.admin.ClientOperations.Right;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.governance.people.Requesters;
-import org.ferrohsm.core.seal.CredentialWrap;
 import org.ferrohsm.core.session.RemoteClient;
 import org.ferrohsm.core.session.Session;
 import org.ferrohsm.core.text.Glob;
+import org.ferrohsm.core.token.CredentialLogins;
 import org.ferrohsm.core.token.Holder;
 import org.ferrohsm.core.token.LoginMark;
 import org.ferrohsm.core.token.Role;
@@ -161,11 +161,8 @@ final class RemoteLogin implements RemoteClient {
                         .build());
         // Initialising the token again ends the credential, so the initialisation is still the one at which it was
         // accepted.
-        access.login(
-                holder,
-                mark,
-                token.initialisation(),
-                CredentialWrap.unwrap(secret, token.id(), grant.credential().wrappedKey()));
+        CredentialLogins.login(
+                access, holder, mark, token, secret, grant.credential().wrappedKey());
     }
 
     static HsmException lacksRight(String client) {

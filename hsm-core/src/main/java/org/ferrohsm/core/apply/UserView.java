@@ -3,16 +3,12 @@
 package org.ferrohsm.core.apply;
 
 import java.security.SecureRandom;
-import java.util.Objects;
 import org.ferrohsm.core.ck.Ckf;
 import org.ferrohsm.core.service.Gate;
 import org.ferrohsm.core.service.SessionService;
 import org.ferrohsm.core.session.Application;
 import org.ferrohsm.core.session.Session;
-import org.ferrohsm.core.token.Holder;
-import org.ferrohsm.core.token.PrivateRows;
-import org.ferrohsm.core.token.Role;
-import org.ferrohsm.core.token.TokenKeys;
+import org.ferrohsm.core.token.CredentialLogins;
 
 /**
  * A user's session for an SO's change, because PKCS#11 hides private keys from the SO. It stays inside the core, and is only used to
@@ -25,19 +21,11 @@ public final class UserView implements AutoCloseable {
     public UserView(Session officer, SessionService sessions, Gate gate, SecureRandom random) {
         this.gate = gate;
         Application own = officer.application();
-        TokenKeys keys = officer.access().keys();
-        Holder holder = new Holder(
-                Role.USER, Objects.requireNonNull(officer.access().holder()).name());
         session = sessions.open(
                 new Application(own.caller(), own.quota(), own.purpose(), random),
                 officer.slot(),
                 Ckf.CKF_SERIAL_SESSION | Ckf.CKF_RW_SESSION);
-        session.access()
-                .login(
-                        holder,
-                        session.access().mark(holder),
-                        keys.initialisation(),
-                        new PrivateRows(keys, random).tokenKey().copy());
+        CredentialLogins.loginAsUser(session.access(), officer.access());
     }
 
     public Session session() {

@@ -54,9 +54,11 @@ import org.ferrohsm.core.revocation.AuthorityDirectory;
 import org.ferrohsm.core.revocation.Revocations;
 import org.ferrohsm.core.seal.RootKey;
 import org.ferrohsm.core.seal.rotation.LayeredStore;
+import org.ferrohsm.core.service.ContextKeyService;
 import org.ferrohsm.core.service.Gate;
 import org.ferrohsm.core.service.HeldKeys;
-import org.ferrohsm.core.token.ObjectSealer;
+import org.ferrohsm.core.service.IssuerKeys;
+import org.ferrohsm.core.token.ObjectRows;
 import org.ferrohsm.core.token.PinGuard;
 import org.ferrohsm.core.token.Slots;
 import org.ferrohsm.core.webhook.Webhooks;
@@ -112,7 +114,8 @@ public record ClientServices(
         IssuerDirectory directory = new IssuerDirectory(registry, slots, time);
         IdentityClaims claims =
                 new IdentityClaims(registry, rows -> Stream.concat(IdentityRow.claims(rows), Issuers.claims(rows)));
-        Issuers issuers = new Issuers(registry, directory, claims, engines);
+        IssuerKeys issuerKeys = new IssuerKeys(engines, leases);
+        Issuers issuers = new Issuers(registry, directory, claims, issuerKeys, random);
         DeletionGuard deletion = new DeletionGuard(gate, runtime.auditLog(), random);
         NamedKeys named = runtime.lifecycle().named();
         KeyCertificates certificates = new KeyCertificates(named);
@@ -123,7 +126,7 @@ public record ClientServices(
                 named,
                 runtime.governance(),
                 new ClientKeyChanges(named, deletion),
-                new DerivedUses(gate, engines));
+                new DerivedUses(new ContextKeyService(gate, engines)));
         VersionedKeys versionedKeys = new VersionedKeys(named, new VersionReceipts(runtime.auditLog(), clock, random));
         PersonRows persons = new PersonRows(governance);
         UUID log = runtime.auditLog().id();
@@ -147,7 +150,7 @@ public record ClientServices(
                 new Invitations(persons, slots, runtime.governance(), signIns, log, random),
                 versionedKeys,
                 new TransitKeys(named, versionedKeys, deletion),
-                new KeySearch(new ObjectSealer(random), runtime.objects()),
+                new KeySearch(new ObjectRows(random), runtime.objects()),
                 certificates,
                 deletion,
                 new ClientKeyCalls(uses, versionedKeys, runtime.governance(), runtime.auditLog(), clock, random),
@@ -174,8 +177,8 @@ public record ClientServices(
                         random)),
                 new FileForms(registry, clients, claims),
                 new Reissue(registry, random),
-                new JwtSigner(issuers, directory, leases, engines, clock),
-                new JwtVerifier(directory, runtime.auditLog(), engines, clock),
+                new JwtSigner(issuers, directory, issuerKeys, random, clock),
+                new JwtVerifier(directory, issuerKeys, runtime.auditLog(), engines, clock),
                 new LogViews(
                         new StoredLog(runtime.store(), null, runtime.config().auditKeyFolder()),
                         runtime.auditLog().id(),

@@ -66,6 +66,7 @@ import org.ferrohsm.core.signing.OpenPgpCertificates;
 import org.ferrohsm.core.threshold.Links;
 import org.ferrohsm.core.token.KeyRecords;
 import org.ferrohsm.core.token.KeyStates;
+import org.ferrohsm.core.token.ObjectRows;
 import org.ferrohsm.core.token.ObjectSealer;
 import org.ferrohsm.core.token.PinGuard;
 import org.ferrohsm.core.token.RowCheck;
@@ -164,7 +165,7 @@ final class ServiceParts {
         Links links = CosignerParts.links(config, random);
         SharedSigning signing = new SharedSigning(gate, audit, links, engines);
         saved = new SavedCalls(governed, mechanisms, gate, signing, random);
-        NameGuard guard = new NameGuard(gate, governed, records, new ObjectSealer(random), values);
+        NameGuard guard = new NameGuard(gate, governed, records, new ObjectRows(random), values);
         ObjectKeeper keeper = new ObjectKeeper(gate, guard, mechanisms, engines, keyStates, clock);
         slots = new SlotService(
                 directory,

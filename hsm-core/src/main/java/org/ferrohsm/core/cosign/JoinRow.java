@@ -19,7 +19,7 @@ import org.ferrohsm.core.token.PrivateRows;
  * @param transcript empty until it has confirmed, as is {@code share}
  */
 record JoinRow(Group group, byte[] seed, byte[] transcript, byte[] share) {
-    static final String KIND = "cosigner/";
+    static final String KIND = PrivateRows.COSIGNER;
 
     static JoinRow joined(Group group) {
         return new JoinRow(group, new byte[0], new byte[0], new byte[0]);
@@ -42,19 +42,19 @@ record JoinRow(Group group, byte[] seed, byte[] transcript, byte[] share) {
     }
 
     JoinRow offering(PrivateRows sealer, SecretBytes secret) {
-        return new JoinRow(group, sealer.seal(name() + "/seed", secret), transcript, share);
+        return new JoinRow(group, sealer.sealKey(name() + "/seed", secret), transcript, share);
     }
 
     JoinRow confirming(PrivateRows sealer, Transcript confirmed, SecretBytes secret) {
-        return new JoinRow(group, new byte[0], confirmed.encode(), sealer.seal(name() + "/share", secret));
+        return new JoinRow(group, new byte[0], confirmed.encode(), sealer.sealKey(name() + "/share", secret));
     }
 
     SecretBytes openSeed(PrivateRows sealer) {
-        return SecretBytes.adopt(sealer.open(name() + "/seed", seed));
+        return sealer.openKey(name() + "/seed", seed);
     }
 
     SecretBytes openShare(PrivateRows sealer) {
-        return SecretBytes.adopt(sealer.open(name() + "/share", share));
+        return sealer.openKey(name() + "/share", share);
     }
 
     Epoch.Outcome outcome() {

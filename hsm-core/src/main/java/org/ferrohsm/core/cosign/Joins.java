@@ -285,7 +285,7 @@ public final class Joins {
     }
 
     MemberKey memberKey(Session session) {
-        return new MemberKey(sealer(session).tokenKey());
+        return new MemberKey(session.access().keys().tokenKey());
     }
 
     private static void requireOfficer(Session session) {

@@ -3,22 +3,14 @@
 package org.ferrohsm.core.issuer;
 
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
-import java.security.KeyPair;
-import java.security.PrivateKey;
 import java.util.Base64;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
 import org.ferrohsm.audit.cbor.RecordFields;
 import org.ferrohsm.core.admin.IssuerOperations.KeyState;
 import org.ferrohsm.core.admin.IssuerOperations.PublishedKey;
 import org.ferrohsm.core.governance.ledger.GovernanceTime.Mark;
-import org.ferrohsm.core.text.Jwk;
-import org.ferrohsm.core.token.PrivateRows;
-import org.ferrohsm.crypto.engine.Engines;
-import org.ferrohsm.crypto.engine.WebSignature;
-import org.ferrohsm.crypto.primitive.HostJce;
+import org.ferrohsm.core.service.IssuerKeys;
 
 /**
  * A key of an issuer.
@@ -27,27 +19,9 @@ import org.ferrohsm.crypto.primitive.HostJce;
  * @param seconds how long its state lasts from {@code since}
  */
 record IssuerKey(String kid, KeyState state, byte[] publicKey, byte[] sealed, Mark since, long seconds) {
-    static final String SEALED_AS = "issuer-key/";
-
-    /** A key whose state and time are set when it joins an issuer. Its kid is the thumbprint of RFC 7638. */
-    static IssuerKey generate(WebSignature algorithm, Engines engines, PrivateRows sealer) {
-        KeyPair pair = algorithm.generate(engines);
-        byte[] publicKey = pair.getPublic().getEncoded();
-        String members = Jwk.members(publicKey).entrySet().stream()
-                .map(member -> "\"" + member.getKey() + "\":\"" + member.getValue() + "\"")
-                .collect(Collectors.joining(",", "{", "}"));
-        String kid = Jwk.base64(HostJce.sha256().digest(members.getBytes(StandardCharsets.US_ASCII)));
-        return new IssuerKey(
-                kid,
-                KeyState.NEXT,
-                publicKey,
-                sealer.seal(SEALED_AS + kid, pair.getPrivate().getEncoded()),
-                new Mark(0, 0, ""),
-                0);
-    }
-
-    PrivateKey open(WebSignature algorithm, Engines engines, PrivateRows sealer) {
-        return algorithm.open(engines, sealer.open(SEALED_AS + kid, sealed));
+    /** A key whose state and time are set when it joins an issuer. */
+    static IssuerKey of(IssuerKeys.Generated key) {
+        return new IssuerKey(key.kid(), KeyState.NEXT, key.publicKey(), key.sealed(), new Mark(0, 0, ""), 0);
     }
 
     /** What audit records name as the object: the first half of the thumbprint. */

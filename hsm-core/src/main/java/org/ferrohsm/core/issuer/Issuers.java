@@ -3,6 +3,7 @@
 package org.ferrohsm.core.issuer;
 
 import java.net.URL;
+import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -28,12 +29,12 @@ import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.governance.Registry;
 import org.ferrohsm.core.governance.ledger.GovernanceTime.Mark;
 import org.ferrohsm.core.service.Gate;
+import org.ferrohsm.core.service.IssuerKeys;
 import org.ferrohsm.core.session.Session;
 import org.ferrohsm.core.token.Identities;
 import org.ferrohsm.core.token.PrivateRows;
 import org.ferrohsm.core.token.TokenAccess;
 import org.ferrohsm.core.token.UnsavedKeys;
-import org.ferrohsm.crypto.engine.Engines;
 import org.ferrohsm.crypto.engine.WebSignature;
 import org.ferrohsm.crypto.primitive.HostJce;
 import org.ferrohsm.store.api.StoreWriter;
@@ -48,13 +49,16 @@ public final class Issuers {
     private final Registry registry;
     private final IssuerDirectory directory;
     private final IdentityClaims claims;
-    private final Engines engines;
+    private final IssuerKeys keys;
+    private final SecureRandom random;
 
-    public Issuers(Registry registry, IssuerDirectory directory, IdentityClaims claims, Engines engines) {
+    public Issuers(
+            Registry registry, IssuerDirectory directory, IdentityClaims claims, IssuerKeys keys, SecureRandom random) {
         this.registry = registry;
         this.directory = directory;
         this.claims = claims;
-        this.engines = engines;
+        this.keys = keys;
+        this.random = random;
     }
 
     public void create(Session session, IssuerSettings settings) {
@@ -139,12 +143,12 @@ public final class Issuers {
         if (secret.length == 0 || secret.length > LONGEST_SECRET) {
             throw Fault.ARGUMENTS_BAD.because("the secret must have 1 to " + LONGEST_SECRET + " bytes");
         }
-        PrivateRows sealer = new PrivateRows(session.access().keys(), engines.random());
         String description = "accept HS256 tokens for the issuer " + name + " for " + Duration.ofSeconds(keepFor)
-                + "; kid: " + kid + "; fingerprint: " + sealer.fingerprint(secret);
-        byte[] sealed = sealer.seal(IssuerKey.SEALED_AS + kid, secret);
+                + "; kid: " + kid + "; fingerprint: "
+                + PrivateRows.fingerprint(session.access().keys(), secret);
+        byte[] sealed = keys.seal(session, kid, secret);
         // Its kid is not a thumbprint, so it has no id of its own.
-        UUID id = Identities.next(engines.random());
+        UUID id = Identities.next(random);
         changeAndSave(
                 session,
                 () -> update(session, seen, (issuer, now) -> {
@@ -243,9 +247,9 @@ public final class Issuers {
         session.access().saving().requireAllSaved(session.access().token());
     }
 
-    private static Consumer<StoreWriter> noting(Session session, IssuerKey... keys) {
+    private static Consumer<StoreWriter> noting(Session session, IssuerKey... fresh) {
         TokenAccess access = session.access();
-        return tx -> Stream.of(keys).forEach(key -> access.saving().note(tx, access.token(), key.id()));
+        return tx -> Stream.of(fresh).forEach(key -> access.saving().note(tx, access.token(), key.id()));
     }
 
     private Issuer forOfficer(Session session, String name) {
@@ -269,10 +273,7 @@ public final class Issuers {
     }
 
     private IssuerKey generate(Session session, IssuerSettings settings) {
-        return IssuerKey.generate(
-                WebSignature.valueOf(settings.algorithm()),
-                engines,
-                new PrivateRows(session.access().keys(), engines.random()));
+        return IssuerKey.of(keys.generate(session, WebSignature.valueOf(settings.algorithm())));
     }
 
     /** Refuses settings that an issuer cannot have. */

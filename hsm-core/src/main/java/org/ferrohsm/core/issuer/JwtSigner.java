@@ -3,25 +3,19 @@
 package org.ferrohsm.core.issuer;
 
 import java.nio.charset.StandardCharsets;
-import java.security.PrivateKey;
+import java.security.SecureRandom;
 import java.time.Clock;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import org.ferrohsm.audit.log.LeaseKey;
-import org.ferrohsm.audit.log.UsageLeases;
-import org.ferrohsm.audit.record.AuditAction;
-import org.ferrohsm.audit.record.KeyDetails;
 import org.ferrohsm.core.access.ClientCall;
 import org.ferrohsm.core.admin.ClientOperations.Client;
 import org.ferrohsm.core.admin.IssuerOperations.IssuedJwt;
 import org.ferrohsm.core.admin.IssuerOperations.IssuerSettings;
 import org.ferrohsm.core.admin.IssuerOperations.JwtRequest;
+import org.ferrohsm.core.service.IssuerKeys;
 import org.ferrohsm.core.text.Glob;
 import org.ferrohsm.core.text.Jwk;
 import org.ferrohsm.core.token.Identities;
-import org.ferrohsm.core.token.PrivateRows;
-import org.ferrohsm.core.token.TokenAccess;
-import org.ferrohsm.crypto.engine.Engines;
 import org.ferrohsm.crypto.engine.WebSignature;
 import org.ferrohsm.crypto.mechanism.family.EcdsaSignature;
 
@@ -30,23 +24,21 @@ public final class JwtSigner {
     private static final long DEFAULT_LIFETIME = 300;
     private static final int P256_WIDTH = 32;
 
-    private record Opened(String kid, PrivateKey key) {}
-
     private static final class OpenedKeys {
-        final Map<String, Opened> byIssuer = new ConcurrentHashMap<>();
+        final Map<String, IssuerKeys.Opened> byIssuer = new ConcurrentHashMap<>();
     }
 
     private final Issuers issuers;
     private final IssuerDirectory directory;
-    private final UsageLeases leases;
-    private final Engines engines;
+    private final IssuerKeys keys;
+    private final SecureRandom random;
     private final Clock clock;
 
-    public JwtSigner(Issuers issuers, IssuerDirectory directory, UsageLeases leases, Engines engines, Clock clock) {
+    public JwtSigner(Issuers issuers, IssuerDirectory directory, IssuerKeys keys, SecureRandom random, Clock clock) {
         this.issuers = issuers;
         this.directory = directory;
-        this.leases = leases;
-        this.engines = engines;
+        this.keys = keys;
+        this.random = random;
         this.clock = clock;
     }
 
@@ -90,34 +82,21 @@ public final class JwtSigner {
                 subject,
                 audience,
                 client.name(),
-                Identities.next(engines.random()),
+                Identities.next(random),
                 clock.instant().getEpochSecond(),
                 lifetime);
     }
 
     private byte[] sign(ClientCall caller, Issuer issuer, IssuerKey key, String text) {
         WebSignature algorithm = issuer.algorithm();
-        TokenAccess access = caller.session().access();
-        Map<String, Opened> cache = caller.cache(OpenedKeys.class, OpenedKeys::new).byIssuer;
-        Opened opened = cache.get(issuer.settings().name());
-        if (opened == null || !opened.kid.equals(key.kid())) {
-            access.saving().requireUsable(key.id());
-            opened = new Opened(
-                    key.kid(), key.open(algorithm, engines, new PrivateRows(access.keys(), engines.random())));
-            cache.put(issuer.settings().name(), opened);
+        String name = issuer.settings().name();
+        Map<String, IssuerKeys.Opened> cache = caller.cache(OpenedKeys.class, OpenedKeys::new).byIssuer;
+        IssuerKeys.Opened opened = cache.get(name);
+        if (opened == null || !opened.id().equals(key.id())) {
+            opened = keys.open(caller.session(), key.id(), key.kid(), algorithm, key.sealed());
+            cache.put(name, opened);
         }
-        byte[] signature = algorithm.sign(engines, opened.key, text.getBytes(StandardCharsets.US_ASCII));
-        leases.acquire(
-                        new LeaseKey(
-                                access.actor(),
-                                caller.session().handle(),
-                                access.token(),
-                                key.id(),
-                                1,
-                                AuditAction.SIGN,
-                                algorithm.mechanism()),
-                        () -> new KeyDetails("issuer:" + issuer.settings().name(), ""))
-                .used();
+        byte[] signature = keys.sign(caller.session(), name, opened, text.getBytes(StandardCharsets.US_ASCII));
         return algorithm == WebSignature.ES256
                 ? EcdsaSignature.parse(signature, P256_WIDTH).orElseThrow()
                 : signature;

@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.issuer;
 
-import java.security.MessageDigest;
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;
@@ -17,15 +16,13 @@ import org.ferrohsm.core.admin.IssuerOperations.CheckedJwt;
 import org.ferrohsm.core.admin.IssuerOperations.JwtVerdict;
 import org.ferrohsm.core.admin.IssuerOperations.KeyState;
 import org.ferrohsm.core.fault.Fault;
-import org.ferrohsm.core.secret.SecretBytes;
-import org.ferrohsm.core.token.PrivateRows;
+import org.ferrohsm.core.service.IssuerKeys;
 import org.ferrohsm.crypto.engine.Engines;
 import org.ferrohsm.crypto.engine.WebSignature;
 import org.ferrohsm.crypto.mechanism.family.EcdsaSignature;
-import org.ferrohsm.crypto.primitive.HmacSha256;
 
 /** Verifies the JWTs of a token's issuers, and counts checked JWTs in the audit log for {@code issuer report}. */
-public record JwtVerifier(IssuerDirectory directory, AuditLog audit, Engines engines, Clock clock) {
+public record JwtVerifier(IssuerDirectory directory, IssuerKeys keys, AuditLog audit, Engines engines, Clock clock) {
     private static final int ES256_BYTES = 64;
 
     public CheckedJwt verify(ClientCall caller, String name, String text, Optional<String> audience) {
@@ -73,23 +70,20 @@ public record JwtVerifier(IssuerDirectory directory, AuditLog audit, Engines eng
         if (!legacy && !issuer.algorithm().name().equals(jwt.header().get("alg"))) {
             return new CheckedJwt(JwtVerdict.WRONG_ALGORITHM, "");
         }
-        List<IssuerKey> keys = issuer.valid(directory.now(issuer))
+        List<IssuerKey> candidates = issuer.valid(directory.now(issuer))
                 .filter(key -> key.state() == KeyState.LEGACY
                         ? legacy
                         : !legacy && key.kid().equals(jwt.header().get("kid")))
                 .toList();
-        return keys.stream()
+        return candidates.stream()
                 .filter(key -> legacy ? hasMac(caller, key, jwt) : isSigned(issuer.algorithm(), key, jwt))
                 .findFirst()
                 .map(key -> new CheckedJwt(judge(jwt.claims(), issuer.settings().url(), audience, legacy), key.kid()))
-                .orElse(new CheckedJwt(keys.isEmpty() ? JwtVerdict.UNKNOWN_KEY : JwtVerdict.BAD_SIGNATURE, ""));
+                .orElse(new CheckedJwt(candidates.isEmpty() ? JwtVerdict.UNKNOWN_KEY : JwtVerdict.BAD_SIGNATURE, ""));
     }
 
     private boolean hasMac(ClientCall caller, IssuerKey key, CompactJwt jwt) {
-        PrivateRows sealer = new PrivateRows(caller.session().access().keys(), engines.random());
-        try (SecretBytes secret = SecretBytes.adopt(sealer.open(IssuerKey.SEALED_AS + key.kid(), key.sealed()))) {
-            return MessageDigest.isEqual(HmacSha256.of(secret, jwt.signed()), jwt.signature());
-        }
+        return keys.hasMac(caller.session(), key.kid(), key.sealed(), jwt.signed(), jwt.signature());
     }
 
     private boolean isSigned(WebSignature algorithm, IssuerKey key, CompactJwt jwt) {

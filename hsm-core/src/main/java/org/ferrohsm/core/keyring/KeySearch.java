@@ -22,7 +22,7 @@ import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.service.ObjectService;
 import org.ferrohsm.core.text.Glob;
-import org.ferrohsm.core.token.ObjectSealer;
+import org.ferrohsm.core.token.ObjectRows;
 import org.ferrohsm.core.token.TokenAccess;
 import org.ferrohsm.core.token.TokenKeys;
 import org.ferrohsm.core.token.Transactions;
@@ -65,12 +65,12 @@ public final class KeySearch {
         }
     }
 
-    private final ObjectSealer sealer;
+    private final ObjectRows objectRows;
     private final ObjectService objects;
     private final Map<UUID, Summary> summaries = new ConcurrentHashMap<>();
 
-    public KeySearch(ObjectSealer sealer, ObjectService objects) {
-        this.sealer = sealer;
+    public KeySearch(ObjectRows objectRows, ObjectService objects) {
+        this.objectRows = objectRows;
         this.objects = objects;
     }
 
@@ -154,7 +154,7 @@ public final class KeySearch {
     }
 
     private Optional<Summary> open(ObjectRow row, TokenKeys keys) {
-        try (HsmObject object = sealer.open(row, keys)) {
+        try (HsmObject object = objectRows.withoutSecrets(row, keys)) {
             AttributeSet attributes = object.attributes();
             return Optional.of(new Summary(
                     object.version(),

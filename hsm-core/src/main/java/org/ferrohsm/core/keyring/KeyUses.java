@@ -189,7 +189,11 @@ public final class KeyUses {
         }
         Hash hash = Hash.ofMechanism(pss.hash()).orElseThrow();
         int salt = action instanceof Verify verify
-                ? PssSalts.in(verify.signature(), key.attributes(), hash, derived.engines())
+                ? PssSalts.in(
+                        verify.signature(),
+                        key.attributes(),
+                        hash,
+                        derived.keys().engines())
                 : PssSalts.longest(key.attributes(), hash);
         return new Algorithm(
                 algorithm.name(),

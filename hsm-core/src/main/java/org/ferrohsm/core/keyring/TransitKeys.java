@@ -20,6 +20,7 @@ import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.named.Chains;
 import org.ferrohsm.core.named.NamedKeys;
 import org.ferrohsm.core.named.PartLookup;
+import org.ferrohsm.core.service.ContextKeyService;
 import org.ferrohsm.core.token.TokenAccess;
 import org.ferrohsm.crypto.object.VersionSettings;
 
@@ -100,7 +101,7 @@ public record TransitKeys(NamedKeys named, VersionedKeys versionedKeys, Deletion
 
     private static byte[] publicKey(ClientCall caller, ClientKeyVersion key, byte[] context) {
         return key.type() == KeyType.ED25519 && key.derivation() != Derivation.NONE && context.length > 0
-                ? DerivedUses.publicKey(key.open(caller.session().access()), context)
+                ? ContextKeyService.publicKey(key.open(caller.session().access()), context)
                 : key.publicKey();
     }
 

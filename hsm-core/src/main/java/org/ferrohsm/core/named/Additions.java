@@ -5,7 +5,6 @@ package org.ferrohsm.core.named;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -144,8 +143,7 @@ final class Additions {
                         && differences(version, source).isEmpty());
         // A program that is run again after the approval has the same key in another session object.
         PrivateRows keyed = new PrivateRows(draft.session.access().keys(), draft.named.random());
-        String value =
-                keyed.fingerprint(source.secret(Collections.min(source.secrets().types())));
+        String value = keyed.fingerprint(source);
         draft.terms.with(value.getBytes(StandardCharsets.US_ASCII));
         Step step = present.isPresent()
                 ? found(present.get())

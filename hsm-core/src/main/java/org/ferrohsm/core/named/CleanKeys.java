@@ -27,6 +27,7 @@ import org.ferrohsm.core.governance.policy.PolicyDocument;
 import org.ferrohsm.core.profile.Profile;
 import org.ferrohsm.core.service.KeyReview;
 import org.ferrohsm.core.session.Session;
+import org.ferrohsm.core.token.ObjectRows;
 import org.ferrohsm.core.token.TokenAccess;
 import org.ferrohsm.core.token.TokenKeys;
 import org.ferrohsm.crypto.object.HsmObject;
@@ -225,11 +226,12 @@ public final class CleanKeys {
                 && tx.findObjects(sealing.token(), Map.of(), last, Integer.MAX_VALUE).stream()
                         .flatMap(row -> tx.object(sealing.token(), row.id()).stream())
                         .noneMatch(row -> {
-                            try (HsmObject added = inspection.guard().sealer().open(row, sealing)) {
-                                return arrives(added)
-                                        || !checked.concernedBy(added).isEmpty()
-                                        || keys.stream().anyMatch(key -> ValueIndex.haveSameValue(key, added));
-                            }
+                            ObjectRows rows = inspection.guard().objectRows();
+                            HsmObject added = rows.withoutSecrets(row, sealing);
+                            return arrives(added)
+                                    || !checked.concernedBy(added).isEmpty()
+                                    || keys.stream().anyMatch(key -> ValueIndex.haveSameValue(key, added))
+                                    || (added.holdsSecret() && rows.hasValueOf(row, sealing, keys));
                         });
     }
 

@@ -6,17 +6,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.ferrohsm.core.attribute.AttributeValue;
-import org.ferrohsm.core.attribute.SecretAttributes;
 import org.ferrohsm.core.attribute.Template;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.token.BlindIndex;
-import org.ferrohsm.core.token.ObjectSealer;
+import org.ferrohsm.core.token.ObjectRows;
 import org.ferrohsm.core.token.TokenKeys;
 import org.ferrohsm.crypto.object.HsmObject;
 import org.ferrohsm.crypto.object.KeyStatus;
 import org.ferrohsm.store.api.ObjectPosition;
-import org.ferrohsm.store.api.ObjectRow;
 import org.ferrohsm.store.api.StoreReader;
 
 /**
@@ -29,7 +27,7 @@ record Holders(List<HsmObject> objects, boolean hasUnread) {
     private static final int OLDEST = 16;
 
     /** Looks them up in a transaction, as a change would leave them. */
-    record Finder(StoreReader tx, TokenKeys keys, ObjectSealer sealer, Planned planned) {
+    record Finder(StoreReader tx, TokenKeys keys, ObjectRows objectRows, Planned planned) {
         Holders secrets(Template... wanted) {
             return find(List.of(Cko.CKO_PRIVATE_KEY, Cko.CKO_SECRET_KEY), wanted);
         }
@@ -46,7 +44,7 @@ record Holders(List<HsmObject> objects, boolean hasUnread) {
                                     .put(KeyStatus.HIDDEN, AttributeValue.empty())
                                     .build()))
                     .toList();
-            boolean readsPrivate = keys.tokenKey().isPresent();
+            boolean readsPrivate = keys.openPrivate();
             List<HsmObject> objects = new ArrayList<>();
             boolean hasUnread = false;
             for (Template template : templates) {
@@ -55,7 +53,7 @@ record Holders(List<HsmObject> objects, boolean hasUnread) {
                 List<HsmObject> stored = rows.stream()
                         .filter(row -> readsPrivate || !row.isPrivate())
                         .flatMap(row -> tx.object(keys.token(), row.id()).stream())
-                        .map(this::withoutSecrets)
+                        .map(row -> objectRows.withoutSecrets(row, keys))
                         .toList();
                 planned.answer(stored, template).stream().limit(OLDEST).forEach(objects::add);
                 hasUnread |= !readsPrivate && rows.stream().anyMatch(ObjectPosition::isPrivate);
@@ -63,21 +61,12 @@ record Holders(List<HsmObject> objects, boolean hasUnread) {
             return new Holders(objects, hasUnread);
         }
 
-        private HsmObject withoutSecrets(ObjectRow row) {
-            try (HsmObject object = sealer.open(row, keys)) {
-                return new HsmObject(object.id(), object.version(), object.attributes(), SecretAttributes.none());
-            }
-        }
-
         boolean hasValueOf(HsmObject holder, HsmObject key) {
             HsmObject changed = planned.later().get(holder.id());
             if (changed != null) {
                 return changed.hasValueOf(key);
             }
-            try (HsmObject whole =
-                    sealer.open(tx.object(keys.token(), holder.id()).orElseThrow(), keys)) {
-                return whole.hasValueOf(key);
-            }
+            return objectRows.hasValueOf(tx.object(keys.token(), holder.id()).orElseThrow(), keys, List.of(key));
         }
     }
 

@@ -217,16 +217,8 @@ public record KeyRecovery(NamedKeys named, Session session, EventLog log, KeyBin
         session.access().saving().requireAllSaved(token());
     }
 
-    /** Empty if the row is damaged or forged, or from before the token was initialised again. */
     private Optional<HsmObject> open(ObjectRow row) {
-        try {
-            return Optional.of(named.guard().sealer().open(row, session.access().keys()));
-        } catch (HsmException e) {
-            if (e.fault() != Fault.DEVICE_ERROR) {
-                throw e;
-            }
-            return Optional.empty();
-        }
+        return named.guard().objectRows().fromBackup(row, session.access().keys());
     }
 
     private UUID token() {

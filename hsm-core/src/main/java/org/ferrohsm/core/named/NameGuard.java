@@ -31,12 +31,11 @@ import org.ferrohsm.core.service.ObjectGuard;
 import org.ferrohsm.core.session.Session;
 import org.ferrohsm.core.token.KeyRecords;
 import org.ferrohsm.core.token.KeyRecords.By;
-import org.ferrohsm.core.token.ObjectSealer;
+import org.ferrohsm.core.token.ObjectRows;
 import org.ferrohsm.core.token.TokenAccess;
 import org.ferrohsm.core.token.TokenAdmin;
 import org.ferrohsm.core.token.TokenDescription;
 import org.ferrohsm.core.token.TokenKeys;
-import org.ferrohsm.core.token.Transactions;
 import org.ferrohsm.crypto.object.HsmObject;
 import org.ferrohsm.crypto.object.PolicyTags;
 import org.ferrohsm.crypto.primitive.Binding;
@@ -45,7 +44,7 @@ import org.ferrohsm.store.api.StoreWriter;
 import org.jspecify.annotations.Nullable;
 
 /** Invariant 7: a quorum guards a name, and a key keeps its restrictions. This is the side of PKCS#11, and {@link NameAdmission} that of named keys. */
-public record NameGuard(Gate gate, Governance governance, KeyRecords records, ObjectSealer sealer, ValueIndex index)
+public record NameGuard(Gate gate, Governance governance, KeyRecords records, ObjectRows objectRows, ValueIndex index)
         implements ObjectGuard {
     /**
      * What the token knows of a new key's value.
@@ -92,7 +91,7 @@ public record NameGuard(Gate gate, Governance governance, KeyRecords records, Ob
     }
 
     Reservations reservations(StoreReader tx, TokenKeys keys, PolicyDocument policy) {
-        return new Reservations(new Holders.Finder(tx, keys, sealer, Planned.NOTHING), records, policy);
+        return new Reservations(new Holders.Finder(tx, keys, objectRows, Planned.NOTHING), records, policy);
     }
 
     /** The answer to a question about protected names; empty if the token has none. */
@@ -230,16 +229,8 @@ public record NameGuard(Gate gate, Governance governance, KeyRecords records, Ob
     @Override
     public TokenAdmin.Erasure erasure(TokenDescription token) {
         Optional<PolicyDocument> policy = policy(token.id());
-        return (tx, keys) -> policy.ifPresent(each -> tx.forEachObject(token.id(), row -> {
-            try (HsmObject object = sealer.open(row, keys)) {
-                new NameRelease(tx, token.id(), records, each).note(object, null);
-            } catch (HsmException e) {
-                // Erasing is the last resort for a damaged token.
-                if (!Transactions.isDamagedRow(e)) {
-                    throw e;
-                }
-            }
-        }));
+        return (tx, keys) -> policy.ifPresent(each -> objectRows.beforeErasing(
+                tx, keys, object -> new NameRelease(tx, token.id(), records, each).note(object, null)));
     }
 
     @Override

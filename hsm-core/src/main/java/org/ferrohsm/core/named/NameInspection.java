@@ -134,7 +134,7 @@ record NameInspection(NameGuard guard, TokenAccess access, PolicyDocument policy
         try {
             return access.store()
                     .read(tx -> question.apply(new Reservations(
-                            new Holders.Finder(tx, keys, guard.sealer(), planned), guard.records(), policy)));
+                            new Holders.Finder(tx, keys, guard.objectRows(), planned), guard.records(), policy)));
         } catch (HsmException e) {
             if (!Transactions.isDamagedRow(e)) {
                 throw e;

@@ -146,11 +146,8 @@ final class Returns {
 
     /** Its version is a new one, so that no process takes it for an object that it has kept open. */
     private HsmObject insert(HsmObject found, long version, AttributeSet attributes, Optional<String> takenName) {
-        HsmObject object = draft.change.own(new HsmObject(
-                found.id(),
-                version,
-                takenName.isPresent() ? draft.named.kmipNames().withoutName(attributes) : attributes,
-                found.secrets().copy()));
+        HsmObject object = draft.change.own(found.recovered(
+                version, takenName.isPresent() ? draft.named.kmipNames().withoutName(attributes) : attributes));
         UUID token = draft.session.access().token();
         draft.change.dependOn(tx -> tx.objectVersion(token, object.id()).isEmpty());
         draft.change.insert(AuditAction.OBJECT_CREATE, List.of(object)).detail("recovered", 1);

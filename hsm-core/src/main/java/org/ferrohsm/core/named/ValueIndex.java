@@ -5,7 +5,6 @@ package org.ferrohsm.core.named;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
@@ -125,12 +124,9 @@ public final class ValueIndex {
         if (bits.isKnown()) {
             return publicKey(object.objectClass(), bits);
         }
-        return object.secrets().types().isEmpty()
-                ? Term.of("value", object.objectClass(), object.attributes().bytes(Cka.CKA_VALUE))
-                : Term.of(
-                        "value",
-                        object.objectClass(),
-                        object.secret(Collections.min(object.secrets().types())));
+        return object.hasSecrets()
+                ? Term.ofSecret("value", object)
+                : Term.of("value", object.objectClass(), object.attributes().bytes(Cka.CKA_VALUE));
     }
 
     private static Term publicKey(long objectClass, PublicKeyBits bits) {

@@ -14,7 +14,6 @@ import org.ferrohsm.core.ck.Ckm;
 import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.mechanism.parameter.TlsKeyParameters;
-import org.ferrohsm.core.secret.SecretBytes;
 import org.ferrohsm.crypto.mechanism.Flow;
 import org.ferrohsm.crypto.object.HsmObject;
 import org.ferrohsm.crypto.object.KeyRole;
@@ -86,8 +85,7 @@ final class DerivationRules {
         }
         long whole = 0;
         for (HsmObject source : sources) {
-            SecretBytes value = source.secrets().get(Cka.CKA_VALUE);
-            whole += value == null ? 0 : value.length();
+            whole += source.valueLength().orElse(0);
         }
         AttributeValue length = template.get(Cka.CKA_VALUE_LEN);
         boolean cut = length != null && length.asLong() != whole;

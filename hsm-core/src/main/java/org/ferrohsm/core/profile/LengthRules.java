@@ -7,7 +7,6 @@ import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.mechanism.parameter.AeadParameters;
 import org.ferrohsm.core.mechanism.parameter.MacLengthParameters;
-import org.ferrohsm.core.secret.SecretBytes;
 import org.ferrohsm.crypto.mechanism.NewKey;
 
 /** What would be guessed if it were shorter. */
@@ -41,10 +40,10 @@ final class LengthRules {
 
     /** See {@link ProfileRules#derived}. */
     static void derived(ProfileRules rules, NewKey key) {
-        SecretBytes value = key.secrets().get(Cka.CKA_VALUE);
-        if (rules.has(Rule.NO_TRUNCATION) && value != null && value.length() < LEAST_DERIVED_BYTES) {
+        int length = key.secrets().length(Cka.CKA_VALUE).orElse(LEAST_DERIVED_BYTES);
+        if (rules.has(Rule.NO_TRUNCATION) && length < LEAST_DERIVED_BYTES) {
             throw Fault.TEMPLATE_INCONSISTENT.because(
-                    "a derived key must have at least " + LEAST_DERIVED_BYTES + " bytes, not " + value.length());
+                    "a derived key must have at least " + LEAST_DERIVED_BYTES + " bytes, not " + length);
         }
     }
 }

@@ -17,7 +17,6 @@ import org.ferrohsm.core.mechanism.parameter.HkdfParameters;
 import org.ferrohsm.core.mechanism.parameter.IkePrfParameters;
 import org.ferrohsm.core.mechanism.parameter.MechanismParameters;
 import org.ferrohsm.core.mechanism.parameter.TlsDerivationParameters;
-import org.ferrohsm.core.secret.SecretBytes;
 import org.ferrohsm.crypto.mechanism.Flow;
 import org.ferrohsm.crypto.object.HsmObject;
 import org.ferrohsm.crypto.object.ImposedTemplates;
@@ -113,8 +112,7 @@ final class SourceRules {
         if (flow != Flow.ONE_WAY) {
             throw oneStep("do not concatenate it with another key");
         }
-        SecretBytes value = source.secrets().get(Cka.CKA_VALUE);
-        if (value != null && value.length() > LONGEST_MASTER) {
+        if (source.valueLength().orElse(0) > LONGEST_MASTER) {
             throw oneStep("use a key of at most " + LONGEST_MASTER + " bytes");
         }
     }

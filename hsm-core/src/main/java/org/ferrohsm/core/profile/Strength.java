@@ -3,10 +3,10 @@
 package org.ferrohsm.core.profile;
 
 import java.math.BigInteger;
+import java.util.OptionalInt;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Ckk;
 import org.ferrohsm.core.ck.Cko;
-import org.ferrohsm.core.secret.SecretBytes;
 import org.ferrohsm.crypto.object.HsmObject;
 
 /** How many bits of work a key costs who guesses it (NIST SP 800-57 part 1, table 2). */
@@ -24,12 +24,12 @@ final class Strength {
             int bits = modulusBits(key);
             return bits < RSA_LEAST ? 80 : bits < 3072 ? 112 : bits < 7680 ? 128 : 192;
         }
-        SecretBytes value = key.secrets().get(Cka.CKA_VALUE);
-        if (value == null) {
+        OptionalInt length = key.valueLength();
+        if (length.isEmpty()) {
             return MOST;
         }
         boolean half = key.objectClass() == Cko.CKO_PRIVATE_KEY;
-        return Math.min(MOST, value.length() * (half ? 4 : 8));
+        return Math.min(MOST, length.getAsInt() * (half ? 4 : 8));
     }
 
     /**

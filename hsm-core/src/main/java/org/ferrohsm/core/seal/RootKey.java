@@ -13,6 +13,7 @@ import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.secret.SecretBytes;
 import org.ferrohsm.crypto.primitive.Binding;
 import org.ferrohsm.crypto.primitive.Hkdf;
+import org.ferrohsm.crypto.primitive.HmacSha256;
 import org.ferrohsm.store.api.Scopes;
 import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.TokenStore;
@@ -144,6 +145,23 @@ public final class RootKey implements AutoCloseable {
     public String fingerprint() {
         try (SecretBytes derived = Hkdf.key(key(RootLabel.STATE), Binding.of("ferrohsm root fingerprint"))) {
             return derived.use(HexFormat.of()::formatHex);
+        }
+    }
+
+    /** The MAC of a message, its parts one after the other, under the key for the store's state. */
+    public byte[] stateMac(byte[]... parts) {
+        return HmacSha256.of(key(RootLabel.STATE), parts);
+    }
+
+    /** Computes {@link #stateMac} faster for many messages; the caller closes it. */
+    public HmacSha256 stateMacs() {
+        return HmacSha256.keyed(key(RootLabel.STATE));
+    }
+
+    /** The MAC of a message under a key that is derived for {@code purpose} alone. */
+    public byte[] mac(Binding purpose, byte[] message) {
+        try (SecretBytes key = Hkdf.key(key(RootLabel.STATE), purpose)) {
+            return HmacSha256.of(key, message);
         }
     }
 

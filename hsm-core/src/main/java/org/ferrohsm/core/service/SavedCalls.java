@@ -27,6 +27,7 @@ import org.ferrohsm.core.secret.SecretBytes;
 import org.ferrohsm.core.session.AwaitedCall;
 import org.ferrohsm.core.session.AwaitedCall.Completed;
 import org.ferrohsm.core.session.Session;
+import org.ferrohsm.core.token.TokenKeys;
 import org.ferrohsm.crypto.mechanism.MechanismTable;
 import org.ferrohsm.crypto.object.HsmObject;
 import org.ferrohsm.crypto.object.SharedKey;
@@ -65,10 +66,10 @@ public final class SavedCalls {
         synchronized (session) {
             AwaitedCall call = session.awaited(function);
             OperationKind kind = call.running();
-            SecretBytes tokenKey = session.access().keys().tokenKey().orElse(null);
+            TokenKeys keys = session.access().keys();
             Lease lease = kind == null ? null : session.running(kind).lease();
             if (kind == null
-                    || tokenKey == null
+                    || !keys.openPrivate()
                     || !((lease instanceof SharedSigning.Use shared ? shared.lease() : lease)
                             instanceof GovernedUse use)) {
                 throw unsaveable(function);
@@ -78,7 +79,7 @@ public final class SavedCalls {
             byte[] result = lease instanceof SharedSigning.Use shared ? shared.saved() : operation.awaitedResult();
             session.application().quota().requireSize(result.length);
             SavedUse saved;
-            try (SecretBytes key = key(tokenKey, call.request())) {
+            try (SecretBytes key = key(keys.tokenKey(), call.request())) {
                 saved = use.saved(
                         function,
                         Envelope.seal(key, associated("result", call.request()), result, random),
@@ -183,11 +184,11 @@ public final class SavedCalls {
     }
 
     private static byte[] open(Session session, Kept kept, String what, byte[] sealed) {
-        SecretBytes tokenKey = session.access()
-                .keys()
-                .tokenKey()
-                .orElseThrow(() -> Fault.SAVED_STATE_INVALID.because("nobody is logged in"));
-        try (SecretBytes key = key(tokenKey, kept.request())) {
+        TokenKeys keys = session.access().keys();
+        if (!keys.openPrivate()) {
+            throw Fault.SAVED_STATE_INVALID.because("nobody is logged in");
+        }
+        try (SecretBytes key = key(keys.tokenKey(), kept.request())) {
             return Envelope.open(
                     key, associated(what, kept.request()), sealed, "the saved " + what + " of " + kept.request());
         }

@@ -302,10 +302,7 @@ public final class SessionService {
         if (access.role() != Role.SO) {
             throw Fault.USER_NOT_LOGGED_IN.because("only the SO can set or remove other people's PINs: log in as SO");
         }
-        return access.keys()
-                .tokenKey()
-                .orElseThrow(() -> Fault.USER_NOT_LOGGED_IN.because("the SO has logged out"))
-                .copy();
+        return access.keys().tokenKey().copy();
     }
 
     /** Changes the PIN of who is logged in, the user's if nobody is (section 5.5.9). */

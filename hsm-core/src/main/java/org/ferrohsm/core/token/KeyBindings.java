@@ -6,7 +6,6 @@ import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.HexFormat;
 import java.util.UUID;
 import org.ferrohsm.core.attribute.AttributeSet;
@@ -105,9 +104,7 @@ public final class KeyBindings {
                                     Binding.of("ferrohsm shared key")
                                             .with(key.attributes().bytes(Cka.CKA_PUBLIC_KEY_INFO))
                                             .bytes())
-                            : HmacSha256.ofSecret(
-                                    naming,
-                                    key.secret(Collections.min(key.secrets().types())));
+                            : HmacSha256.ofSecret(naming, key.firstSecret());
             return HexFormat.of().formatHex(Arrays.copyOf(digest, NAME));
         }
     }

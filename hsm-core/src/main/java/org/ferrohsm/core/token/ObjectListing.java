@@ -15,9 +15,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import org.ferrohsm.core.seal.RootKey;
-import org.ferrohsm.core.seal.RootLabel;
 import org.ferrohsm.crypto.primitive.Binding;
-import org.ferrohsm.crypto.primitive.HmacSha256;
 import org.ferrohsm.store.api.IndexColumn;
 import org.ferrohsm.store.api.ObjectPosition;
 import org.ferrohsm.store.api.ObjectRow;
@@ -141,7 +139,7 @@ public final class ObjectListing {
      * @throws org.ferrohsm.core.fault.HsmException DEVICE_ERROR if the rows do not match that state
      */
     public void build(StoreWriter tx, UUID token) {
-        long changes = StateRow.read(tx, token, root.key(RootLabel.STATE)).changes();
+        long changes = StateRow.read(tx, token, root).changes();
         ListingItems items = ListingItems.startingAfter((changes + 1) << POSITION_BITS);
         stateRoot.verify(tx, token, items::enter);
         tree.clear(tx, token);
@@ -171,13 +169,11 @@ public final class ObjectListing {
     }
 
     private byte[] sealed(UUID token, byte[] state, byte[] digest) {
-        byte[] code = HmacSha256.of(
-                root.key(RootLabel.STATE),
-                Binding.of("ferrohsm listing")
-                        .with(token)
-                        .with(state)
-                        .with(digest)
-                        .bytes());
+        byte[] code = root.stateMac(Binding.of("ferrohsm listing")
+                .with(token)
+                .with(state)
+                .with(digest)
+                .bytes());
         return ByteBuffer.allocate(digest.length + code.length)
                 .put(digest)
                 .put(code)

@@ -148,7 +148,7 @@ public final class ObjectWriter {
     public void replaceSecrets(TokenKeys keys, AuditEvent.Builder event, HsmObject next) {
         store.write(tx -> {
             tx.erasesSecret();
-            if (!next.secrets().types().isEmpty()) {
+            if (next.hasSecrets()) {
                 saving.note(tx, keys.token(), next);
             }
             return audit.append(tx, update(tx, keys, event, next).build());

@@ -6,8 +6,8 @@ import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.HexFormat;
-import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.secret.SecretBytes;
+import org.ferrohsm.crypto.object.HsmObject;
 import org.ferrohsm.crypto.primitive.Binding;
 import org.ferrohsm.crypto.primitive.Envelope;
 import org.ferrohsm.crypto.primitive.Hkdf;
@@ -15,6 +15,12 @@ import org.ferrohsm.crypto.primitive.HmacSha256;
 
 /** Seals data so that only a login can read it, bound to a name. */
 public record PrivateRows(TokenKeys keys, SecureRandom random) {
+    /** How the names of issuers' keys begin. */
+    public static final String ISSUER_KEY = "issuer-key/";
+
+    /** How the names of a co-signer's seeds and shares begin. */
+    public static final String COSIGNER = "cosigner/";
+
     /** Seals {@code plain} and wipes it. */
     public byte[] seal(String name, byte[] plain) {
         try (SecretBytes key = key(name)) {
@@ -24,12 +30,25 @@ public record PrivateRows(TokenKeys keys, SecureRandom random) {
         }
     }
 
-    /** The same for a secret, which stays the caller's. */
-    public byte[] seal(String name, SecretBytes secret) {
-        return secret.use(plain -> seal(name, plain.clone()));
+    /** Seals a key, which stays the caller's. Only {@link #openKey} opens it. */
+    public byte[] sealKey(String name, SecretBytes key) {
+        return key.use(plain -> seal(name, plain.clone()));
     }
 
+    /** Opens a row that holds no key. */
     public byte[] open(String name, byte[] sealed) {
+        if (name.startsWith(ISSUER_KEY) || name.startsWith(COSIGNER)) {
+            throw new IllegalArgumentException(name + " holds a key");
+        }
+        return decrypt(name, sealed);
+    }
+
+    /** Opens a row that holds a key. */
+    public SecretBytes openKey(String name, byte[] sealed) {
+        return SecretBytes.adopt(decrypt(name, sealed));
+    }
+
+    private byte[] decrypt(String name, byte[] sealed) {
         try (SecretBytes key = key(name)) {
             return Envelope.open(key, new byte[0], sealed, name);
         }
@@ -46,19 +65,11 @@ public record PrivateRows(TokenKeys keys, SecureRandom random) {
         }
     }
 
-    /** The same for a key's value, which is not read outside the primitives. */
-    public String fingerprint(SecretBytes secret) {
+    /** The fingerprint of a private or secret key's value. */
+    public String fingerprint(HsmObject object) {
         try (SecretBytes key = key("fingerprint")) {
-            return HexFormat.of().formatHex(HmacSha256.ofSecret(key, secret));
+            return HexFormat.of().formatHex(HmacSha256.ofSecret(key, object.firstSecret()));
         }
-    }
-
-    public SecretBytes tokenKey() {
-        return tokenKey(keys);
-    }
-
-    private static SecretBytes tokenKey(TokenKeys keys) {
-        return keys.tokenKey().orElseThrow(() -> Fault.USER_NOT_LOGGED_IN.because("the login has ended"));
     }
 
     private SecretBytes key(String name) {
@@ -66,6 +77,7 @@ public record PrivateRows(TokenKeys keys, SecureRandom random) {
     }
 
     private static SecretBytes key(TokenKeys keys, String name) {
-        return Hkdf.key(tokenKey(keys), Binding.of("ferrohsm service row").with(name.getBytes(StandardCharsets.UTF_8)));
+        return Hkdf.key(
+                keys.tokenKey(), Binding.of("ferrohsm service row").with(name.getBytes(StandardCharsets.UTF_8)));
     }
 }

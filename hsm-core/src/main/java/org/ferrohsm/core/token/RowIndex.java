@@ -10,7 +10,6 @@ import java.util.UUID;
 import org.ferrohsm.audit.cbor.RecordFields;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.seal.RootKey;
-import org.ferrohsm.core.seal.RootLabel;
 import org.ferrohsm.crypto.primitive.Binding;
 import org.ferrohsm.crypto.primitive.HmacSha256;
 import org.ferrohsm.crypto.primitive.HostJce;
@@ -88,13 +87,11 @@ final class RowIndex {
     }
 
     private byte[] sealed(UUID token, long changes, byte[] digest) {
-        byte[] code = HmacSha256.of(
-                root.key(RootLabel.STATE),
-                Binding.of("ferrohsm rows")
-                        .with(token)
-                        .with(changes)
-                        .with(digest)
-                        .bytes());
+        byte[] code = root.stateMac(Binding.of("ferrohsm rows")
+                .with(token)
+                .with(changes)
+                .with(digest)
+                .bytes());
         byte[] entry = Arrays.copyOf(digest, digest.length + code.length);
         System.arraycopy(code, 0, entry, digest.length, code.length);
         return entry;

@@ -19,7 +19,6 @@ import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.profile.Profile;
 import org.ferrohsm.core.seal.RootKey;
-import org.ferrohsm.core.seal.RootLabel;
 import org.ferrohsm.core.secret.SecretBytes;
 import org.ferrohsm.store.api.Scopes;
 import org.ferrohsm.store.api.StoreReader;
@@ -179,7 +178,7 @@ public final class Slots {
                     "slot " + token.slot() + " has just been taken by another program: try again");
         }
         requireDistinct(tx, token.slot(), token.label());
-        tx.insertToken(token.seal(key(), random));
+        tx.insertToken(token.seal(root, random));
         putFree(tx, token.slot() + 1);
     }
 
@@ -213,7 +212,7 @@ public final class Slots {
     void renew(StoreWriter tx, TokenDescription token, String label, Profile profile) {
         requireDistinct(tx, token.slot(), label);
         Initialisation next = initialisation(tx, token.id()).next(profile);
-        tx.updateToken(new TokenDescription(token.id(), token.slot(), label, next).seal(key(), random));
+        tx.updateToken(new TokenDescription(token.id(), token.slot(), label, next).seal(root, random));
     }
 
     /**
@@ -319,7 +318,7 @@ public final class Slots {
             return known;
         }
         try {
-            return new Slot(row, TokenDescription.open(row, key()), null);
+            return new Slot(row, TokenDescription.open(row, root), null);
         } catch (HsmException e) {
             return new Slot(row, null, e);
         }
@@ -338,10 +337,6 @@ public final class Slots {
             next = Math.max(next, row.slot() + 1L);
         }
         return next;
-    }
-
-    private SecretBytes key() {
-        return root.key(RootLabel.STATE);
     }
 
     /** What is in each slot: the token's id, or nothing in the free slot. */

@@ -12,8 +12,6 @@ import java.util.function.Consumer;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.seal.RootKey;
-import org.ferrohsm.core.seal.RootLabel;
-import org.ferrohsm.core.secret.SecretBytes;
 import org.ferrohsm.crypto.primitive.Binding;
 import org.ferrohsm.crypto.primitive.HmacSha256;
 import org.ferrohsm.store.api.IndexColumn;
@@ -51,7 +49,7 @@ public final class StateRoot implements TokenStates {
 
     /** Starts a new token's root, with no objects. */
     public void start(StoreWriter tx, UUID token) {
-        StateRow.EMPTY.write(tx, token, key(), random);
+        StateRow.EMPTY.write(tx, token, root, random);
     }
 
     /** Takes up a token's rows that have been inserted, and gives what {@link #current} is from then on. */
@@ -85,12 +83,12 @@ public final class StateRoot implements TokenStates {
 
     /** Changes the {@link #stamp} alone: an object that did not open has been repaired. */
     void repaired(StoreWriter tx, UUID token) {
-        read(tx, token).write(tx, token, key(), random);
+        read(tx, token).write(tx, token, root, random);
     }
 
     /** Lets go of all rows: the token's objects have been removed. */
     public void cleared(StoreWriter tx, UUID token) {
-        read(tx, token).cleared().write(tx, token, key(), random);
+        read(tx, token).cleared().write(tx, token, root, random);
     }
 
     /**
@@ -131,13 +129,13 @@ public final class StateRoot implements TokenStates {
         if (found.sameObjects(recorded)) {
             return false;
         }
-        new StateRow(recorded.changes() + 1, found.objects(), found.sum()).write(tx, token, key(), random);
+        new StateRow(recorded.changes() + 1, found.objects(), found.sum()).write(tx, token, root, random);
         return true;
     }
 
     private StateRow sum(StoreReader reader, UUID token, Consumer<ObjectRow> visitor) {
         AtomicReference<StateRow> sum = new AtomicReference<>(StateRow.EMPTY);
-        try (HmacSha256 mac = HmacSha256.keyed(key())) {
+        try (HmacSha256 mac = root.stateMacs()) {
             reader.forEachObject(token, row -> {
                 sum.updateAndGet(before -> before.plus(mac.of(fields(row))).next(1));
                 visitor.accept(row);
@@ -163,23 +161,22 @@ public final class StateRoot implements TokenStates {
     }
 
     private StateRow read(StoreReader reader, UUID token) {
-        return StateRow.read(reader, token, key());
+        return StateRow.read(reader, token, root);
     }
 
     private byte[] write(
             StoreWriter tx, UUID token, StateRow before, StateRow state, SortedMap<byte[], byte[]> changed) {
-        state.write(tx, token, key(), random);
+        state.write(tx, token, root, random);
         index.follow(tx, token, before.changes(), state.changes(), changed);
         return value(token, state);
     }
 
     private byte[] value(UUID token, StateRow state) {
-        return HmacSha256.of(
-                key(), state.bytes(Binding.of("ferrohsm state root").with(token)));
+        return root.stateMac(state.bytes(Binding.of("ferrohsm state root").with(token)));
     }
 
     private byte[] code(ObjectRow row) {
-        return HmacSha256.of(key(), fields(row));
+        return root.stateMac(fields(row));
     }
 
     private static byte[] fields(ObjectRow row) {
@@ -194,10 +191,6 @@ public final class StateRoot implements TokenStates {
             fields.with(value != null).with(value == null ? new byte[0] : value);
         }
         return fields.bytes();
-    }
-
-    private SecretBytes key() {
-        return root.key(RootLabel.STATE);
     }
 
     private static HsmException differs(UUID token) {

@@ -7,6 +7,8 @@ import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.UUID;
 import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.core.seal.RootKey;
+import org.ferrohsm.core.seal.RootLabel;
 import org.ferrohsm.core.secret.SecretBytes;
 import org.ferrohsm.crypto.primitive.Binding;
 import org.ferrohsm.crypto.primitive.Envelope;
@@ -28,7 +30,7 @@ record StateRow(long changes, long objects, byte[] sum) {
 
     static final String ENTRY = "state";
 
-    static StateRow read(StoreReader reader, UUID token, SecretBytes stateKey) {
+    static StateRow read(StoreReader reader, UUID token, RootKey root) {
         byte[] entry = reader.entry(token, ENTRY)
                 .orElseThrow(() -> Fault.DEVICE_ERROR.because("token " + token
                         + " has lost its state root: the store has been changed or damaged; restore it from a backup"));
@@ -37,7 +39,7 @@ record StateRow(long changes, long objects, byte[] sum) {
         }
         long changes = ByteBuffer.wrap(entry).getLong();
         byte[] body;
-        try (SecretBytes key = key(stateKey, token, changes)) {
+        try (SecretBytes key = key(root, token, changes)) {
             body = Envelope.open(
                     key, new byte[0], Arrays.copyOfRange(entry, 8, entry.length), "the state root of token " + token);
         }
@@ -48,9 +50,9 @@ record StateRow(long changes, long objects, byte[] sum) {
         return new StateRow(changes, objects, sum);
     }
 
-    void write(StoreWriter tx, UUID token, SecretBytes stateKey, SecureRandom random) {
+    void write(StoreWriter tx, UUID token, RootKey root, SecureRandom random) {
         byte[] body = ByteBuffer.allocate(40).putLong(objects).put(sum).array();
-        try (SecretBytes key = key(stateKey, token, changes)) {
+        try (SecretBytes key = key(root, token, changes)) {
             byte[] envelope = Envelope.seal(key, new byte[0], body, random);
             tx.putEntry(
                     token,
@@ -101,7 +103,9 @@ record StateRow(long changes, long objects, byte[] sum) {
         return purpose.with(changes).with(objects).with(sum).bytes();
     }
 
-    private static SecretBytes key(SecretBytes stateKey, UUID token, long changes) {
-        return Hkdf.key(stateKey, Binding.of("ferrohsm state").with(token).with(changes));
+    private static SecretBytes key(RootKey root, UUID token, long changes) {
+        return Hkdf.key(
+                root.key(RootLabel.STATE),
+                Binding.of("ferrohsm state").with(token).with(changes));
     }
 }

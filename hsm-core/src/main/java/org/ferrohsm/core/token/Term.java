@@ -4,6 +4,7 @@ package org.ferrohsm.core.token;
 
 import java.util.function.Function;
 import org.ferrohsm.core.secret.SecretBytes;
+import org.ferrohsm.crypto.object.HsmObject;
 import org.ferrohsm.crypto.primitive.Binding;
 import org.ferrohsm.crypto.primitive.HmacSha256;
 
@@ -23,9 +24,10 @@ public final class Term {
         return new Term(purpose, objectClass, key -> HmacSha256.of(key, value));
     }
 
-    /** The secret is borrowed for as long as the term is used. */
-    public static Term of(String purpose, long objectClass, SecretBytes value) {
-        return new Term(purpose, objectClass, key -> HmacSha256.ofSecret(key, value));
+    /** The term for a key's secret value, which is borrowed for as long as the term is used. */
+    public static Term ofSecret(String purpose, HsmObject object) {
+        SecretBytes value = object.firstSecret();
+        return new Term(purpose, object.objectClass(), key -> HmacSha256.ofSecret(key, value));
     }
 
     byte[] digest(SecretBytes key) {

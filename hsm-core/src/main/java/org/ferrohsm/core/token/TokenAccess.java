@@ -227,7 +227,7 @@ public final class TokenAccess implements AutoCloseable {
      */
     public HsmObject openSource(long handle, Fault otherwise) {
         HsmObject key = open(handle, otherwise);
-        if (key.onToken() || !key.firstUse().isStored() || key.secrets().types().isEmpty()) {
+        if (key.onToken() || !key.firstUse().isStored() || !key.hasSecrets()) {
             return key;
         }
         AttributeSet binding = writer.binding(keys(), key);

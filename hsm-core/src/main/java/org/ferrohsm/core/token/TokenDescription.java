@@ -8,7 +8,8 @@ import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.UUID;
 import org.ferrohsm.core.profile.Profile;
-import org.ferrohsm.core.secret.SecretBytes;
+import org.ferrohsm.core.seal.RootKey;
+import org.ferrohsm.core.seal.RootLabel;
 import org.ferrohsm.crypto.primitive.Binding;
 import org.ferrohsm.crypto.primitive.Envelope;
 import org.ferrohsm.store.api.TokenRow;
@@ -42,16 +43,16 @@ public record TokenDescription(UUID id, int slot, String label, Initialisation i
         return initialisation.profile();
     }
 
-    TokenRow seal(SecretBytes key, SecureRandom random) {
-        return seal(key, 0, random);
+    TokenRow seal(RootKey root, SecureRandom random) {
+        return seal(root, 0, random);
     }
 
     /** The same token in a row that says that its policy has version 2. */
-    public static TokenRow markCovered(TokenRow row, SecretBytes key, SecureRandom random) {
-        return open(row, key).seal(key, COVERED, random);
+    public static TokenRow markCovered(TokenRow row, RootKey root, SecureRandom random) {
+        return open(row, root).seal(root, COVERED, random);
     }
 
-    private TokenRow seal(SecretBytes key, int flags, SecureRandom random) {
+    private TokenRow seal(RootKey root, int flags, SecureRandom random) {
         byte[] text = label.getBytes(StandardCharsets.UTF_8);
         byte[] plain = ByteBuffer.allocate(SECOND_HEADER + text.length)
                 .put(SECOND_FORMAT)
@@ -59,7 +60,7 @@ public record TokenDescription(UUID id, int slot, String label, Initialisation i
                 .putLong(initialisation.number())
                 .put(text)
                 .array();
-        return new TokenRow(id, slot, Envelope.seal(key, associated(id, slot), plain, random));
+        return new TokenRow(id, slot, Envelope.seal(root.key(RootLabel.STATE), associated(id, slot), plain, random));
     }
 
     /**
@@ -67,8 +68,9 @@ public record TokenDescription(UUID id, int slot, String label, Initialisation i
      *
      * @throws org.ferrohsm.core.fault.HsmException DEVICE_ERROR if the row is not as it was sealed
      */
-    public static TokenDescription open(TokenRow row, SecretBytes key) {
-        byte[] plain = Envelope.open(key, associated(row.id(), row.slot()), row.sealed(), "token " + row.id());
+    public static TokenDescription open(TokenRow row, RootKey root) {
+        byte[] plain = Envelope.open(
+                root.key(RootLabel.STATE), associated(row.id(), row.slot()), row.sealed(), "token " + row.id());
         if (plain.length < SECOND_HEADER || plain[0] != SECOND_FORMAT) {
             String label = new String(plain, StandardCharsets.UTF_8);
             return new TokenDescription(row.id(), row.slot(), label, Initialisation.FIRST);

@@ -56,9 +56,18 @@ public final class TokenKeys implements AutoCloseable {
         return initialisation;
     }
 
-    /** The token key itself, lent, for wrapping it under another PIN; empty before a login. */
-    public Optional<SecretBytes> tokenKey() {
-        return tokenKey;
+    /** Whether these keys open private objects, as those of a login do. */
+    public boolean openPrivate() {
+        return tokenKey.isPresent();
+    }
+
+    /**
+     * The token key itself, lent.
+     *
+     * @throws org.ferrohsm.core.fault.HsmException USER_NOT_LOGGED_IN without a login
+     */
+    public SecretBytes tokenKey() {
+        return tokenKey.orElseThrow(() -> Fault.USER_NOT_LOGGED_IN.because("the login has ended"));
     }
 
     SecretBytes forObjects(boolean isPrivate) {

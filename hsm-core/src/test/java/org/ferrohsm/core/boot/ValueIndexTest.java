@@ -206,7 +206,7 @@ class ValueIndexTest {
             Map<String, byte[]> entries = index(token);
             TokenKeys keys = token.session.access().keys();
             Function<String, SecretBytes> key = purpose -> Hkdf.key(
-                    keys.tokenKey().orElseThrow(),
+                    keys.tokenKey(),
                     Binding.of(purpose).with(keys.initialisation().number()));
             byte[] term = Binding.of("value")
                     .with(Cko.CKO_SECRET_KEY)

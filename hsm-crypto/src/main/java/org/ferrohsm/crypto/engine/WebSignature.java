@@ -57,14 +57,12 @@ public enum WebSignature {
         return generator.generateKeyPair();
     }
 
-    /** Opens a private key and wipes {@code pkcs8}. */
+    /** Opens a private key; {@code pkcs8} stays the caller's to wipe. */
     public PrivateKey open(Engines engines, byte[] pkcs8) {
         try {
             return engines.keyFactory(keyAlgorithm).generatePrivate(new PKCS8EncodedKeySpec(pkcs8));
         } catch (GeneralSecurityException e) {
             throw Fault.DEVICE_ERROR.because("a key for " + this + " is damaged", e);
-        } finally {
-            Arrays.fill(pkcs8, (byte) 0);
         }
     }
 

@@ -3,7 +3,9 @@
 package org.ferrohsm.crypto.object;
 
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
@@ -80,6 +82,11 @@ public final class HsmObject implements OpenedKey, AutoCloseable {
                 && secrets.types().stream().allMatch(type -> secret(type).matches(key.secret(type)));
     }
 
+    /** The same object as it is stored again, after it was lost. */
+    public HsmObject recovered(long newVersion, AttributeSet changed) {
+        return new HsmObject(id, newVersion, changed, secrets.copy());
+    }
+
     /** Another object with the same secrets. */
     public HsmObject copied(UUID copy, AttributeSet changed) {
         return new HsmObject(copy, 1, changed, secrets.copy(), firstUse);
@@ -101,6 +108,21 @@ public final class HsmObject implements OpenedKey, AutoCloseable {
 
     public SecretAttributes secrets() {
         return secrets;
+    }
+
+    /** Whether it has a secret attribute. A shared key's front has none. */
+    public boolean hasSecrets() {
+        return !secrets.types().isEmpty();
+    }
+
+    /** The length in bytes of a secret CKA_VALUE; empty if it has none. */
+    public OptionalInt valueLength() {
+        return secrets.length(Cka.CKA_VALUE);
+    }
+
+    /** The secret attribute of the lowest type, which stands for the key's value in digests. */
+    public SecretBytes firstSecret() {
+        return secret(Collections.min(secrets.types()));
     }
 
     /** Roughly the bytes that it occupies in memory. */

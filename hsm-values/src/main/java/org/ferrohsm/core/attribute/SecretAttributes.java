@@ -4,6 +4,7 @@ package org.ferrohsm.core.attribute;
 
 import java.util.Collections;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
 import org.ferrohsm.core.secret.SecretBytes;
@@ -34,6 +35,12 @@ public final class SecretAttributes implements AutoCloseable {
 
     public @Nullable SecretBytes get(long type) {
         return values.get(type);
+    }
+
+    /** The length in bytes of one value; empty if there is none. */
+    public OptionalInt length(long type) {
+        SecretBytes value = values.get(type);
+        return value == null ? OptionalInt.empty() : OptionalInt.of(value.length());
     }
 
     /** Types in ascending order. */

@@ -22,7 +22,6 @@ import org.ferrohsm.audit.cbor.CborException;
 import org.ferrohsm.audit.log.AuditHead;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.seal.RootKey;
-import org.ferrohsm.core.seal.RootLabel;
 import org.ferrohsm.crypto.primitive.Binding;
 import org.ferrohsm.crypto.primitive.HmacSha256;
 import org.ferrohsm.store.api.Scopes;
@@ -110,8 +109,7 @@ final class StateEntries {
     }
 
     private byte[] mac(StoreReader tx, String name, byte[] content) {
-        return HmacSha256.of(
-                root.key(RootLabel.STATE),
+        return root.stateMac(
                 Binding.of("ferrohsm backup state")
                         .with(log(tx))
                         .with(name.getBytes(UTF_8))

@@ -16,7 +16,6 @@ import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.governance.policy.PolicyReader;
 import org.ferrohsm.core.seal.RootKey;
-import org.ferrohsm.core.seal.RootLabel;
 import org.ferrohsm.core.token.HashTree;
 import org.ferrohsm.core.token.ObjectListing;
 import org.ferrohsm.core.token.StateRoot;
@@ -103,7 +102,7 @@ public final class Coverage implements TokenStates {
      * @throws HsmException DEVICE_ERROR if a row is damaged
      */
     public Optional<String> compare(StoreReader tx, TokenRow row, TokenSummary logged) {
-        UUID token = TokenDescription.open(row, root.key(RootLabel.STATE)).id();
+        UUID token = TokenDescription.open(row, root).id();
         stateRoot.verify(tx, token);
         if (!Arrays.equals(logged.stateRoot(), stateRoot.current(tx, token))) {
             return Optional.of("objects");
@@ -186,7 +185,7 @@ public final class Coverage implements TokenStates {
 
     /** The row in the form that release 1.0.0 refuses, whose writes would not keep this state. */
     TokenRow marked(TokenRow row) {
-        return TokenDescription.markCovered(row, root.key(RootLabel.STATE), random);
+        return TokenDescription.markCovered(row, root, random);
     }
 
     /** Puts the digest of the entries into the book, with a record of that. */

@@ -45,7 +45,7 @@ public final class RowSealer {
 
     /** What stands for a key's value in counts; a public key is counted by itself. */
     String valueOf(UUID token, HsmObject key) {
-        return key.secrets().types().isEmpty() && !SharedKey.is(key.attributes())
+        return !key.hasSecrets() && !SharedKey.is(key.attributes())
                 ? key.id().toString()
                 : KeyBindings.valueName(root, token, key);
     }
