@@ -13,6 +13,7 @@ import tempfile
 import time
 from collections.abc import Callable
 from contextlib import ExitStack
+from functools import partial
 from pathlib import Path
 from statistics import median
 
@@ -105,12 +106,14 @@ def vault(home: Module, stack: ExitStack) -> Callable[[], Cost]:
     return lambda: timed(home, "vault", "write", "transit/sign/ec", f"input={'A' * 43}=")
 
 
-def service(home: Module, stack: ExitStack) -> Callable[[], Cost]:
+def service(home: Module, stack: ExitStack) -> dict[str, str]:
+    """Starts the service, and returns the options that reach it by each scheme."""
     ferrohsm(home, f"client add bench --owner bench --allow sign,verify --keys ec {OFFICER}")
     (home.home / "credential").write_text(home.run(str(home.command), *f"client token bench {OFFICER}".split()))
     home.environment["FERROHSM_CREDENTIAL_FILE"] = "credential"
-    url = serve(home, stack, str(home.command), "serve", "--listen", "http://{}")
-    return lambda: ferrohsm(home, f"{SIGN} --server {url}")
+    (home.home / "ferrohsm.conf").write_text(f"serve.folder = {home.home}/service\n")
+    plain, secure = (serve(home, stack, str(home.command), "serve", "--listen", scheme + "://{}") for scheme in ("http", "https"))
+    return {"HTTP": f"--server {plain}", "HTTPS": f"--server {secure.replace('http', 'https')} --ca service/tls.crt"}
 
 
 def report(name: str, pairs: list[tuple[Cost, Cost]]) -> None:
@@ -121,6 +124,14 @@ def report(name: str, pairs: list[tuple[Cost, Cost]]) -> None:
 def compare(name: str, turns: int, ours: Callable[[], Cost], other: Callable[[], Cost]) -> None:
     """The two take turns, because the speed of a virtual machine drifts."""
     report(name, [(ours(), other()) for _ in range(turns + 1)])
+
+
+def compare_remote(home: Module, servers: dict[str, str], before: Path, turns: int) -> None:
+    """Both commands call the same service."""
+    for scheme, server in servers.items():
+        line = f"{SIGN} {server}".split()
+        compare(f"`key sign --server` over {scheme}, to the earlier build's", turns,
+                partial(timed, home, str(home.command), *line), partial(timed, home, str(before / "bin/ferrohsm"), *line))
 
 
 def compare_builds(dist: Path, before: Path, folder: Path, turns: int) -> None:
@@ -138,24 +149,32 @@ def main() -> None:
     parser.add_argument("dist", type=Path, help="a folder that `make dist` built")
     parser.add_argument("--before", type=Path, help="an earlier build, to compare the first signature, the daemon and the provider with")
     parser.add_argument("--turns", type=int, default=11, help="how often each command runs for a row (11)")
+    parser.add_argument("--only-server", action="store_true", help="compare only `key sign --server` with the earlier build")
     options = parser.parse_args()
+    if options.only_server and not options.before:
+        sys.exit("--only-server needs --before")
     for build in filter(None, (options.dist, options.before)):
         if not (build / "bin/ferrohsm").exists():
             sys.exit(f"{build} has no bin/ferrohsm: give a folder that `make dist` built")
     if options.turns < 1:
         sys.exit("--turns must be at least 1")
-    if not shutil.which("vault"):
+    if not options.only_server and not shutil.which("vault"):
         sys.exit("vault is not on the PATH: `interop-tests/service/programs.sh FOLDER` installs it in FOLDER/bin")
     dist = options.dist.resolve()
     with tempfile.TemporaryDirectory() as work, ExitStack() as stack:
         folder = Path(work)
         home = new_home(dist, folder)
         stack.callback(home.stop)
-        theirs = vault(home, stack)
+        servers = service(home, stack)
         heading("ratio", "elapsed time", "processor time")
+        if options.before:
+            compare_remote(home, servers, options.before.resolve(), options.turns)
+        if options.only_server:
+            return
+        theirs = vault(home, stack)
         compare("a later `key sign`, to `vault write`", options.turns, lambda: ferrohsm(home, f"{SIGN} {LOGIN}"), theirs)
         compare("a later `key list`, to the same", options.turns, lambda: ferrohsm(home, f"key list {LOGIN}"), theirs)
-        compare("`key sign --server`, to the same", options.turns, service(home, stack), theirs)
+        compare("`key sign --server`, to the same", options.turns, lambda: ferrohsm(home, f"{SIGN} {servers['HTTP']}"), theirs)
         if options.before:
             compare_builds(dist, options.before.resolve(), folder, options.turns)
 

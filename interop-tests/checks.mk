@@ -354,6 +354,10 @@ bench-builds.alias = selftest-bench
 bench-command.about = the command against Vault's, which must be on the PATH, and against the earlier dist in FROM if given
 bench-command.run = python3 -B benchmarks/command.py dist $(FROM:%=--before %) $(TURNS:%=--turns %)
 
+bench-server.about = key sign --server, over HTTP and HTTPS, against the earlier dist in FROM
+bench-server.run = python3 -B benchmarks/command.py dist --only-server $(TURNS:%=--turns %) \
+	--before "$(or $(FROM),$(error FROM must name the dist folder of the earlier build))"
+
 bench-import.about = the import of KEYS (10,000) SoftHSM2 keys against one C_CreateObject for each
 bench-import.packages = test
 bench-import.run = benchmarks/import.py dist $(or $(KEYS),10000)

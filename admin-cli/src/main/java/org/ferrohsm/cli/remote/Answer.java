@@ -3,9 +3,6 @@
 package org.ferrohsm.cli.remote;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.MissingNode;
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import org.ferrohsm.cli.output.CliException;
@@ -78,10 +75,6 @@ public record Answer(String origin, HttpAnswer http) {
     }
 
     private JsonNode parsed() {
-        try {
-            return new ObjectMapper().readTree(http.body());
-        } catch (IOException e) {
-            return MissingNode.getInstance();
-        }
+        return JsonBytes.read(http.body());
     }
 }

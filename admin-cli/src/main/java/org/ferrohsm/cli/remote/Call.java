@@ -2,8 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.cli.remote;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
@@ -17,13 +15,9 @@ public record Call(String method, String path, Map<String, String> headers, byte
         return new Call("DELETE", path, Map.of(), new byte[0]);
     }
 
-    /** {@code json} is a map or a tree. Byte arrays in it become base64. */
-    public static Call post(String path, Object json) {
-        try {
-            return post(path, "application/json", new ObjectMapper().writeValueAsBytes(json));
-        } catch (JsonProcessingException e) {
-            throw new IllegalArgumentException("not a JSON value", e);
-        }
+    /** Byte arrays in {@code json} become base64. */
+    public static Call post(String path, Map<String, ?> json) {
+        return post(path, "application/json", JsonBytes.write(json));
     }
 
     public static Call post(String path, String type, byte[] body) {

@@ -3,8 +3,6 @@
 package org.ferrohsm.cli.remote;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import java.io.IOException;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.Optional;
@@ -16,12 +14,11 @@ record Jwt(JsonNode claims) {
         String[] parts = credential.split("\\.", -1);
         try {
             return parts.length == 3
-                    ? Optional.of(new ObjectMapper()
-                                    .readTree(Base64.getUrlDecoder().decode(parts[1])))
+                    ? Optional.of(JsonBytes.read(Base64.getUrlDecoder().decode(parts[1])))
                             .filter(JsonNode::isObject)
                             .map(Jwt::new)
                     : Optional.empty();
-        } catch (IOException | IllegalArgumentException e) {
+        } catch (IllegalArgumentException e) {
             return Optional.empty();
         }
     }

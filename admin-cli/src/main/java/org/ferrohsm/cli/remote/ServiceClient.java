@@ -152,7 +152,8 @@ public final class ServiceClient {
 
     private Answer attempt(Call call) throws IOException {
         return new Answer(
-                origin, sender.send(call.method(), URI.create(origin + call.path()), call.headers(), call.body()));
+                origin,
+                sender.sendOneOfFew(call.method(), URI.create(origin + call.path()), call.headers(), call.body()));
     }
 
     private static Duration shorter(Duration one, Duration other) {

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.Security;
@@ -20,12 +21,18 @@ import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509TrustManager;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.text.PemBlock;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The CAs that are trusted where the user names none: Java's, and on our own runtime also the system's. Nothing updates that
  * runtime's trust store, so scripts/runtime.sh lists the system's bundles in a security property.
  */
 public final class DefaultTrust {
+    /** Parsing the CAs takes longer than a request. A bundle that has been updated since is read again. */
+    private record Parsed(Path bundle, FileTime modified, long size, SSLContext context) {}
+
+    private static @Nullable Parsed latest;
+
     private DefaultTrust() {}
 
     public static List<X509Certificate> roots() {
@@ -34,8 +41,17 @@ public final class DefaultTrust {
 
     /** Empty if Java's default context trusts the same. */
     static Optional<SSLContext> context() {
+        return bundle().map(DefaultTrust::context);
+    }
+
+    static synchronized SSLContext context(Path bundle) {
         try {
-            return bundle().isEmpty() ? Optional.empty() : Optional.of(Authorities.trusting(roots()));
+            FileTime modified = Files.getLastModifiedTime(bundle);
+            long size = Files.size(bundle);
+            if (latest == null || !latest.equals(new Parsed(bundle, modified, size, latest.context))) {
+                latest = new Parsed(bundle, modified, size, Authorities.trusting(roots(Optional.of(bundle))));
+            }
+            return latest.context;
         } catch (GeneralSecurityException | IOException e) {
             throw Fault.GENERAL_ERROR.because("cannot set up TLS: " + e.getMessage(), e);
         }

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.net.ConnectException;
+import java.net.Proxy;
 import java.net.URI;
 import java.net.UnknownHostException;
 import java.net.http.HttpClient;
@@ -15,9 +16,11 @@ import java.net.http.HttpResponse;
 import java.nio.channels.UnresolvedAddressException;
 import java.security.cert.CertificateException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -26,11 +29,16 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLSocketFactory;
 import org.jspecify.annotations.Nullable;
 
 /** Sends HTTP requests, with limits on the size of the answer and on the time until its last byte. */
 public final class HttpSender {
     private static final int MAX_ANSWER = 1 << 20;
+    /** A server can refuse a longer body before it has read it all, and only {@link #client} hears that. */
+    private static final int MAX_BLOCKING_BODY = 1 << 16;
+
+    private static final Set<String> BLOCKING_METHODS = Set.of("GET", "POST", "DELETE");
     private static final int PROXY_WANTS_PASSWORD = 407;
     private static final String PASSWORD_REFUSED =
             "the proxy wants a valid user and password (status 407). See docs/operate/proxy.md";
@@ -42,6 +50,9 @@ public final class HttpSender {
 
     /** Made on first use, because that takes longer than most programs run. */
     private @Nullable HttpClient client;
+
+    /** Connections are used again only with the same factory. */
+    private @Nullable SSLSocketFactory sockets;
 
     /** {@code tls} is null for {@link DefaultTrust}. */
     public HttpSender(Duration limit, @Nullable SSLContext tls, Proxies proxies) {
@@ -67,7 +78,47 @@ public final class HttpSender {
         return exchange(method, uri, headers, body, null, within);
     }
 
-    /** The same, but the body of an answer with status 200 goes to {@code file}. It can have any size, and the time limit applies to each pause. */
+    /** The same as {@link #send}, for a program that ends after a few requests. It does without {@link #client} if it can. */
+    public HttpAnswer sendOneOfFew(String method, URI uri, Map<String, String> headers, byte[] body)
+            throws IOException {
+        if (!BLOCKING_METHODS.contains(method)
+                || body.length > MAX_BLOCKING_BODY
+                || proxies.route(uri).isPresent()
+                || !proxies.selector().select(uri).equals(List.of(Proxy.NO_PROXY))) {
+            return send(method, uri, headers, body);
+        }
+        SSLSocketFactory secure = "https".equalsIgnoreCase(uri.getScheme()) ? sockets() : null;
+        try {
+            Optional<HttpAnswer> answer =
+                    new BlockingExchange(method, uri, headers, body, secure, limit, maxAnswer).run();
+            if (answer.isEmpty()) {
+                throw tooLong(uri);
+            }
+            return unlessProxyRefuses(uri, answer.get());
+        } catch (TimeoutException e) {
+            throw tooSlow(uri, limit, e);
+        } catch (ExecutionException e) {
+            if (e.getCause() instanceof IllegalArgumentException wrong) {
+                throw wrong;
+            }
+            throw unreachable(uri, Objects.requireNonNullElse(e.getCause(), e));
+        } catch (InterruptedException e) {
+            throw interrupted(uri, e);
+        }
+    }
+
+    private synchronized @Nullable SSLSocketFactory sockets() {
+        if (sockets == null) {
+            sockets = context().map(SSLContext::getSocketFactory).orElse(null);
+        }
+        return sockets;
+    }
+
+    private Optional<SSLContext> context() {
+        return Optional.ofNullable(tls).or(DefaultTrust::context);
+    }
+
+    /** The same as {@link #send}, but the body of an answer with status 200 goes to {@code file}. It can have any size, and the time limit applies to each pause. */
     public HttpAnswer download(String method, URI uri, Map<String, String> headers, OutputStream file)
             throws IOException {
         return exchange(method, uri, headers, new byte[0], file, limit);
@@ -107,29 +158,46 @@ public final class HttpSender {
             // The request's own timeout would end with the headers (JDK-8258397).
             await(CompletableFuture.anyOf(exchange, tooLong), toFile, within);
             if (tooLong.isDone()) {
-                throw new IOException(uri.getAuthority() + " answered with more than " + (maxAnswer >> 20) + " MiB");
+                throw tooLong(uri);
             }
             HttpResponse<Void> response = exchange.get();
-            if (response.statusCode() == PROXY_WANTS_PASSWORD) {
-                throw new IOException(name(uri) + " cannot be reached: " + PASSWORD_REFUSED);
-            }
-            return new HttpAnswer(response.statusCode(), answer.toByteArray(), response.headers());
+            return unlessProxyRefuses(
+                    uri, new HttpAnswer(response.statusCode(), answer.toByteArray(), response.headers()));
         } catch (TimeoutException e) {
-            throw new NoAnswerException(
-                    name(uri) + " did not finish its answer within "
-                            + within.plusMillis(500).toSeconds() + " s",
-                    e);
+            throw tooSlow(uri, within, e);
         } catch (ExecutionException e) {
             if (toFile != null && toFile.failure != null) {
                 throw new UncheckedIOException(toFile.failure);
             }
             throw unreachable(uri, Objects.requireNonNullElse(e.getCause(), e));
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IOException("interrupted while waiting for " + uri.getAuthority(), e);
+            throw interrupted(uri, e);
         } finally {
             exchange.cancel(true);
         }
+    }
+
+    private HttpAnswer unlessProxyRefuses(URI uri, HttpAnswer answer) throws IOException {
+        if (answer.status() == PROXY_WANTS_PASSWORD) {
+            throw new IOException(name(uri) + " cannot be reached: " + PASSWORD_REFUSED);
+        }
+        return answer;
+    }
+
+    private IOException tooLong(URI uri) {
+        return new IOException(uri.getAuthority() + " answered with more than " + (maxAnswer >> 20) + " MiB");
+    }
+
+    private IOException tooSlow(URI uri, Duration within, TimeoutException cause) throws IOException {
+        return new NoAnswerException(
+                name(uri) + " did not finish its answer within "
+                        + within.plusMillis(500).toSeconds() + " s",
+                cause);
+    }
+
+    private static IOException interrupted(URI uri, InterruptedException cause) {
+        Thread.currentThread().interrupt();
+        return new IOException("interrupted while waiting for " + uri.getAuthority(), cause);
     }
 
     private void await(CompletableFuture<?> end, @Nullable FileBody file, Duration within)
@@ -185,7 +253,7 @@ public final class HttpSender {
         }
         String reason = root instanceof UnresolvedAddressException || root instanceof UnknownHostException
                 ? "the host is unknown"
-                : failure instanceof ConnectException && message.isEmpty()
+                : failure instanceof ConnectException && (message.isEmpty() || message.startsWith("Connection refused"))
                         ? "the connection was refused, or there is no route"
                         : failure.toString();
         return new NoAnswerException(start + reason, failure);
@@ -216,7 +284,7 @@ public final class HttpSender {
                     .connectTimeout(limit)
                     .proxy(proxies.selector())
                     .followRedirects(HttpClient.Redirect.NEVER);
-            Optional.ofNullable(tls).or(DefaultTrust::context).ifPresent(builder::sslContext);
+            context().ifPresent(builder::sslContext);
             client = builder.build();
         }
         return client;

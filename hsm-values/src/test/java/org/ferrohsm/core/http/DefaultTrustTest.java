@@ -3,6 +3,8 @@
 package org.ferrohsm.core.http;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotSame;
+import static org.junit.jupiter.api.Assertions.assertSame;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -10,6 +12,7 @@ import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Optional;
+import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -36,6 +39,15 @@ class DefaultTrustTest {
         List<X509Certificate> all = DefaultTrust.roots(Optional.of(Files.writeString(folder.resolve("cas"), BUNDLE)));
         assertEquals(ofJava.size() + 1, all.size());
         assertEquals("CN=ca", all.get(ofJava.size()).getSubjectX500Principal().getName());
+    }
+
+    @Test
+    void a_bundle_is_parsed_again_only_after_it_has_changed(@TempDir Path folder) throws IOException {
+        Path bundle = Files.writeString(folder.resolve("cas"), BUNDLE);
+        SSLContext first = DefaultTrust.context(bundle);
+        assertSame(first, DefaultTrust.context(bundle));
+        Files.writeString(bundle, "");
+        assertNotSame(first, DefaultTrust.context(bundle));
     }
 
     @Test
