@@ -4,9 +4,13 @@ package org.ferrohsm.test;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.ferrohsm.core.attribute.Der.BIT_STRING;
+import static org.ferrohsm.core.attribute.Der.INTEGER;
+import static org.ferrohsm.core.attribute.Der.OCTET_STRING;
+import static org.ferrohsm.core.attribute.Der.SEQUENCE;
+import static org.ferrohsm.core.attribute.Der.element;
 
 import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
 import java.math.BigInteger;
 import java.net.IDN;
 import java.net.InetAddress;
@@ -34,13 +38,9 @@ import org.ferrohsm.jca.FerroHsmProvider;
 
 /** A certificate authority for one test token (RFC 5280). Its key is the platform's, so that it is no entry of the token. */
 final class TestAuthority {
-    private static final int INTEGER = 0x02;
-    private static final int BIT_STRING = 0x03;
-    private static final int OCTET_STRING = 0x04;
     private static final int UTF8_STRING = 0x0c;
     private static final int UTC_TIME = 0x17;
     private static final int GENERALIZED_TIME = 0x18;
-    private static final int SEQUENCE = 0x30;
     private static final int SET = 0x31;
     private static final int KEY_IDENTIFIER = 0x80;
     private static final int DNS_NAME = 0x82;
@@ -78,34 +78,35 @@ final class TestAuthority {
 
     /** A certificate for TLS servers and clients, and for any other use of the key. */
     X509Certificate issue(String commonName, byte[] publicKeyInfo, List<String> hosts) throws GeneralSecurityException {
-        byte[] names = der(SEQUENCE, hosts.stream().map(TestAuthority::host).toArray(byte[][]::new));
+        byte[] names = element(SEQUENCE, hosts.stream().map(TestAuthority::host).toArray(byte[][]::new));
         return sign(name(commonName), publicKeyInfo, extension(ALTERNATIVE_NAMES, names));
     }
 
     private X509Certificate sign(byte[] subject, byte[] publicKeyInfo, byte[] extensions)
             throws GeneralSecurityException {
         ZonedDateTime now = ZonedDateTime.now(ZoneOffset.UTC);
-        byte[] issuerId = der(KEY_IDENTIFIER, keyId(pair.getPublic().getEncoded()));
-        byte[] content = der(
+        byte[] issuerId = element(KEY_IDENTIFIER, keyId(pair.getPublic().getEncoded()));
+        byte[] content = element(
                 SEQUENCE,
                 hex(VERSION_3),
-                der(INTEGER, new BigInteger(120, RANDOM).add(BigInteger.ONE).toByteArray()),
+                element(INTEGER, new BigInteger(120, RANDOM).add(BigInteger.ONE).toByteArray()),
                 hex(ECDSA_WITH_SHA256),
                 name,
-                der(SEQUENCE, time(now.minusDays(1)), time(now.plusYears(1))),
+                element(SEQUENCE, time(now.minusDays(1)), time(now.plusYears(1))),
                 subject,
                 publicKeyInfo,
-                der(
+                element(
                         EXTENSIONS,
-                        der(
+                        element(
                                 SEQUENCE,
-                                extension(SUBJECT_KEY_ID, der(OCTET_STRING, keyId(publicKeyInfo))),
-                                extension(AUTHORITY_KEY_ID, der(SEQUENCE, issuerId)),
+                                extension(SUBJECT_KEY_ID, element(OCTET_STRING, keyId(publicKeyInfo))),
+                                extension(AUTHORITY_KEY_ID, element(SEQUENCE, issuerId)),
                                 extensions)));
         Signature signer = Signature.getInstance("SHA256withECDSA", platform("Signature", "SHA256withECDSA"));
         signer.initSign(pair.getPrivate());
         signer.update(content);
-        byte[] signed = der(SEQUENCE, content, hex(ECDSA_WITH_SHA256), der(BIT_STRING, new byte[1], signer.sign()));
+        byte[] signed =
+                element(SEQUENCE, content, hex(ECDSA_WITH_SHA256), element(BIT_STRING, new byte[1], signer.sign()));
         return (X509Certificate)
                 CertificateFactory.getInstance("X.509").generateCertificate(new ByteArrayInputStream(signed));
     }
@@ -122,14 +123,14 @@ final class TestAuthority {
         try {
             if (ADDRESS.matcher(host).matches()) {
                 // In brackets, what is no IPv6 address is refused and not looked up.
-                return der(
+                return element(
                         IP_ADDRESS,
                         InetAddress.getByName(host.contains(":") ? "[" + host + "]" : host)
                                 .getAddress());
             }
             String ascii = IDN.toASCII(host);
             if (HOST.matcher(ascii).matches()) {
-                return der(DNS_NAME, ascii.getBytes(US_ASCII));
+                return element(DNS_NAME, ascii.getBytes(US_ASCII));
             }
         } catch (UnknownHostException e) {
             throw new IllegalArgumentException(host + " is not an IP address: give a host without a port", e);
@@ -145,34 +146,23 @@ final class TestAuthority {
     }
 
     private static byte[] name(String commonName) {
-        return der(SEQUENCE, der(SET, der(SEQUENCE, hex(COMMON_NAME), der(UTF8_STRING, commonName.getBytes(UTF_8)))));
+        return element(
+                SEQUENCE,
+                element(SET, element(SEQUENCE, hex(COMMON_NAME), element(UTF8_STRING, commonName.getBytes(UTF_8)))));
     }
 
     private static byte[] time(ZonedDateTime time) {
         boolean isShort = time.getYear() < 2050;
         String text = DateTimeFormatter.ofPattern((isShort ? "uu" : "uuuu") + "MMddHHmmss'Z'", Locale.ROOT)
                 .format(time);
-        return der(isShort ? UTC_TIME : GENERALIZED_TIME, text.getBytes(US_ASCII));
+        return element(isShort ? UTC_TIME : GENERALIZED_TIME, text.getBytes(US_ASCII));
     }
 
     private static byte[] extension(String id, byte[] value) {
-        return der(SEQUENCE, hex(id), der(OCTET_STRING, value));
+        return element(SEQUENCE, hex(id), element(OCTET_STRING, value));
     }
 
     private static byte[] hex(String digits) {
         return HexFormat.of().parseHex(digits);
-    }
-
-    private static byte[] der(int tag, byte[]... parts) {
-        int length = Arrays.stream(parts).mapToInt(part -> part.length).sum();
-        ByteArrayOutputStream element = new ByteArrayOutputStream();
-        element.write(tag);
-        int digits = length < 0x80 ? 0 : (BigInteger.valueOf(length).bitLength() + 7) / 8;
-        element.write(digits == 0 ? length : 0x80 + digits);
-        for (int digit = digits - 1; digit >= 0; digit--) {
-            element.write(length >> (8 * digit));
-        }
-        Arrays.stream(parts).forEach(element::writeBytes);
-        return element.toByteArray();
     }
 }

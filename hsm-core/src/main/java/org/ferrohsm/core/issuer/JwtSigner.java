@@ -12,12 +12,12 @@ import org.ferrohsm.core.admin.ClientOperations.Client;
 import org.ferrohsm.core.admin.IssuerOperations.IssuedJwt;
 import org.ferrohsm.core.admin.IssuerOperations.IssuerSettings;
 import org.ferrohsm.core.admin.IssuerOperations.JwtRequest;
+import org.ferrohsm.core.attribute.DerSignature;
 import org.ferrohsm.core.service.IssuerKeys;
 import org.ferrohsm.core.text.Glob;
 import org.ferrohsm.core.text.Jwk;
 import org.ferrohsm.core.token.Identities;
 import org.ferrohsm.crypto.engine.WebSignature;
-import org.ferrohsm.crypto.mechanism.family.EcdsaSignature;
 
 /** Signs the JWTs that an issuer's rules and a client's rights allow, and rotates the key first if that is due. */
 public final class JwtSigner {
@@ -98,7 +98,7 @@ public final class JwtSigner {
         }
         byte[] signature = keys.sign(caller.session(), name, opened, text.getBytes(StandardCharsets.US_ASCII));
         return algorithm == WebSignature.ES256
-                ? EcdsaSignature.parse(signature, P256_WIDTH).orElseThrow()
+                ? DerSignature.toHalves(signature, P256_WIDTH).orElseThrow()
                 : signature;
     }
 }

@@ -15,11 +15,11 @@ import org.ferrohsm.core.admin.ClientOperations.Right;
 import org.ferrohsm.core.admin.IssuerOperations.CheckedJwt;
 import org.ferrohsm.core.admin.IssuerOperations.JwtVerdict;
 import org.ferrohsm.core.admin.IssuerOperations.KeyState;
+import org.ferrohsm.core.attribute.DerSignature;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.service.IssuerKeys;
 import org.ferrohsm.crypto.engine.Engines;
 import org.ferrohsm.crypto.engine.WebSignature;
-import org.ferrohsm.crypto.mechanism.family.EcdsaSignature;
 
 /** Verifies the JWTs of a token's issuers, and counts checked JWTs in the audit log for {@code issuer report}. */
 public record JwtVerifier(IssuerDirectory directory, IssuerKeys keys, AuditLog audit, Engines engines, Clock clock) {
@@ -93,7 +93,7 @@ public record JwtVerifier(IssuerDirectory directory, IssuerKeys keys, AuditLog a
                         engines,
                         key.publicKey(),
                         jwt.signed(),
-                        ecdsa ? EcdsaSignature.toDer(jwt.signature()) : jwt.signature());
+                        ecdsa ? DerSignature.toDer(jwt.signature()) : jwt.signature());
     }
 
     /** Legacy tokens are older than the issuer, so they have another iss, and perhaps no aud. */

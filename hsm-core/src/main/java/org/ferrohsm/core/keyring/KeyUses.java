@@ -20,6 +20,7 @@ import org.ferrohsm.core.admin.KeyAction.Wrap;
 import org.ferrohsm.core.admin.KeyRequest;
 import org.ferrohsm.core.admin.KeyType;
 import org.ferrohsm.core.admin.ServiceOperations.CallResult;
+import org.ferrohsm.core.attribute.DerSignature;
 import org.ferrohsm.core.call.MechanismCall;
 import org.ferrohsm.core.call.MessageOutcome;
 import org.ferrohsm.core.call.OperationKind;
@@ -43,7 +44,6 @@ import org.ferrohsm.core.session.Session;
 import org.ferrohsm.core.signing.FileSigner;
 import org.ferrohsm.core.signing.LowS;
 import org.ferrohsm.crypto.mechanism.Hash;
-import org.ferrohsm.crypto.mechanism.family.EcdsaSignature;
 import org.ferrohsm.crypto.mechanism.family.PssSalts;
 import org.ferrohsm.crypto.object.KeyState;
 import org.jspecify.annotations.Nullable;
@@ -229,10 +229,10 @@ public final class KeyUses {
             byte[] signature =
                     crypto.sign(session, algorithm.input(), Output.UNLIMITED).require();
             byte[] halves = key.type() == KeyType.SECP256K1 ? LowS.of(signature) : signature;
-            return sign.scheme().der() && width > 0 ? EcdsaSignature.toDer(halves) : halves;
+            return sign.scheme().der() && width > 0 ? DerSignature.toDer(halves) : halves;
         } else if (action instanceof Verify verify) {
             byte[] signature = verify.scheme().der() && width > 0
-                    ? EcdsaSignature.parse(verify.signature(), width).orElse(NOTHING)
+                    ? DerSignature.toHalves(verify.signature(), width).orElse(NOTHING)
                     : verify.signature();
             return new byte[] {(byte) (verifies(session, handle, algorithm, signature) ? 1 : 0)};
         } else if (action instanceof Encrypt encrypt) {

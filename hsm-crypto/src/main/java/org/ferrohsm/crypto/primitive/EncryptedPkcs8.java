@@ -21,6 +21,7 @@ import javax.crypto.SecretKeyFactory;
 import javax.crypto.spec.IvParameterSpec;
 import javax.crypto.spec.PBEKeySpec;
 import javax.crypto.spec.PBEParameterSpec;
+import org.ferrohsm.core.attribute.Der;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.secret.SecretBytes;
 import org.ferrohsm.core.secret.UnicodeForms;
@@ -35,8 +36,6 @@ public final class EncryptedPkcs8 {
     /** 1.2.840.113549.1.5.13 (RFC 8018, id-PBES2). */
     private static final byte[] PBES2 = HexFormat.of().parseHex("06092a864886f70d01050d");
 
-    private static final int SEQUENCE = 0x30;
-    private static final int OCTET_STRING = 0x04;
     private static final int ITERATIONS = 600_000;
     private static final int MAX_ITERATIONS = 10_000_000;
     private static final int KEY_BITS = 256;
@@ -55,33 +54,13 @@ public final class EncryptedPkcs8 {
         try (SecretBytes composed = UnicodeForms.composed(passphrase)) {
             AlgorithmParameters parameters = AlgorithmParameters.getInstance(ALGORITHM, provider());
             parameters.init(cost);
-            byte[] algorithm = element(SEQUENCE, PBES2, parameters.getEncoded());
+            // Java 17 reads an EncryptedPrivateKeyInfo of PBES2, but writes none.
+            byte[] algorithm = Der.element(Der.SEQUENCE, PBES2, parameters.getEncoded());
             byte[] encrypted = cipher(Cipher.ENCRYPT_MODE, composed, cost).doFinal(pkcs8);
-            return element(SEQUENCE, algorithm, element(OCTET_STRING, encrypted));
+            return Der.element(Der.SEQUENCE, algorithm, Der.element(Der.OCTET_STRING, encrypted));
         } catch (GeneralSecurityException | IOException e) {
             throw Fault.GENERAL_ERROR.because("the Java runtime could not encrypt a key with PBES2", e);
         }
-    }
-
-    /** An element of DER; Java 17 writes no EncryptedPrivateKeyInfo of PBES2, though it reads them. */
-    private static byte[] element(int tag, byte[]... parts) {
-        int length = 0;
-        for (byte[] part : parts) {
-            length += part.length;
-        }
-        int shortest = length < 0x80 ? 0 : length < 0x100 ? 1 : 2;
-        ByteBuffer element = ByteBuffer.allocate(2 + shortest + length).put((byte) tag);
-        if (shortest == 0) {
-            element.put((byte) length);
-        } else if (shortest == 1) {
-            element.put((byte) 0x81).put((byte) length);
-        } else {
-            element.put((byte) 0x82).putShort((short) length);
-        }
-        for (byte[] part : parts) {
-            element.put(part);
-        }
-        return element.array();
     }
 
     /**
@@ -125,7 +104,7 @@ public final class EncryptedPkcs8 {
 
     /** Whether it is one SEQUENCE of DER: after one in 256 wrong passphrases the padding is right all the same. */
     private static boolean isSequence(byte[] bytes) {
-        if (bytes.length < 4 || bytes[0] != SEQUENCE) {
+        if (bytes.length < 4 || bytes[0] != Der.SEQUENCE) {
             return false;
         }
         return switch (bytes[1] & 0xff) {

@@ -8,6 +8,7 @@ import java.security.interfaces.DSAKey;
 import java.security.interfaces.ECKey;
 import java.security.spec.AlgorithmParameterSpec;
 import java.security.spec.ECParameterSpec;
+import org.ferrohsm.core.attribute.DerSignature;
 import org.ferrohsm.core.call.MechanismCall;
 import org.ferrohsm.jca.key.KeyKind;
 import org.jspecify.annotations.Nullable;
@@ -35,7 +36,7 @@ public record DsaScheme(KeyKind kind, long mechanism, boolean der) implements Si
 
     @Override
     public byte[] outward(byte[] signature) {
-        return der ? DsaDer.encode(signature) : signature;
+        return der ? DerSignature.toDer(signature) : signature;
     }
 
     /** For ECDSA the token also takes halves with leading zeros left out; IEEE P1363 and the platform do not. */
@@ -43,7 +44,7 @@ public record DsaScheme(KeyKind kind, long mechanism, boolean der) implements Si
     public byte @Nullable [] inward(byte[] signature, @Nullable PublicKey key) {
         int width = orderBytes(key);
         if (der) {
-            return DsaDer.decode(signature, width);
+            return DerSignature.toHalves(signature, width).orElse(null);
         }
         return width != 0 && signature.length != 2 * width ? null : signature;
     }

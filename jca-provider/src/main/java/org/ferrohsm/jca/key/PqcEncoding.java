@@ -4,6 +4,7 @@ package org.ferrohsm.jca.key;
 
 import java.security.spec.InvalidKeySpecException;
 import java.util.Arrays;
+import org.ferrohsm.core.attribute.Der;
 
 /**
  * A key of ML-DSA, SLH-DSA or ML-KEM out of its SubjectPublicKeyInfo or PrivateKeyInfo (RFC 9881, RFC 9909, RFC 9935).
@@ -21,9 +22,9 @@ record PqcEncoding(ParameterSet set, byte[] value, byte[] seed) {
      * for the keys of certificates.
      */
     static PqcEncoding ofInfo(byte[] info) throws InvalidKeySpecException {
-        DerReader reader = content(info);
+        Der.Reader<InvalidKeySpecException> reader = content(info);
         ParameterSet set = set(reader);
-        byte[] bits = reader.next(DerElement.BIT_STRING);
+        byte[] bits = reader.next(Der.BIT_STRING);
         reader.end();
         if (bits.length != 1 + set.publicLength() || bits[0] != 0) {
             throw new InvalidKeySpecException("not a valid public key for " + set.jcaName());
@@ -33,22 +34,22 @@ record PqcEncoding(ParameterSet set, byte[] value, byte[] seed) {
 
     /** A private key in any of its forms: seed, expanded key or both. The token looks whether it is one. */
     static PqcEncoding ofPrivateInfo(byte[] info) throws InvalidKeySpecException {
-        DerReader reader = content(info);
-        reader.next(DerElement.INTEGER);
+        Der.Reader<InvalidKeySpecException> reader = content(info);
+        reader.next(Der.INTEGER);
         ParameterSet set = set(reader);
-        byte[] key = reader.next(DerElement.OCTET_STRING);
+        byte[] key = reader.next(Der.OCTET_STRING);
         if (set.kind() == KeyKind.SLH_DSA) {
             return new PqcEncoding(set, key, NOTHING);
         }
-        DerReader forms = new DerReader(key);
+        Der.Reader<InvalidKeySpecException> forms = Der.lenientReader(key, PqcEncoding::invalid);
         PqcEncoding read;
         switch (forms.tag()) {
             case SEED -> read = new PqcEncoding(set, NOTHING, forms.next(SEED));
-            case DerElement.OCTET_STRING -> read = new PqcEncoding(set, forms.next(DerElement.OCTET_STRING), NOTHING);
+            case Der.OCTET_STRING -> read = new PqcEncoding(set, forms.next(Der.OCTET_STRING), NOTHING);
             default -> {
-                DerReader both = new DerReader(forms.next(DerElement.SEQUENCE));
-                byte[] seed = both.next(DerElement.OCTET_STRING);
-                read = new PqcEncoding(set, both.next(DerElement.OCTET_STRING), seed);
+                Der.Reader<InvalidKeySpecException> both = forms.sequence();
+                byte[] seed = both.next(Der.OCTET_STRING);
+                read = new PqcEncoding(set, both.next(Der.OCTET_STRING), seed);
                 both.end();
             }
         }
@@ -59,11 +60,8 @@ record PqcEncoding(ParameterSet set, byte[] value, byte[] seed) {
 
     /** SubjectPublicKeyInfo of this public key. */
     byte[] info() {
-        byte[] oid = DerElement.of(DerElement.OBJECT_IDENTIFIER, set.arcs());
-        return DerElement.of(
-                DerElement.SEQUENCE,
-                DerElement.of(DerElement.SEQUENCE, oid),
-                DerElement.of(DerElement.BIT_STRING, new byte[1], value));
+        byte[] oid = Der.element(Der.OBJECT_IDENTIFIER, set.arcs());
+        return Der.element(Der.SEQUENCE, Der.element(Der.SEQUENCE, oid), Der.bitString(value));
     }
 
     /** Forgets what is secret. */
@@ -72,18 +70,22 @@ record PqcEncoding(ParameterSet set, byte[] value, byte[] seed) {
         Arrays.fill(seed, (byte) 0);
     }
 
-    private static DerReader content(byte[] info) throws InvalidKeySpecException {
-        DerReader outer = new DerReader(info);
-        DerReader content = new DerReader(outer.next(DerElement.SEQUENCE));
+    private static Der.Reader<InvalidKeySpecException> content(byte[] info) throws InvalidKeySpecException {
+        Der.Reader<InvalidKeySpecException> outer = Der.lenientReader(info, PqcEncoding::invalid);
+        Der.Reader<InvalidKeySpecException> content = outer.sequence();
         outer.end();
         return content;
     }
 
-    private static ParameterSet set(DerReader reader) throws InvalidKeySpecException {
-        DerReader algorithm = new DerReader(reader.next(DerElement.SEQUENCE));
-        byte[] oid = algorithm.next(DerElement.OBJECT_IDENTIFIER);
-        if (algorithm.tag() == DerElement.NULL) {
-            algorithm.next(DerElement.NULL);
+    private static InvalidKeySpecException invalid(String why) {
+        return new InvalidKeySpecException("invalid key encoding: " + why);
+    }
+
+    private static ParameterSet set(Der.Reader<InvalidKeySpecException> reader) throws InvalidKeySpecException {
+        Der.Reader<InvalidKeySpecException> algorithm = reader.sequence();
+        byte[] oid = algorithm.next(Der.OBJECT_IDENTIFIER);
+        if (algorithm.tag() == Der.NULL) {
+            algorithm.next(Der.NULL);
         }
         algorithm.end();
         return ParameterSet.ofArcs(oid)

@@ -14,6 +14,7 @@ import java.util.Arrays;
 import java.util.Optional;
 import java.util.Set;
 import javax.crypto.interfaces.DHPublicKey;
+import org.ferrohsm.core.attribute.Der;
 import org.ferrohsm.core.attribute.Template;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Cko;
@@ -70,15 +71,13 @@ public final class PublicKeys {
             NamedCurve curve = NamedCurve.of(ec.getParams())
                     .orElseThrow(() -> new InvalidKeyException("the token does not support the key's curve"));
             template.put(Cka.CKA_EC_PARAMS, curve.ecParams())
-                    .put(Cka.CKA_EC_POINT, DerElement.of(DerElement.OCTET_STRING, point(ec, curve)));
+                    .put(Cka.CKA_EC_POINT, Der.element(Der.OCTET_STRING, point(ec, curve)));
         } else if (FiniteFields.has(translated)) {
             FiniteFields.put(template, translated);
         } else if (OctetCurve.of(translated).isPresent()) {
             OctetCurve curve = OctetCurve.of(translated).get();
             template.put(Cka.CKA_EC_PARAMS, curve.ecParams())
-                    .put(
-                            Cka.CKA_EC_POINT,
-                            DerElement.of(DerElement.OCTET_STRING, curve.point(translated.getEncoded())));
+                    .put(Cka.CKA_EC_POINT, Der.element(Der.OCTET_STRING, curve.point(translated.getEncoded())));
         } else {
             throw new InvalidKeyException("unsupported type of key: " + translated.getClass());
         }

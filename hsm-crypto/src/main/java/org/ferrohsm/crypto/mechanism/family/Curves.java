@@ -5,6 +5,7 @@ package org.ferrohsm.crypto.mechanism.family;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import org.ferrohsm.core.attribute.Der;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 
@@ -177,8 +178,8 @@ public final class Curves {
                 return curve;
             }
         }
-        Der.Reader fields = new Der.Reader(
-                Der.content(Der.SEQUENCE, algorithm, Fault.WRAPPED_KEY_INVALID), Fault.WRAPPED_KEY_INVALID);
+        Der.Reader<HsmException> fields =
+                Der.reader(Der.content(Der.SEQUENCE, algorithm, Fault.WRAPPED_KEY_INVALID), Fault.WRAPPED_KEY_INVALID);
         fields.next(Der.OBJECT_IDENTIFIER);
         byte[] ecParams = fields.rest();
         return OtherCurves.named(ecParams)

@@ -4,6 +4,7 @@ package org.ferrohsm.crypto.mechanism.family;
 
 import java.math.BigInteger;
 import java.util.List;
+import org.ferrohsm.core.attribute.Der;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Ckk;
 import org.ferrohsm.crypto.mechanism.NewKey;

@@ -7,11 +7,13 @@ import java.util.Arrays;
 import java.util.Set;
 import org.bouncycastle.math.ec.FixedPointCombMultiplier;
 import org.ferrohsm.core.attribute.AttributeSet;
+import org.ferrohsm.core.attribute.Der;
 import org.ferrohsm.core.attribute.SecretAttributes;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Ckk;
 import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.secret.SecretBytes;
 import org.ferrohsm.crypto.mechanism.KeyCodec;
 import org.ferrohsm.crypto.mechanism.NewKey;
@@ -84,7 +86,8 @@ final class EcKeyCodec implements KeyCodec {
         if (info.length == 0) {
             return info;
         }
-        Der.Reader fields = new Der.Reader(Der.content(Der.SEQUENCE, info, Fault.DEVICE_ERROR), Fault.DEVICE_ERROR);
+        Der.Reader<HsmException> fields =
+                Der.reader(Der.content(Der.SEQUENCE, info, Fault.DEVICE_ERROR), Fault.DEVICE_ERROR);
         fields.next(Der.SEQUENCE);
         byte[] bits = fields.next(Der.BIT_STRING);
         return Der.element(Der.OCTET_STRING, Arrays.copyOfRange(bits, 1, bits.length));
@@ -104,8 +107,8 @@ final class EcKeyCodec implements KeyCodec {
     public NewKey parse(long objectClass, SecretBytes serialised) {
         return Pkcs8.read(serialised, (algorithm, key) -> {
             Curve curve = Curves.ofAlgorithm(algorithm);
-            Der.Reader fields = new Der.Reader(
-                    Der.content(Der.SEQUENCE, key, Fault.WRAPPED_KEY_INVALID), Fault.WRAPPED_KEY_INVALID);
+            Der.Reader<HsmException> fields =
+                    Der.reader(Der.content(Der.SEQUENCE, key, Fault.WRAPPED_KEY_INVALID), Fault.WRAPPED_KEY_INVALID);
             fields.next(Der.INTEGER);
             byte[] scalar = fields.next(Der.OCTET_STRING);
             try {

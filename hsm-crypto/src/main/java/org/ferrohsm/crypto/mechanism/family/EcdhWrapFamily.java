@@ -4,9 +4,11 @@ package org.ferrohsm.crypto.mechanism.family;
 
 import java.util.Arrays;
 import java.util.List;
+import org.ferrohsm.core.attribute.Der;
 import org.ferrohsm.core.ck.Ckk;
 import org.ferrohsm.core.ck.Ckm;
 import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.mechanism.parameter.EcdhAesWrapParameters;
 import org.ferrohsm.core.mechanism.parameter.MechanismParameters;
 import org.ferrohsm.core.secret.SecretBytes;
@@ -96,7 +98,7 @@ final class EcdhWrapFamily implements MechanismFamily {
             byte[] point;
             byte[] rest;
             if (pointInOctetString) {
-                Der.Reader parts = new Der.Reader(wrapped, Fault.WRAPPED_KEY_INVALID);
+                Der.Reader<HsmException> parts = Der.reader(wrapped, Fault.WRAPPED_KEY_INVALID);
                 point = parts.next(Der.OCTET_STRING);
                 rest = parts.rest();
             } else {

@@ -5,6 +5,7 @@ package org.ferrohsm.crypto.mechanism.family;
 import java.util.List;
 import org.bouncycastle.math.ec.rfc8032.Ed25519;
 import org.bouncycastle.math.ec.rfc8032.Ed448;
+import org.ferrohsm.core.attribute.Der;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.secret.SecretBytes;
 

@@ -8,6 +8,7 @@ import java.security.spec.EdDSAParameterSpec;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Supplier;
+import org.ferrohsm.core.attribute.Der;
 import org.ferrohsm.core.attribute.Template;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Ckf;

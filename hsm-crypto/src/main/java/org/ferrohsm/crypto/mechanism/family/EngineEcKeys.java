@@ -14,6 +14,7 @@ import java.security.spec.PKCS8EncodedKeySpec;
 import java.security.spec.X509EncodedKeySpec;
 import java.util.Arrays;
 import javax.crypto.KeyAgreement;
+import org.ferrohsm.core.attribute.DerSignature;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.secret.SecretBytes;
 import org.ferrohsm.crypto.engine.Engines;
@@ -82,7 +83,8 @@ final class EngineEcKeys {
                 Signature signature = engines.signature(ECDSA);
                 signature.initSign(key);
                 signature.update(digest);
-                return EcdsaSignature.toHalves(signature.sign(), curve.width());
+                return DerSignature.toHalves(signature.sign(), curve.width())
+                        .orElseThrow(() -> Fault.FUNCTION_FAILED.because("the engine made a malformed signature"));
             });
         }
 
@@ -104,7 +106,7 @@ final class EngineEcKeys {
             return EngineCall.orFault(
                     Fault.SIGNATURE_INVALID,
                     "the engine rejected the signature",
-                    () -> verifyDer(digest, EcdsaSignature.toDer(halves)));
+                    () -> verifyDer(digest, DerSignature.toDer(halves)));
         }
 
         private boolean verifyDer(byte[] digest, byte[] der) throws GeneralSecurityException {

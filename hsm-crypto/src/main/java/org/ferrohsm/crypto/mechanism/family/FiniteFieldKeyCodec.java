@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.LongFunction;
 import org.ferrohsm.core.attribute.AttributeSet;
+import org.ferrohsm.core.attribute.Der;
 import org.ferrohsm.core.attribute.SecretAttributes;
 import org.ferrohsm.core.attribute.Template;
 import org.ferrohsm.core.ck.Cka;
@@ -173,13 +174,13 @@ abstract class FiniteFieldKeyCodec<G extends FiniteFieldGroup> implements KeyCod
     }
 
     private G parse(byte[] identifier) {
-        Der.Reader parts = new Der.Reader(
-                Der.content(Der.SEQUENCE, identifier, Fault.WRAPPED_KEY_INVALID), Fault.WRAPPED_KEY_INVALID);
+        Der.Reader<HsmException> parts =
+                Der.reader(Der.content(Der.SEQUENCE, identifier, Fault.WRAPPED_KEY_INVALID), Fault.WRAPPED_KEY_INVALID);
         byte[] oid = Der.element(Der.OBJECT_IDENTIFIER, parts.next(Der.OBJECT_IDENTIFIER));
         if (!Arrays.equals(oid, algorithm)) {
             throw Fault.WRAPPED_KEY_INVALID.because("the key is for a different algorithm");
         }
-        Der.Reader numbers = new Der.Reader(parts.next(Der.SEQUENCE), Fault.WRAPPED_KEY_INVALID);
+        Der.Reader<HsmException> numbers = Der.reader(parts.next(Der.SEQUENCE), Fault.WRAPPED_KEY_INVALID);
         return group((long type) -> numbers.next(Der.INTEGER));
     }
 }

@@ -6,6 +6,7 @@ import java.nio.ByteBuffer;
 import java.util.Set;
 import org.ferrohsm.core.attribute.AttributeSet;
 import org.ferrohsm.core.attribute.AttributeValue;
+import org.ferrohsm.core.attribute.Der;
 import org.ferrohsm.core.attribute.SecretAttributes;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.fault.Fault;

@@ -5,6 +5,7 @@ package org.ferrohsm.crypto.mechanism.family;
 import java.util.List;
 import java.util.Set;
 import org.ferrohsm.core.attribute.AttributeSet;
+import org.ferrohsm.core.attribute.Der;
 import org.ferrohsm.core.attribute.SecretAttributes;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Cko;

@@ -12,6 +12,7 @@ import java.util.Optional;
 import org.bouncycastle.asn1.ASN1ObjectIdentifier;
 import org.bouncycastle.asn1.x9.ECNamedCurveTable;
 import org.bouncycastle.asn1.x9.X9ECParameters;
+import org.ferrohsm.core.attribute.Der;
 
 /** The remaining curves of SEC 2, ANSI X9.62 and RFC 5639, and SM2's, from Bouncy Castle's tables. SoftHSM2 has them all. */
 final class OtherCurves {

@@ -4,7 +4,9 @@ package org.ferrohsm.crypto.mechanism.family;
 
 import java.util.Arrays;
 import java.util.function.BiFunction;
+import org.ferrohsm.core.attribute.Der;
 import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.secret.SecretBytes;
 
 /** PrivateKeyInfo (RFC 5208, RFC 5958): the form in which private keys are wrapped. */
@@ -30,10 +32,10 @@ final class Pkcs8 {
      */
     static <T> T read(SecretBytes serialised, BiFunction<byte[], byte[], T> reader) {
         return serialised.use(bytes -> {
-            Der.Reader outer = new Der.Reader(bytes, Fault.WRAPPED_KEY_INVALID);
+            Der.Reader<HsmException> outer = Der.reader(bytes, Fault.WRAPPED_KEY_INVALID);
             byte[] content = outer.next(Der.SEQUENCE);
             byte[] filling = outer.rest();
-            Der.Reader info = new Der.Reader(content, Fault.WRAPPED_KEY_INVALID);
+            Der.Reader<HsmException> info = Der.reader(content, Fault.WRAPPED_KEY_INVALID);
             byte[] version = info.next(Der.INTEGER);
             byte[] algorithm = Der.element(Der.SEQUENCE, info.next(Der.SEQUENCE));
             byte[] key = info.next(Der.OCTET_STRING);

@@ -8,11 +8,13 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import org.ferrohsm.core.attribute.AttributeSet;
+import org.ferrohsm.core.attribute.Der;
 import org.ferrohsm.core.attribute.SecretAttributes;
 import org.ferrohsm.core.attribute.Template;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.secret.SecretBytes;
 import org.ferrohsm.crypto.engine.EncodedPair;
 import org.ferrohsm.crypto.mechanism.KeyCodec;
@@ -206,7 +208,7 @@ final class PqcKeyCodec implements KeyCodec {
                 seed = Der.content(SEED_TAG, key, Fault.WRAPPED_KEY_INVALID);
             } else if (tag == Der.SEQUENCE) {
                 byte[] content = Der.content(Der.SEQUENCE, key, Fault.WRAPPED_KEY_INVALID);
-                Der.Reader both = new Der.Reader(content, Fault.WRAPPED_KEY_INVALID);
+                Der.Reader<HsmException> both = Der.reader(content, Fault.WRAPPED_KEY_INVALID);
                 seed = both.next(Der.OCTET_STRING);
                 expanded = both.next(Der.OCTET_STRING);
                 both.end();

@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import org.ferrohsm.core.attribute.Der;
 import org.ferrohsm.crypto.engine.EncodedPair;
 
 /**

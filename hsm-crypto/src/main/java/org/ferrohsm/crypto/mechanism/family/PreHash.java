@@ -3,6 +3,7 @@
 package org.ferrohsm.crypto.mechanism.family;
 
 import java.util.stream.Stream;
+import org.ferrohsm.core.attribute.Der;
 import org.ferrohsm.core.ck.Ckm;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.crypto.engine.Engines;

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.crypto.mechanism.family;
 
+import org.ferrohsm.core.attribute.Der;
 import org.ferrohsm.core.secret.SecretBytes;
 
 /** Tells a private key from a secret one where both are but bytes. */

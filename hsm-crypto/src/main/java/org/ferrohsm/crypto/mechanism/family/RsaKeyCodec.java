@@ -12,11 +12,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.ferrohsm.core.attribute.AttributeSet;
+import org.ferrohsm.core.attribute.Der;
 import org.ferrohsm.core.attribute.SecretAttributes;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Ckk;
 import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.secret.SecretBytes;
 import org.ferrohsm.crypto.mechanism.KeyCodec;
 import org.ferrohsm.crypto.mechanism.NewKey;
@@ -158,8 +160,8 @@ final class RsaKeyCodec implements KeyCodec {
             if (!Arrays.equals(algorithm, ALGORITHM)) {
                 throw Fault.WRAPPED_KEY_INVALID.because("this is not an RSA key");
             }
-            Der.Reader fields = new Der.Reader(
-                    Der.content(Der.SEQUENCE, key, Fault.WRAPPED_KEY_INVALID), Fault.WRAPPED_KEY_INVALID);
+            Der.Reader<HsmException> fields =
+                    Der.reader(Der.content(Der.SEQUENCE, key, Fault.WRAPPED_KEY_INVALID), Fault.WRAPPED_KEY_INVALID);
             fields.next(Der.INTEGER);
             BigInteger modulus = BigIntegers.of(fields.next(Der.INTEGER));
             BigInteger exponent = BigIntegers.of(fields.next(Der.INTEGER));

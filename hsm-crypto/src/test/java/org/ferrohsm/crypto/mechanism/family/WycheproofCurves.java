@@ -10,6 +10,7 @@ import java.util.Arrays;
 import java.util.Map;
 import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
 import org.ferrohsm.core.attribute.AttributeSet;
+import org.ferrohsm.core.attribute.Der;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Ckd;
 import org.ferrohsm.core.ck.Ckk;

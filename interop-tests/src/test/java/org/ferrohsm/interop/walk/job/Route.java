@@ -12,12 +12,12 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import org.ferrohsm.core.attribute.DerSignature;
 import org.ferrohsm.core.call.MechanismCall;
 import org.ferrohsm.core.ck.Ckg;
 import org.ferrohsm.core.ck.Ckm;
 import org.ferrohsm.core.mechanism.parameter.EddsaParameters;
 import org.ferrohsm.core.mechanism.parameter.PssParameters;
-import org.ferrohsm.crypto.mechanism.family.EcdsaSignature;
 import org.ferrohsm.crypto.primitive.HostJce;
 import org.ferrohsm.interop.walk.Node;
 import org.ferrohsm.interop.walk.Web;
@@ -102,7 +102,7 @@ record Route(String name, boolean isOpenPgp, Call call) {
     private static Route pkcs11(ProjectKey key, MechanismCall mechanism, Form form) {
         return new Route(Ckm.name(mechanism.type()) + " of " + form.name, false, (project, file) -> {
             byte[] signature = project.sign(key.label(), mechanism, form.of.apply(Files.readAllBytes(file)));
-            return key.isEc() ? EcdsaSignature.toDer(signature) : signature;
+            return key.isEc() ? DerSignature.toDer(signature) : signature;
         });
     }
 

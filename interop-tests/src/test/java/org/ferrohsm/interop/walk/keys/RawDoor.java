@@ -19,6 +19,7 @@ import java.util.stream.LongStream;
 import org.ferrohsm.client.Cryptoki;
 import org.ferrohsm.client.Session;
 import org.ferrohsm.core.attribute.AttributeValue;
+import org.ferrohsm.core.attribute.DerSignature;
 import org.ferrohsm.core.attribute.Template;
 import org.ferrohsm.core.boot.TestTokens;
 import org.ferrohsm.core.call.MechanismCall;
@@ -28,7 +29,6 @@ import org.ferrohsm.core.ck.Ckm;
 import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.mechanism.parameter.GcmParameters;
-import org.ferrohsm.crypto.mechanism.family.EcdsaSignature;
 import org.ferrohsm.crypto.object.KmipKey;
 import org.ferrohsm.interop.walk.Answer;
 import org.ferrohsm.interop.walk.Node;
@@ -219,7 +219,7 @@ final class RawDoor implements Door, AutoCloseable {
         }
         if (kind == Kind.EC) {
             session.signInit(ECDSA, key);
-            return EcdsaSignature.toDer(session.sign(Door.message()));
+            return DerSignature.toDer(session.sign(Door.message()));
         }
         byte[] iv = session.random(IV);
         session.encryptInit(gcm(iv), key);
@@ -279,7 +279,7 @@ final class RawDoor implements Door, AutoCloseable {
                             session.verifyInit(ECDSA, handle(half));
                             session.verify(
                                     receipt.message(),
-                                    EcdsaSignature.parse(receipt.result(), 32).orElseThrow());
+                                    DerSignature.toHalves(receipt.result(), 32).orElseThrow());
                             return true;
                         })
                         .done());
