@@ -116,6 +116,7 @@ public final class FerroHsm {
         root.addSubcommand(new Setup(invocation))
                 .addSubcommand(new Apply(invocation))
                 .addSubcommand(new Doctor(invocation))
+                .addSubcommand(new Maintain(invocation))
                 .addSubcommand(new SelfTestCommand(invocation))
                 .addSubcommand(new RandomBytes(invocation))
                 .addSubcommand(new Shell(invocation))

@@ -15,8 +15,10 @@ import org.ferrohsm.cli.command.Verb;
 import org.ferrohsm.cli.output.CliException;
 import org.ferrohsm.cli.output.ExitCode;
 import org.ferrohsm.core.admin.AuditOperations;
+import org.ferrohsm.core.admin.Maintenance;
 import org.ferrohsm.core.boot.PagedLog;
 import org.ferrohsm.core.maintenance.AuditService;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -28,8 +30,12 @@ import picocli.CommandLine.Parameters;
             "Nothing is deleted until every anchor has their checkpoint and the archive has been read back."
         })
 public final class AuditPrune extends Verb {
-    @Parameters(paramLabel = "ARCHIVE", description = "a file that does not exist yet")
-    Path file = Path.of("");
+    @Parameters(
+            paramLabel = "ARCHIVE",
+            arity = "0..1",
+            description = "a file that does not exist yet (default: a new one in the places of backup.to)")
+    @Nullable
+    Path archiveFile;
 
     AuditPrune(Invocation invocation) {
         super(invocation);
@@ -37,6 +43,28 @@ public final class AuditPrune extends Verb {
 
     @Override
     protected ExitCode run() {
+        return archiveFile == null ? toPlaces() : toFile(archiveFile);
+    }
+
+    private ExitCode toPlaces() {
+        try (Hsm hsm = invocation.openWithoutPrivateDaemon()) {
+            Maintenance.Archive archive = hsm.admin().store().archiveLog();
+            archive.warnings().forEach(warning -> invocation.remark("Warning: " + warning + "."));
+            tell(archive.name(), archive.first(), archive.end());
+        }
+        return ExitCode.OK;
+    }
+
+    private void tell(String file, long first, long end) {
+        invocation
+                .output()
+                .statement(
+                        "Moved records " + first + " to " + (end - 1) + " to " + file
+                                + ". Keep this file: the store no longer has them.",
+                        Map.of("file", file, "from", first, "before", end));
+    }
+
+    private ExitCode toFile(Path file) {
         try (Hsm hsm = invocation.openWithoutPrivateDaemon()) {
             AuditOperations audit = hsm.admin().audit();
             NewFile.writeBytes(file, true, out -> {
@@ -44,20 +72,15 @@ public final class AuditPrune extends Verb {
                 new Pruning.Segment(ended.end(), ended.checkpoint(), ended.head())
                         .write(new PagedLog(audit).open(0, false), out);
             });
-            Pruning.Archive archive = readBack();
+            Pruning.Archive archive = readBack(file);
             audit.prune(archive.name(), archive.first(), archive.end(), archive.lastLeaf());
-            invocation
-                    .output()
-                    .statement(
-                            "Moved records " + archive.first() + " to " + (archive.end() - 1) + " to " + file
-                                    + ". Keep this file: the store no longer has them.",
-                            Map.of("file", file.toString(), "from", archive.first(), "before", archive.end()));
+            tell(file.toString(), archive.first(), archive.end());
         }
         return ExitCode.OK;
     }
 
     /** The archive is about to be the only copy, so it must be on the disk and complete. */
-    private Pruning.Archive readBack() {
+    private Pruning.Archive readBack(Path file) {
         NewFile.sync(file);
         VerifyReport report = AuditService.verifyExport(List.of(file), AuditEvidence.NONE, seq -> {});
         for (VerifyReport.Finding finding : report.findings()) {

@@ -49,7 +49,7 @@ final class BackupParts {
                         snapshots,
                         this::tryChain,
                         (tx, records) -> UnsavedKeys.saved(tx, records - 1),
-                        config::stagingFolder,
+                        () -> StagingFolder.of(config),
                         Duration.ofDays(config.values().number(ConfigKey.BACKUP_DAYS)),
                         clock,
                         random),
@@ -70,7 +70,7 @@ final class BackupParts {
                     place,
                     new Selection(chainPrefix, Until.END, false),
                     new EarlierRoots(store.keys(), none, config.unsealer()),
-                    config.stagingFolder(),
+                    StagingFolder.of(config),
                     progress);
         }
     }

@@ -22,6 +22,7 @@ import org.ferrohsm.core.lifecycle.Lifecycle;
 import org.ferrohsm.core.maintenance.BackupService;
 import org.ferrohsm.core.maintenance.SealService;
 import org.ferrohsm.core.maintenance.StagedBackups;
+import org.ferrohsm.core.maintenance.upkeep.Upkeep;
 import org.ferrohsm.core.profile.Profile;
 import org.ferrohsm.core.profile.ProfileRules;
 import org.ferrohsm.core.protection.Protection;
@@ -355,6 +356,7 @@ public final class HsmRuntime implements AutoCloseable {
     public void servedBy(Supplier<DaemonSettings> settings) {
         protection.servedBy(settings);
         parts.continuous.servedByDaemon();
+        store.keepReserve();
     }
 
     public HealthService health() {
@@ -375,6 +377,10 @@ public final class HsmRuntime implements AutoCloseable {
 
     public StorePolicyEnforcer pruningApprovals() {
         return parts.maintenance.pruning();
+    }
+
+    public Upkeep upkeep() {
+        return parts.maintenance.upkeep();
     }
 
     public StagedBackups stagedBackups() {

@@ -4,32 +4,44 @@ package org.ferrohsm.core.boot;
 
 import java.security.SecureRandom;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.function.LongSupplier;
 import org.ferrohsm.audit.log.AuditLog;
 import org.ferrohsm.core.access.StoreCredentials;
+import org.ferrohsm.core.anchor.AnchorCopies;
+import org.ferrohsm.core.backup.continuous.ContinuousBackups;
+import org.ferrohsm.core.config.ConfigKey;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.governance.ErasedTokens;
 import org.ferrohsm.core.governance.Governance;
 import org.ferrohsm.core.governance.Registry;
 import org.ferrohsm.core.governance.StorePolicyEnforcer;
+import org.ferrohsm.core.maintenance.AuditService;
 import org.ferrohsm.core.maintenance.BackupService;
 import org.ferrohsm.core.maintenance.SealReview;
 import org.ferrohsm.core.maintenance.SealService;
 import org.ferrohsm.core.maintenance.StagedBackups;
+import org.ferrohsm.core.maintenance.upkeep.Upkeep;
+import org.ferrohsm.core.maintenance.upkeep.UpkeepParts;
 import org.ferrohsm.core.seal.RootKey;
 import org.ferrohsm.core.seal.RootKeys;
 import org.ferrohsm.core.seal.provider.SealProviders;
 import org.ferrohsm.core.seal.rotation.LayeredStore;
 
-/** The services that work on the store as a whole: seals, backups and pruning. */
+/** The services that work on the store as a whole: seals, backups, pruning and the daily work. */
 record MaintenanceParts(
-        SealService seals, BackupService backups, StagedBackups stagedBackups, StorePolicyEnforcer pruning) {
+        SealService seals,
+        BackupService backups,
+        StagedBackups stagedBackups,
+        StorePolicyEnforcer pruning,
+        Upkeep upkeep) {
     static MaintenanceParts of(
             HsmConfig config,
             LayeredStore store,
             TokenParts tokens,
             Governance governance,
             AuditParts auditing,
+            ContinuousBackups continuous,
             Clock clock,
             LongSupplier nanos,
             SecureRandom random) {
@@ -49,6 +61,25 @@ record MaintenanceParts(
                 StorePolicyEnforcer.toBackup(governance, erased, audit),
                 tokens.saving,
                 clock);
+        StorePolicyEnforcer pruning = StorePolicyEnforcer.toPrune(governance, erased, audit);
+        Upkeep upkeep = new Upkeep(new UpkeepParts(
+                store,
+                audit,
+                new AuditService(store, tokens.coverage, config.auditKeyFolder()),
+                auditing.checkpoints(),
+                auditing.anchoring(),
+                () -> new AnchorCopies(
+                        config.anchorPlaces(),
+                        config.proxies(),
+                        config.evidenceFolder().resolve("seen")),
+                auditing.pruning(store),
+                pruning,
+                continuous,
+                config.storeFile(),
+                !config.isStoreRemote(),
+                Duration.ofDays(config.values().number(ConfigKey.AUDIT_ARCHIVE_DAYS)),
+                config.values().number(ConfigKey.AUDIT_ARCHIVE_RECORDS),
+                clock));
         return new MaintenanceParts(
                 new SealService(
                         store,
@@ -58,8 +89,9 @@ record MaintenanceParts(
                         nanos,
                         random),
                 backups,
-                new StagedBackups(backups, config.stagingFolder()),
-                StorePolicyEnforcer.toPrune(governance, erased, audit));
+                new StagedBackups(backups, () -> StagingFolder.of(config)),
+                pruning,
+                upkeep);
     }
 
     private static RootKey keyOfBackup(RootKeys keys, SealProviders seals) {

@@ -229,7 +229,7 @@ final class ServiceParts {
         messages = new MessageService(gate, nonces);
         messageSigning = new MessageSigningService(gate, signing);
         health = new HealthService(unchecked, directory, stateRoot, coverage);
-        maintenance = MaintenanceParts.of(config, store, tokens, governed, auditing, clock, nanos, random);
+        maintenance = MaintenanceParts.of(config, store, tokens, governed, auditing, continuous, clock, nanos, random);
     }
 
     private BackupFile.Written snapshot(StoreReader tx, OutputStream out, Progress progress) {

@@ -21,7 +21,7 @@ import org.ferrohsm.core.token.TokenDescription;
 
 /** Asks every source of findings, and tells a reader as much as they may know. */
 public record FindingList(HsmRuntime runtime) {
-    private static final List<Consumer<Examination>> OF_STORE = List.of(SpaceFindings::of);
+    private static final List<Consumer<Examination>> OF_STORE = List.of(SpaceFindings::of, MaintenanceFindings::of);
 
     private static final List<BiConsumer<Examination, TokenDescription>> OF_TOKEN = List.of();
 

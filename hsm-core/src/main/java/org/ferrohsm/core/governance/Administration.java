@@ -34,6 +34,7 @@ import org.ferrohsm.core.governance.policy.GovernedOperation;
 import org.ferrohsm.core.governance.policy.PolicyDocument;
 import org.ferrohsm.core.governance.policy.PolicyReader;
 import org.ferrohsm.core.governance.policy.Quorum;
+import org.ferrohsm.store.api.ReserveUse;
 import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.StoreWriter;
 
@@ -277,6 +278,11 @@ public final class Administration {
      *     not count or the request is over
      */
     public RequestRecord vote(UUID token, UUID request, Vote vote) {
+        request(token, request)
+                .filter(open -> open.state() == RequestState.PENDING)
+                .map(open -> open.request().subject().operation())
+                .filter(asked -> asked == GovernedOperation.PRUNE || asked == GovernedOperation.BACKUP)
+                .ifPresent(asked -> governance.store().useReserve(ReserveUse.VOTE));
         List<HsmException> refusal = new ArrayList<>();
         RequestRecord after = governance.store().write(tx -> {
             GovernanceState state = governance.ledger().readOrBegin(tx, token);

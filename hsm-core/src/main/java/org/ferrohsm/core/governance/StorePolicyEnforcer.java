@@ -19,6 +19,7 @@ import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.governance.ledger.GovernanceState;
 import org.ferrohsm.core.governance.policy.GovernedOperation;
 import org.ferrohsm.core.token.TokenDescription;
+import org.ferrohsm.store.api.ReserveUse;
 import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.StoreWriter;
 import org.ferrohsm.store.api.TokenRow;
@@ -94,6 +95,7 @@ public final class StorePolicyEnforcer {
      * @throws HsmException FUNCTION_REJECTED if there is one: it names them all
      */
     public void require(Requester requester) {
+        useReserve();
         List<HsmException> refusals = governance.store().write(tx -> {
             List<HsmException> found = new ArrayList<>();
             for (Governed token : governed(tx, requester)) {
@@ -118,6 +120,24 @@ public final class StorePolicyEnforcer {
         }
     }
 
+    /** Whether {@link #require} would pass. No request is opened. */
+    public boolean isAllowed(Requester requester) {
+        return governance
+                .store()
+                .read(tx -> governed(tx, requester).stream()
+                        .allMatch(token -> governance.isFree(
+                                tx, token.state, token.activePolicy, token.governedAction, action.data)));
+    }
+
+    /** Pruning and backups have to work on a full disk. */
+    private void useReserve() {
+        switch (action.operation) {
+            case PRUNE -> governance.store().useReserve(ReserveUse.PRUNING);
+            case BACKUP -> governance.store().useReserve(ReserveUse.BACKUP);
+            default -> {}
+        }
+    }
+
     private HsmException withToken(StoreReader tx, Governed governed, HsmException refusal) {
         TokenDescription token = erased.slots().description(tx, governed.state.token());
         return refusal.withPrefix("in the token \"" + token.label() + "\" (slot:" + token.slot() + "), ");
@@ -136,6 +156,7 @@ public final class StorePolicyEnforcer {
 
     /** The same, with a change in that transaction. */
     public long record(Requester requester, UnaryOperator<AuditEvent.Builder> about, Consumer<StoreWriter> change) {
+        useReserve();
         return governance.store().write(tx -> {
             change.accept(tx);
             for (Governed token : governed(tx, requester)) {

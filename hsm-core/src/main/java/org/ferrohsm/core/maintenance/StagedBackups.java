@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.ferrohsm.core.admin.StoreOperations;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.governance.Requester;
@@ -35,13 +36,13 @@ public final class StagedBackups {
     private record Staged(UUID id, FileChannel file) {}
 
     private final BackupService backups;
-    private final Path folder;
+    private final Supplier<Path> staging;
     private final Map<Reader, Staged> staged = new ConcurrentHashMap<>();
 
-    /** Keeps the files on the volume of {@code folder}. */
-    public StagedBackups(BackupService backups, Path folder) {
+    /** Keeps the files on the volume of the folder that {@code staging} names at the time. */
+    public StagedBackups(BackupService backups, Supplier<Path> staging) {
         this.backups = backups;
-        this.folder = folder;
+        this.staging = staging;
     }
 
     /** Makes a backup as {@link BackupService#create} does, and returns its length. */
@@ -51,6 +52,7 @@ public final class StagedBackups {
 
     /** The same for any reader. */
     public StoreOperations.StagedBackup create(Reader reader, Requester requester) {
+        Path folder = staging.get();
         try {
             FileChannel file = FileChannel.open(
                     PrivateFiles.createTempFile(

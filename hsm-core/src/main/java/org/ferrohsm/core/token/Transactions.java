@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.store.api.ReserveUse;
 import org.ferrohsm.store.api.StoreException;
 import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.StoreWriter;
@@ -89,6 +90,11 @@ public final class Transactions {
         } catch (StoreException e) {
             throw fault(e);
         }
+    }
+
+    /** See {@link TokenStore#useReserve}. */
+    public void useReserve(ReserveUse use) {
+        store.useReserve(use);
     }
 
     /** Removes erased secrets from the store's files, and returns {@link TokenStore#remnants}. */

@@ -107,6 +107,12 @@ public interface StoreOperations {
     /** For anybody: gives a place of {@code backup.to} two seconds to save all changes of keys and rights, and returns a warning if none has. */
     Optional<String> saveChanges();
 
+    /** For the store's owner: the daily work, which needs no PIN and opens no request. */
+    Maintenance maintain();
+
+    /** For the store's owner: prunes the log, and puts the archive into the places of {@code backup.to}. */
+    Maintenance.Archive archiveLog();
+
     /** Makes a backup for {@link #readBackup}, in place of any that was not read to its end, and returns its length. */
     long createBackup();
 

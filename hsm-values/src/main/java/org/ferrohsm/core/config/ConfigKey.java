@@ -133,6 +133,14 @@ public enum ConfigKey {
             "audit.anchor.s3.days",
             number(365, 1, 36_500).checkedOnUse(),
             "How many days objects in S3 are locked (mode COMPLIANCE)."),
+    AUDIT_ARCHIVE_DAYS(
+            "audit.archive.days",
+            number(90, 0, 36_500),
+            "`ferrohsm maintain` archives the log to the places of backup.to once its oldest record is so many days old. 0 means no limit."),
+    AUDIT_ARCHIVE_RECORDS(
+            "audit.archive.records",
+            number(500_000, 0, ANY),
+            "The same once it has so many records, of about 350 bytes each. With 0 for both, it never archives."),
     BACKUP_TO(
             "backup.to",
             ValueRule.of(Kind.ANCHORS, ""),

@@ -113,6 +113,15 @@ public interface TokenStore extends AutoCloseable {
         return Optional.empty();
     }
 
+    /** Sets some space aside on the store's volume, if it has one. From then on, every process can {@link #useReserve}. */
+    default void keepReserve() {}
+
+    /** Frees some of the reserve if the volume is full. */
+    default void useReserve(ReserveUse use) {}
+
+    /** After many rows were deleted: if the volume is nearly full, gives their space back to it. Not to be called inside a transaction. */
+    default void reclaimSpace() {}
+
     /** Facts for an operator, as texts, numbers and lists of texts. */
     default Map<String, Object> status() {
         return Map.of();

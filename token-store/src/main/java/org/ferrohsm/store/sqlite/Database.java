@@ -20,6 +20,7 @@ import org.sqlite.SQLiteOpenMode;
 /** The database file: makes it, and opens connections that are set up and have been checked. */
 final class Database {
     private static final int BUSY_TIMEOUT_MILLIS = 30_000;
+    private static final int CHECKPOINT_WAIT_MILLIS = 1000;
 
     /** Enough for the upper levels of every index of a million objects, small enough for a dozen readers. */
     private static final int READER_CACHE_KIB = 16_384;
@@ -115,6 +116,19 @@ final class Database {
         try (Session session = connect(waitMillis)) {
             return session.value("PRAGMA wal_checkpoint(TRUNCATE)", row -> row.getInt(1)) == 0;
         }
+    }
+
+    /** Rebuilds the database without its unused pages, if they are most of it and the others have at most {@code mostBytes}. */
+    void shrink(long mostBytes) {
+        // No copy of a row may be left in a temporary file, where erasing a secret would not reach it.
+        try (Session session = connect(BUSY_TIMEOUT_MILLIS, "PRAGMA temp_store = MEMORY")) {
+            long unused = session.value("PRAGMA freelist_count", row -> row.getLong(1));
+            long used = session.value("PRAGMA page_count", row -> row.getLong(1)) - unused;
+            if (unused > used && used * session.value("PRAGMA page_size", row -> row.getLong(1)) <= mostBytes) {
+                session.update("VACUUM");
+            }
+        }
+        truncateLog(CHECKPOINT_WAIT_MILLIS);
     }
 
     /** SQLite looks for a journal whenever a connection is opened, and one may have appeared since the last. */

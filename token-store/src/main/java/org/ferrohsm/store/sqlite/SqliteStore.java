@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.function.Function;
 import org.ferrohsm.store.api.Migration;
+import org.ferrohsm.store.api.ReserveUse;
 import org.ferrohsm.store.api.StoreException;
 import org.ferrohsm.store.api.StoreException.Kind;
 import org.ferrohsm.store.api.StoreReader;
@@ -55,6 +56,7 @@ public final class SqliteStore implements TokenStore {
 
     private final OpenFile file;
     private final OldRows oldRows;
+    private final Reserve reserve;
 
     /** The companions that the writer has open: they go with the last connection and come again. */
     private List<OpenFile> companions;
@@ -71,6 +73,7 @@ public final class SqliteStore implements TokenStore {
         this.writer = writer;
         this.file = OpenFile.at(database.file());
         this.oldRows = new OldRows(database);
+        this.reserve = new Reserve(database);
         this.companions = database.companions();
         this.readers = new SessionPool(this::openReader, READERS);
         this.askers = new SessionPool(this::openReader, 1);
@@ -206,6 +209,25 @@ public final class SqliteStore implements TokenStore {
         commits.exclusively(() -> {
             refuseIfClosed();
             oldRows.discard();
+        });
+    }
+
+    @Override
+    public void keepReserve() {
+        reserve.fill();
+    }
+
+    @Override
+    public void useReserve(ReserveUse use) {
+        reserve.use(use);
+    }
+
+    @Override
+    public void reclaimSpace() {
+        transaction.refuseInside("Rebuilding the database");
+        commits.exclusively(() -> {
+            refuseIfClosed();
+            reserve.reclaim();
         });
     }
 

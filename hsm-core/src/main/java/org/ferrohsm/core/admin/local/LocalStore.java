@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.UUID;
 import org.ferrohsm.core.access.ClientCall;
 import org.ferrohsm.core.admin.ClientOperations;
+import org.ferrohsm.core.admin.Maintenance;
 import org.ferrohsm.core.admin.StoreOperations;
 import org.ferrohsm.core.boot.HsmConfig;
 import org.ferrohsm.core.config.ConfigKey;
@@ -83,6 +84,18 @@ record LocalStore(LocalAdministration hsm) implements StoreOperations {
     @Override
     public Optional<String> saveChanges() {
         return hsm.runtime().backups().saving().warning();
+    }
+
+    @Override
+    public Maintenance maintain() {
+        hsm.application().caller().requireOwner("maintain the store");
+        return hsm.runtime().upkeep().run(Gate.requester(hsm.application()));
+    }
+
+    @Override
+    public Maintenance.Archive archiveLog() {
+        hsm.application().caller().requireOwner("prune the audit log");
+        return hsm.runtime().upkeep().archive(Gate.requester(hsm.application()));
     }
 
     @Override

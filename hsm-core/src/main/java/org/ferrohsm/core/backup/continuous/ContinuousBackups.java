@@ -4,7 +4,9 @@ package org.ferrohsm.core.backup.continuous;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
@@ -254,6 +256,53 @@ public final class ContinuousBackups implements AutoCloseable {
                 .collect(Collectors.joining("; "));
     }
 
+    /** The places of this process's setting. */
+    public List<Place> configured() {
+        return senders.stream().map(sender -> sender.place).toList();
+    }
+
+    /** Where maintenance keeps its state too. */
+    public StateEntries entries() {
+        return parts.entries();
+    }
+
+    /** For each place, when a trial restore last succeeded, in milliseconds since 1970; 0 for never. */
+    public Map<String, Long> lastTrials() {
+        return parts.store().read(tx -> {
+            Map<String, Long> trials = new LinkedHashMap<>();
+            names(tx).forEach(name -> trials.put(name, state(tx, name).restoredMillis));
+            return trials;
+        });
+    }
+
+    /** Sends everything, restores each place's newest chain on trial, and deletes the old ones. Returns what has failed. */
+    public List<String> tryNewest(Duration most) {
+        wantAll();
+        senders.forEach(PlaceSender::flushAndTry);
+        awaitUntil(() -> senders.stream().allMatch(PlaceSender::hasTried), most);
+        List<String> problems = new ArrayList<>();
+        for (PlaceSender sender : senders) {
+            String name = sender.place.name();
+            String failed = parts.store().read(tx -> state(tx, name)).failedTrial;
+            if (!sender.hasTried()) {
+                problems.add("the trial restore from " + name + " has not ended in " + most.toMinutes() + " minutes");
+            } else if (!failed.isEmpty()) {
+                problems.add("in " + name + ", " + failed);
+            }
+            sender.failure().ifPresent(problems::add);
+        }
+        return problems;
+    }
+
+    private void wantAll() {
+        long position = position();
+        long change = parts.store()
+                .read(tx -> Journal.load(parts.entries(), tx))
+                .map(journal -> journal.last)
+                .orElse(0L);
+        senders.forEach(sender -> sender.want(position, change));
+    }
+
     /** Sends everything, for a process that is about to end. Warns if a change of keys or rights is in no place after a bounded time. */
     public void flush() {
         if (closed || !isOn()) {
@@ -261,12 +310,7 @@ public final class ContinuousBackups implements AutoCloseable {
         }
         String why;
         try {
-            long position = position();
-            long change = parts.store()
-                    .read(tx -> Journal.load(parts.entries(), tx))
-                    .map(journal -> journal.last)
-                    .orElse(0L);
-            senders.forEach(sender -> sender.want(position, change));
+            wantAll();
             senders.forEach(PlaceSender::flush);
             awaitUntil(() -> senders.stream().allMatch(PlaceSender::isFlushed), TIME_TO_END);
             why = hasUnsent() ? whyUnsaved() : "";

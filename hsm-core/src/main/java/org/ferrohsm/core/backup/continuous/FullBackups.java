@@ -33,6 +33,7 @@ import org.ferrohsm.core.seal.RootEntry;
 import org.ferrohsm.crypto.primitive.HostJce;
 import org.ferrohsm.platform.PrivateFiles;
 import org.ferrohsm.store.api.AuditRow;
+import org.ferrohsm.store.api.ReserveUse;
 import org.ferrohsm.store.api.StoreReader;
 import org.jspecify.annotations.Nullable;
 
@@ -71,6 +72,7 @@ final class FullBackups implements AutoCloseable {
         if (place.isLocked() && hasShares(progress)) {
             check.requireUnlocked();
         }
+        parts.store().useReserve(ReserveUse.BACKUP);
         Staged backup = staged;
         if (backup == null || !isUsable(backup.chain, state.chain)) {
             close();

@@ -118,6 +118,11 @@ final class PlaceSender {
                 : Optional.ofNullable(problem);
     }
 
+    /** The same without a place that is only slow. */
+    Optional<String> failure() {
+        return Optional.ofNullable(problem);
+    }
+
     private void run() {
         try {
             while (!stopped) {
@@ -265,7 +270,7 @@ final class PlaceSender {
         if (why.isPresent()) {
             return chain == null ? replaceLost(view, why.get(), now) : worker.beginChain(view.state, why.get(), ending);
         }
-        if (Math.abs(now - view.state.triedMillis) < TRIED_EVERY) {
+        if (!worker.wantsTrial() && Math.abs(now - view.state.triedMillis) < TRIED_EVERY) {
             worker.nothingDue();
             return false;
         }
@@ -345,6 +350,17 @@ final class PlaceSender {
     void flush() {
         flushes.incrementAndGet();
         wakeUps.release();
+    }
+
+    /** The same, with a trial restore of the newest chain. */
+    void flushAndTry() {
+        worker.askForTrial();
+        flush();
+    }
+
+    /** Whether that has ended. While the place works, the trial may only be waiting for another process. */
+    boolean hasTried() {
+        return isFlushed() && (!worker.wantsTrial() || problem != null);
     }
 
     /** Whether that has ended, with or without success. */

@@ -35,6 +35,9 @@ final class PlaceState implements StateEntries.Encodable {
     /** When that chain was last read back in full. */
     long triedMillis;
 
+    /** When a trial restore from this place last succeeded; 0 for never. */
+    long restoredMillis;
+
     /** The process that writes a full backup or deletes chains, and when it last said so. */
     UUID worker = Scopes.STORE;
 
@@ -95,6 +98,7 @@ final class PlaceState implements StateEntries.Encodable {
         out.writeUTF(foreign);
         out.writeUTF(keptForSeals);
         out.writeUTF(failedTrial);
+        out.writeLong(restoredMillis);
     }
 
     private PlaceState read(DataInput in) throws IOException {
@@ -110,6 +114,7 @@ final class PlaceState implements StateEntries.Encodable {
         foreign = in.readUTF();
         keptForSeals = in.readUTF();
         failedTrial = in.readUTF();
+        restoredMillis = in.readLong();
         return this;
     }
 }

@@ -32,6 +32,7 @@ final class PlaceWorker {
     private volatile @Nullable Thread thread;
     private volatile boolean isRunning;
     private volatile boolean stopped;
+    private volatile boolean wantsTrial;
     private volatile @Nullable Throwable failure;
     private volatile long pauseSeconds;
     private volatile long failedNanos;
@@ -48,6 +49,15 @@ final class PlaceWorker {
 
     boolean isRunning() {
         return isRunning;
+    }
+
+    /** Has the next retention restore the newest chain on trial in any case. */
+    void askForTrial() {
+        wantsTrial = true;
+    }
+
+    boolean wantsTrial() {
+        return wantsTrial;
     }
 
     /** Why the last work failed. */
@@ -68,8 +78,9 @@ final class PlaceWorker {
     /** Returns whether it has begun. */
     boolean applyRetention(PlaceState seen, boolean isEnding) {
         return start(seen, isEnding, state -> {
-            if (state.chain != null) {
-                retention.apply(state.chain, this::requireRunning);
+            boolean tries = wantsTrial;
+            if (state.chain != null && retention.apply(state.chain, tries, this::requireRunning) && tries) {
+                wantsTrial = false;
             }
         });
     }

@@ -38,15 +38,20 @@ final class Retention {
         this.check = check;
     }
 
-    /** @param beforeEach may end the work by throwing */
-    void apply(Chain current, Runnable beforeEach) throws IOException {
+    /**
+     * Returns false if the chain has been given up, and so was not tried.
+     *
+     * @param alwaysTries whether the chain is restored on trial even if nothing is to be deleted
+     * @param beforeEach may end the work by throwing
+     */
+    boolean apply(Chain current, boolean alwaysTries, Runnable beforeEach) throws IOException {
         List<Earlier> earlier = parts.store().read(rows::earlier);
         long erased = parts.store()
                 .read(tx -> Journal.load(parts.entries(), tx))
                 .map(journal -> journal.erased)
                 .orElse(0L);
         if (!check.isWhole(current, beforeEach)) {
-            return;
+            return false;
         }
         long now = parts.clock().millis();
         List<Earlier> due = new ArrayList<>();
@@ -72,8 +77,9 @@ final class Retention {
                         old -> old.endedMillis() - old.chain().start().millis()))
                 .limit(Math.max(0, young.size() - SPARE_CHAINS - parts.keep().toDays()))
                 .forEach(due::add);
-        if (due.stream().anyMatch(old -> old.endedMillis() != 0) && !passesTrial(current, now, beforeEach)) {
-            return;
+        boolean tries = alwaysTries || due.stream().anyMatch(old -> old.endedMillis() != 0);
+        if (tries && !passesTrial(current, now, beforeEach)) {
+            return true;
         }
         for (Earlier old : due) {
             // Increments went on in the old chain while the new full backup was written.
@@ -87,11 +93,13 @@ final class Retention {
             state.keptForSeals = kept;
             state.failedTrial = "";
         });
+        return true;
     }
 
     private boolean passesTrial(Chain chain, long now, Runnable beforeEach) {
         try {
             parts.trials().run(place, chain.prefix(), (done, total) -> beforeEach.run());
+            rows.update((tx, state) -> state.restoredMillis = now);
             return true;
         } catch (HsmException e) {
             beforeEach.run();

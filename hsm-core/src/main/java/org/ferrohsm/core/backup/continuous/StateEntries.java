@@ -30,19 +30,19 @@ import org.ferrohsm.store.api.StoreWriter;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The store's entries {@code audit.backup.*}, in which continuous backups keep their state. Each is authenticated and bound to its name
+ * The store's entries {@code audit.backup.*}, in which continuous backups and maintenance keep their state. Each is authenticated and bound to its name
  * and to the log. One that is not authentic counts as missing, which at worst causes a full backup.
  */
-final class StateEntries {
+public final class StateEntries {
     private static final String PREFIX = "audit.backup.";
     private static final String HEAD = "audit.head";
     private static final int FORMAT = 1;
 
-    interface Encodable {
+    public interface Encodable {
         void write(DataOutput out) throws IOException;
     }
 
-    interface Decoder<T> {
+    public interface Decoder<T> {
         T read(DataInput in) throws IOException;
     }
 
@@ -75,7 +75,7 @@ final class StateEntries {
         }
     }
 
-    void save(StoreWriter tx, String name, Encodable content) {
+    public void save(StoreWriter tx, String name, Encodable content) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         bytes.write(FORMAT);
         try {
@@ -87,7 +87,7 @@ final class StateEntries {
         tx.putEntry(Scopes.STORE, PREFIX + name, bytes.toByteArray());
     }
 
-    <T> Optional<T> load(StoreReader tx, String name, Decoder<T> decoder) {
+    public <T> Optional<T> load(StoreReader tx, String name, Decoder<T> decoder) {
         byte[] stored = tx.entry(Scopes.STORE, PREFIX + name).orElse(new byte[0]);
         int length = stored.length - HmacSha256.LENGTH;
         if (length < 1
@@ -117,23 +117,23 @@ final class StateEntries {
                 content);
     }
 
-    static void write(DataOutput out, UUID id) throws IOException {
+    public static void write(DataOutput out, UUID id) throws IOException {
         out.writeLong(id.getMostSignificantBits());
         out.writeLong(id.getLeastSignificantBits());
     }
 
-    static void write(DataOutput out, List<? extends Encodable> items) throws IOException {
+    public static void write(DataOutput out, List<? extends Encodable> items) throws IOException {
         out.writeInt(items.size());
         for (Encodable item : items) {
             item.write(out);
         }
     }
 
-    static UUID uuid(DataInput in) throws IOException {
+    public static UUID uuid(DataInput in) throws IOException {
         return new UUID(in.readLong(), in.readLong());
     }
 
-    static <T> List<T> list(DataInput in, Decoder<T> decoder) throws IOException {
+    public static <T> List<T> list(DataInput in, Decoder<T> decoder) throws IOException {
         List<T> items = new ArrayList<>();
         for (int left = in.readInt(); left > 0; left--) {
             items.add(decoder.read(in));

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import org.ferrohsm.store.api.ReserveUse;
 import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.StoreWriter;
 import org.ferrohsm.store.api.TokenStore;
@@ -131,6 +132,21 @@ public final class CheckedStore implements TokenStore {
     @Override
     public void discardOldRows() {
         raw.discardOldRows();
+    }
+
+    @Override
+    public void keepReserve() {
+        raw.keepReserve();
+    }
+
+    @Override
+    public void useReserve(ReserveUse use) {
+        raw.useReserve(use);
+    }
+
+    @Override
+    public void reclaimSpace() {
+        raw.reclaimSpace();
     }
 
     @Override

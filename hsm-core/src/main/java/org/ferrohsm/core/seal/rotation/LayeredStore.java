@@ -14,6 +14,7 @@ import org.ferrohsm.core.seal.RootEntry;
 import org.ferrohsm.core.seal.RootKey;
 import org.ferrohsm.core.seal.RootKeys;
 import org.ferrohsm.core.seal.SealKeySource;
+import org.ferrohsm.store.api.ReserveUse;
 import org.ferrohsm.store.api.Scopes;
 import org.ferrohsm.store.api.StoreException;
 import org.ferrohsm.store.api.StoreReader;
@@ -234,6 +235,21 @@ public final class LayeredStore implements TokenStore {
     @Override
     public void discardOldRows() {
         raw.discardOldRows();
+    }
+
+    @Override
+    public void keepReserve() {
+        raw.keepReserve();
+    }
+
+    @Override
+    public void useReserve(ReserveUse use) {
+        raw.useReserve(use);
+    }
+
+    @Override
+    public void reclaimSpace() {
+        raw.reclaimSpace();
     }
 
     @Override

@@ -1,0 +1,50 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.core.maintenance.upkeep;
+
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.ferrohsm.audit.log.Anchoring;
+import org.ferrohsm.audit.log.AuditLog;
+import org.ferrohsm.audit.log.Checkpoints;
+import org.ferrohsm.audit.log.Pruning;
+import org.ferrohsm.core.anchor.AnchorCopies;
+import org.ferrohsm.core.backup.continuous.ContinuousBackups;
+import org.ferrohsm.core.governance.StorePolicyEnforcer;
+import org.ferrohsm.core.maintenance.AuditService;
+import org.ferrohsm.core.token.Transactions;
+import org.ferrohsm.store.api.TokenStore;
+
+/**
+ * What the daily work on one store needs.
+ *
+ * @param anchors opens the configured anchors for one comparison
+ * @param approvals those for pruning
+ * @param storeFile empty for a store that is in none
+ * @param mayDelete false for a node of a cluster, whose role cannot delete records
+ * @param archiveAge after which the log is due to be archived; zero for never
+ * @param archiveRecords how many records make it due; 0 for no limit
+ */
+public record UpkeepParts(
+        TokenStore store,
+        AuditLog audit,
+        AuditService log,
+        Checkpoints checkpoints,
+        Anchoring anchoring,
+        Supplier<AnchorCopies> anchors,
+        Pruning pruning,
+        StorePolicyEnforcer approvals,
+        ContinuousBackups backups,
+        Optional<Path> storeFile,
+        boolean mayDelete,
+        Duration archiveAge,
+        long archiveRecords,
+        Clock clock) {
+
+    Transactions transactions() {
+        return new Transactions(store);
+    }
+}
