@@ -3,6 +3,7 @@
 """Ways to overuse the daemon. Each takes the library and a session of its own, and is repeated by several threads."""
 import contextlib
 import ctypes
+import mmap
 import os
 import pathlib
 import random
@@ -70,6 +71,11 @@ def block(data):
     return b"\1" + struct.pack(">I", len(data)) + data
 
 
+def request(name, parts):
+    number, signature = MESSAGES[name]
+    return struct.pack(">II", number, len(signature)) + signature.encode() + parts
+
+
 class Connection(socket.socket):
     """An application of its own, which writes its messages itself (docs/spec/wire.md)."""
 
@@ -84,10 +90,11 @@ class Connection(socket.socket):
             raise ConnectionError()
         return data
 
-    def call(self, name, parts):
-        number, signature = MESSAGES[name]
-        message = struct.pack(">II", number, len(signature)) + signature.encode() + parts
-        self.sendall(struct.pack(">III", 0, 0, len(message)) + message)
+    def send_frame(self, message, options=b""):
+        self.sendall(struct.pack(">III", 0, len(options), len(message)) + options + message)
+
+    def call(self, name, parts, options=b""):
+        self.send_frame(request(name, parts), options)
         answer = self.read(struct.unpack(">III", self.read(12))[2])
         if answer[:4] == bytes(4):
             raise ck.Refused(f"{name} {int.from_bytes(answer[-8:], 'big'):#x}")
@@ -97,6 +104,56 @@ class Connection(socket.socket):
         self.read(1)
         self.call("C_Initialize", block(b"PRIVATE-GNOME-KEYRING-PKCS11-PROTOCOL-V-1") + b"\0" + block(b"\0"))
         return self.call("C_OpenSession", struct.pack(">QQ", 0, 6))[-8:]
+
+
+class Mailbox:
+    """A connection's shared memory (docs/spec/wire.md), with the descriptor that the library would close."""
+    SIZE, HEADER = 64 << 10, 16
+    EMPTY, POSTED = 0, 2
+
+    def __init__(self, connection):
+        connection.send_frame(request("C_GetInfo", b""), b"ferrohsm:memory")
+        header, passed, _, _ = socket.recv_fds(connection, 12, 1)
+        if len(header) < 12:
+            raise ConnectionError()
+        connection.read(struct.unpack(">III", header)[2])
+        if not passed:
+            raise ck.Refused("no shared memory")
+        self.connection, self.file = connection, open(passed[0], "r+b", buffering=0)
+        self.memory = mmap.mmap(passed[0], self.SIZE)
+        connection.call("C_GetInfo", b"", b"ferrohsm:switch")
+
+    def post(self, message):
+        """Python has no atomic exchange, so this always wakes the daemon, which may then take a message twice."""
+        self.memory[8:self.HEADER + len(message)] = struct.pack("Q", len(message)) + message
+        self.memory[0] = self.POSTED
+        with contextlib.suppress(BlockingIOError):
+            self.connection.send(b"\1", socket.MSG_DONTWAIT)
+
+    def rewrite(self):
+        """Changes a state, the length or a part of the message, or takes a page away."""
+        self.memory[random.choice((0, 4))] = random.randrange(4)
+        self.memory[8:self.HEADER] = struct.pack("Q", random.choice((0, 7, self.SIZE - self.HEADER, random.randrange(1000))))
+        self.memory[self.HEADER + random.randrange(40)] = random.randrange(256)
+        if random.randrange(20) == 0:
+            self.memory.madvise(mmap.MADV_REMOVE)
+
+    def drain(self):
+        with contextlib.suppress(BlockingIOError):
+            while self.connection.recv(4096, socket.MSG_DONTWAIT):
+                pass
+            raise ConnectionError()
+
+
+def rewritten_memory(_p11, _session):
+    """Keeps the daemon polling, and changes each request while it is being taken."""
+    with Connection() as connection:
+        message = request("C_GenerateRandom", connection.session() + struct.pack(">I", 60_000))
+        mailbox = Mailbox(connection)
+        for _ in range(1000):
+            mailbox.post(message)
+            mailbox.rewrite()
+            mailbox.drain()
 
 
 def wrong_pins(_p11, _session):
@@ -121,4 +178,4 @@ def every_message(_p11, _session):
                 connection.call(name, b"".join(parts.get(part, bytes(4)) for part in re.findall("[af]?.", MESSAGES[name][1])))
 
 
-ALL = (signatures, records, stored_objects, searches, memory, large_messages, wrong_pins, connections, every_message, pbkdf2, rsa_keys)
+ALL = (signatures, records, stored_objects, searches, memory, large_messages, wrong_pins, connections, every_message, rewritten_memory, pbkdf2, rsa_keys)

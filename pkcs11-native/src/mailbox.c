@@ -57,6 +57,13 @@ void mailbox_wipe(struct mailbox *box)
     explicit_bzero(box->data, sizeof box->data);
 }
 
+void mailbox_free(struct mailbox *box)
+{
+    /* A daemon locks all its memory, and locked pages cannot be removed. */
+    munlock(box, MAILBOX_SIZE);
+    madvise(box, MAILBOX_SIZE, MADV_REMOVE);
+}
+
 void mailbox_unmap(struct mailbox *box)
 {
     munmap(box, MAILBOX_SIZE);

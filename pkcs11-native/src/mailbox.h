@@ -26,6 +26,10 @@ int mailbox_create(void);
 struct mailbox *mailbox_map(int fd);
 
 void mailbox_wipe(struct mailbox *box);
+
+/* Frees the pages, which the other side could otherwise keep at this process's expense. Whoever still has them mapped reads zeros. */
+void mailbox_free(struct mailbox *box);
+
 void mailbox_unmap(struct mailbox *box);
 
 /*

@@ -91,10 +91,11 @@ NATIVE(jlong, mapMailbox)(JNIEnv *env, jobject self, jint fd)
     return (jlong) (intptr_t) mailbox_map(fd);
 }
 
-NATIVE(void, unmapMailbox)(JNIEnv *env, jobject self, jlong address, jboolean wipes)
+NATIVE(void, unmapMailbox)(JNIEnv *env, jobject self, jlong address, jboolean frees)
 {
-    if (wipes) {
+    if (frees) {
         mailbox_wipe(mailbox_at(address));
+        mailbox_free(mailbox_at(address));
     }
     mailbox_unmap(mailbox_at(address));
 }

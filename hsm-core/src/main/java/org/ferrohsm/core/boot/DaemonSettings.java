@@ -26,19 +26,6 @@ public record DaemonSettings(
         boolean requireLogin,
         UserLimits user,
         boolean sharesMemory) {
-    /** Without shared memory, as for the machine's daemon. */
-    public DaemonSettings(
-            Path socket,
-            String allow,
-            String officers,
-            int connections,
-            int idleSeconds,
-            int lingerSeconds,
-            boolean requireLogin,
-            UserLimits user) {
-        this(socket, allow, officers, connections, idleSeconds, lingerSeconds, requireLogin, user, false);
-    }
-
     /**
      * What each user but the owner may occupy.
      *
@@ -47,7 +34,7 @@ public record DaemonSettings(
     public record UserLimits(int connections, int memoryMib, int storageMib, int recordsPerDay) {}
 
     /** For a daemon that has one user alone, whose programs may keep a connection all day. */
-    public DaemonSettings forOneUser(boolean sharedMemory) {
-        return new DaemonSettings(socket, "", "", connections, 0, lingerSeconds, false, user, sharedMemory);
+    public DaemonSettings forOneUser() {
+        return new DaemonSettings(socket, "", "", connections, 0, lingerSeconds, false, user, sharesMemory);
     }
 }

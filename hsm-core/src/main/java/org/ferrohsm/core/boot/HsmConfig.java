@@ -319,7 +319,7 @@ public final class HsmConfig {
 
     /** How a private daemon serves its user. */
     public DaemonSettings privateDaemon() {
-        return daemon().forOneUser(values.flag(ConfigKey.DAEMON_SHARED_MEMORY));
+        return daemon().forOneUser();
     }
 
     /** How the daemon serves its clients. */
@@ -336,7 +336,8 @@ public final class HsmConfig {
                         values.number(ConfigKey.DAEMON_USER_CONNECTIONS),
                         values.number(ConfigKey.DAEMON_USER_MEMORY),
                         values.number(ConfigKey.DAEMON_USER_STORAGE),
-                        values.number(ConfigKey.DAEMON_USER_RECORDS)));
+                        values.number(ConfigKey.DAEMON_USER_RECORDS)),
+                values.flag(ConfigKey.DAEMON_SHARED_MEMORY));
     }
 
     /** For how long a C program's call waits for its approval. */

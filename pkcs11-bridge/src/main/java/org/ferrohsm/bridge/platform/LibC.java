@@ -116,7 +116,7 @@ public final class LibC {
 
     native long mapMailbox(int fd);
 
-    native void unmapMailbox(long address, boolean wipes);
+    native void unmapMailbox(long address, boolean frees);
 
     native boolean awaitRequest(long address, long nanos);
 

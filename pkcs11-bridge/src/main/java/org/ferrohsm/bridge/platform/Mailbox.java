@@ -8,8 +8,10 @@ import java.util.Optional;
 
 /** The daemon's side of a connection's shared memory (pkcs11-native/src/mailbox.h). For one thread, which closes it once. */
 public final class Mailbox {
+    /** The bytes that it occupies. */
+    public static final int SIZE = 64 << 10;
     /** The longest message that fits. */
-    public static final int CAPACITY = (64 << 10) - 16;
+    public static final int CAPACITY = SIZE - 16;
     /** In place of a length: the request is too long, and follows on the socket. */
     public static final int ON_SOCKET = -1;
 
@@ -43,10 +45,10 @@ public final class Mailbox {
         return libc.check(libc.postAnswer(address, from, at, length), "cannot write shared memory") == 1;
     }
 
-    /** Unmaps it, after wiping it if {@code wipes}. */
-    public void close(boolean wipes) {
+    /** Unmaps it, after wiping it and freeing its pages if {@code frees}. */
+    public void close(boolean frees) {
         // A client only looks whether the socket has ended if the daemon counts as asleep.
         poll(0);
-        libc.unmapMailbox(address, wipes);
+        libc.unmapMailbox(address, frees);
     }
 }

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.bridge.server;
 
+import org.ferrohsm.core.quota.MemoryCharge;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -75,6 +76,7 @@ final class Connection implements Runnable, RemoteConnection.Carrier {
     private final int idleSeconds;
     private final Surroundings around;
     private final boolean sharesMemory;
+    private final MemoryCharge mailboxCharge;
     private @Nullable Mailbox mailbox;
     private volatile boolean stopped;
     private volatile boolean calling;
@@ -93,6 +95,7 @@ final class Connection implements Runnable, RemoteConnection.Carrier {
         this.user = user;
         this.idleSeconds = settings.idleSeconds();
         this.sharesMemory = settings.sharesMemory();
+        this.mailboxCharge = user.quota().charge();
         this.around = around;
     }
 
@@ -186,11 +189,11 @@ final class Connection implements Runnable, RemoteConnection.Carrier {
             return Optional.empty();
         } finally {
             frames.close();
-            if (mailbox != null) {
-                // A client that is still there has yet to read its last answer, and wipes the memory itself.
-                mailbox.close(!stopped);
+            try {
+                library.leave();
+            } finally {
+                closeMailbox();
             }
-            library.leave();
         }
     }
 
@@ -221,7 +224,12 @@ final class Connection implements Runnable, RemoteConnection.Carrier {
         if (option == FrameOption.BELL) {
             return library.bell().flatMap(file -> Descriptor.forReading(libc, file));
         }
-        if (option != FrameOption.MEMORY || !sharesMemory || mailbox != null) {
+        return option == FrameOption.MEMORY ? openMailbox(libc) : Optional.empty();
+    }
+
+    /** It only saves time, so a user who is short of memory does without. */
+    private Optional<Descriptor> openMailbox(LibC libc) {
+        if (!sharesMemory || mailbox != null || user.quota().exceedsHalfOfMemory()) {
             return Optional.empty();
         }
         Optional<Descriptor> memory = Descriptor.forMailbox(libc);
@@ -230,7 +238,16 @@ final class Connection implements Runnable, RemoteConnection.Carrier {
             memory.ifPresent(Descriptor::close);
             return Optional.empty();
         }
+        mailboxCharge.set(Mailbox.SIZE);
         return memory;
+    }
+
+    private void closeMailbox() {
+        if (mailbox != null) {
+            // When the daemon stops, the client has yet to read its last answer, and wipes the memory itself.
+            mailbox.close(!stopped);
+            mailboxCharge.release();
+        }
     }
 
     /** Finishes the current call and accepts no more. */
