@@ -8,9 +8,11 @@ import java.lang.ProcessBuilder.Redirect;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import org.ferrohsm.client.daemon.DaemonCryptoki;
 import org.ferrohsm.client.daemon.Program;
 import org.ferrohsm.core.boot.HsmConfig;
@@ -24,6 +26,9 @@ import org.ferrohsm.platform.Host;
  * then reports what is wrong with it (docs/reference/daemon.md).
  */
 final class PrivateDaemonLookup {
+    /** The library waits as long as a starting daemon uses the processor, which one that is stuck in a loop does for ever. */
+    private static final Duration PATIENCE = Duration.ofSeconds(30);
+
     private final HsmConfig config;
     private final Map<String, String> environment;
 
@@ -73,14 +78,24 @@ final class PrivateDaemonLookup {
         for (String variable : List.of("FERROHSM_CONF", "FERROHSM_STORE")) {
             finder.environment().put(variable, environment.getOrDefault(variable, ""));
         }
-        Process process = finder.start();
+        String[] answer = output(finder.start(), PATIENCE).split("\0", -1);
+        return answer.length == 2
+                        && Files.isSameFile(
+                                Path.of(answer[1]), config.storeFile().orElseThrow())
+                ? Optional.of(Path.of(answer[0]))
+                : Optional.empty();
+    }
+
+    /** What a process has printed, which must fit into its pipe. One that does not end in time is killed, and has no output. */
+    static String output(Process process, Duration patience) throws IOException {
         try (InputStream out = process.getInputStream()) {
-            String[] answer = new String(out.readAllBytes(), StandardCharsets.UTF_8).split("\0", -1);
-            return answer.length == 2
-                            && Files.isSameFile(
-                                    Path.of(answer[1]), config.storeFile().orElseThrow())
-                    ? Optional.of(Path.of(answer[0]))
-                    : Optional.empty();
+            if (process.waitFor(patience.toNanos(), TimeUnit.NANOSECONDS)) {
+                return new String(out.readNBytes(out.available()), StandardCharsets.UTF_8);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
         }
+        process.destroyForcibly();
+        return "";
     }
 }

@@ -16,6 +16,15 @@ record Deadline(LongSupplier nanos, long end) {
         return after(Duration.ofDays(36_500), nanos);
     }
 
+    boolean isNever() {
+        return left().toDays() > 365;
+    }
+
+    /** The moment at which half of the time that is left will have passed. */
+    Deadline halfway() {
+        return after(left().dividedBy(2), nanos);
+    }
+
     Deadline orEarlier(Deadline other) {
         return other.end - end < 0 ? other : this;
     }

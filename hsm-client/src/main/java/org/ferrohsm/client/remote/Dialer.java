@@ -18,8 +18,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import java.util.function.LongSupplier;
 import javax.net.ssl.SSLContext;
@@ -59,7 +57,7 @@ final class Dialer {
 
     private final Path path;
     private final LongSupplier nanos;
-    private final Map<RemoteFile.Node, List<InetAddress>> resolved = new ConcurrentHashMap<>();
+    private final NameLookups names = new NameLookups(InetAddress::getAllByName);
     private final FailedAddresses failed;
     private volatile @Nullable Trust trust;
     private volatile Deadline nextLook;
@@ -159,28 +157,22 @@ final class Dialer {
         }
     }
 
-    /** A node's addresses, or its last ones if the name cannot be resolved now. */
-    List<Address> addresses(RemoteFile.Node node) throws UnknownHostException {
-        try {
-            resolved.put(node, List.of(InetAddress.getAllByName(node.host())));
-        } catch (UnknownHostException e) {
-            if (!resolved.containsKey(node)) {
-                throw new UnknownHostException("the name cannot be resolved");
-            }
-        }
-        List<Address> addresses = new ArrayList<>();
-        for (InetAddress each : resolved.getOrDefault(node, List.of())) {
-            addresses.add(new Address(node, new InetSocketAddress(each, node.port())));
-        }
-        return addresses;
+    /** A node's addresses, or its last ones if the name cannot be resolved by {@code limit}. */
+    List<Address> addresses(RemoteFile.Node node, Deadline limit) throws UnknownHostException {
+        return names.addresses(node.host(), limit).stream()
+                .map(each -> new Address(node, new InetSocketAddress(each, node.port())))
+                .toList();
     }
 
-    /** The addresses of these nodes in random order. */
-    List<Address> shuffled(List<RemoteFile.Node> nodes, BiConsumer<RemoteFile.Node, IOException> unresolved) {
+    /** The addresses of these nodes in random order. It leaves half of the time until {@code limit} for trying them. */
+    List<Address> shuffled(
+            List<RemoteFile.Node> nodes, Deadline limit, BiConsumer<RemoteFile.Node, IOException> unresolved) {
+        Deadline halfway = limit.halfway();
+        nodes.forEach(node -> names.prepare(node.host(), halfway));
         List<Address> addresses = new ArrayList<>();
         for (RemoteFile.Node node : nodes) {
             try {
-                addresses.addAll(addresses(node));
+                addresses.addAll(addresses(node, halfway));
             } catch (UnknownHostException e) {
                 unresolved.accept(node, e);
             }

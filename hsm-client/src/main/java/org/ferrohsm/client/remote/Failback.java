@@ -36,7 +36,7 @@ final class Failback {
             return Optional.empty();
         }
         // One address at a time, so that no call waits for more.
-        return dialer.shuffled(dialer.file().nodes(), (node, failure) -> {}).stream()
+        return dialer.shuffled(dialer.file().nodes(), limit, (node, failure) -> {}).stream()
                 .filter(address -> !dialer.failed().contains(address))
                 .findFirst()
                 .filter(address ->

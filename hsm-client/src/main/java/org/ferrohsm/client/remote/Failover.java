@@ -51,7 +51,7 @@ final class Failover {
     Node toAny(@Nullable Node from, Deadline deadline, Deadline limit) {
         failures.clear();
         while (true) {
-            Optional<Node> next = first(addresses(from), from, deadline, limit);
+            Optional<Node> next = first(addresses(from, limit), from, deadline, limit);
             if (next.isPresent()) {
                 return next.get();
             }
@@ -66,7 +66,7 @@ final class Failover {
     /** Tries each address in one round, while {@code from} stays usable. */
     Optional<Node> once(@Nullable Node from, Deadline deadline, Deadline limit) {
         failures.clear();
-        List<Dialer.Address> addresses = addresses(from);
+        List<Dialer.Address> addresses = addresses(from, limit);
         if (from != null && !from.welcome().keeps() && state.hasUnkeptObjects()) {
             // An older node would drop them if the address led to it again.
             addresses.remove(from.address());
@@ -100,12 +100,12 @@ final class Failover {
     }
 
     /** Preferred before standby, failed ones last, and otherwise at random. Session objects are only where they were. */
-    private List<Dialer.Address> addresses(@Nullable Node from) {
+    private List<Dialer.Address> addresses(@Nullable Node from, Deadline limit) {
         dialer.refresh();
         RemoteFile file = dialer.file();
         List<Dialer.Address> addresses = new ArrayList<>();
         for (List<RemoteFile.Node> group : List.of(file.nodes(), file.standby())) {
-            addresses.addAll(dialer.shuffled(group, (node, failure) -> failures.put(node.toString(), failure)));
+            addresses.addAll(dialer.shuffled(group, limit, (node, failure) -> failures.put(node.toString(), failure)));
         }
         Set<Dialer.Address> failed =
                 addresses.stream().filter(dialer.failed()::contains).collect(Collectors.toSet());

@@ -44,7 +44,7 @@ public sealed interface NodeCheck {
         for (RemoteFile.Node node : Stream.concat(dialer.file().nodes().stream(), dialer.file().standby().stream())
                 .toList()) {
             try {
-                dialer.addresses(node)
+                dialer.addresses(node, Deadline.never(nanos))
                         .forEach(address -> checks.add(ask(dialer, address, Deadline.after(timeout, nanos))));
             } catch (IOException e) {
                 checks.add(failed(node, e));

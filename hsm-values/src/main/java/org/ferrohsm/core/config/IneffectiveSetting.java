@@ -17,11 +17,11 @@ import org.ferrohsm.core.fault.HsmException;
  * @param why completes "KEY has no effect"
  */
 public record IneffectiveSetting(ConfigKey key, String why) {
-    private static final Set<ConfigKey> OF_PRIVATE_DAEMON =
-            Set.of(ConfigKey.DAEMON_LINGER, ConfigKey.PIN_REMEMBER);
+    private static final Set<ConfigKey> OF_PRIVATE_DAEMON = Set.of(ConfigKey.DAEMON_LINGER, ConfigKey.PIN_REMEMBER);
 
     /** The daemon reads these again on SIGHUP. */
-    private static final Set<ConfigKey> RELOADED = Set.of(ConfigKey.DAEMON_CONNECTIONS, ConfigKey.DAEMON_IDLE, ConfigKey.DAEMON_SHARED_MEMORY);
+    private static final Set<ConfigKey> RELOADED =
+            Set.of(ConfigKey.DAEMON_CONNECTIONS, ConfigKey.DAEMON_IDLE, ConfigKey.DAEMON_SHARED_MEMORY);
 
     /** Texts can be secret, so of these only their presence is compared. Other texts and paths may be for the command itself. */
     private static final Set<ConfigKey> SAFEGUARDS =

@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.bridge.server;
 
-import org.ferrohsm.core.quota.MemoryCharge;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -23,6 +22,7 @@ import org.ferrohsm.bridge.platform.UnixStream;
 import org.ferrohsm.core.boot.DaemonSettings;
 import org.ferrohsm.core.boot.HsmHost;
 import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.core.quota.MemoryCharge;
 import org.ferrohsm.core.session.Caller;
 import org.ferrohsm.wire.Call;
 import org.ferrohsm.wire.Protocol;
