@@ -82,7 +82,7 @@ getent passwd ferrohsm >/dev/null ||
 
 %preun
 if [ "$1" = 0 ]; then
-    [ ! -d /run/systemd/system ] || systemctl disable --now ferrohsm-serve.service ferrohsm.socket ferrohsm.service || true
+    [ ! -d /run/systemd/system ] || systemctl disable --now ferrohsm-maintain.timer ferrohsm-serve.service ferrohsm.socket ferrohsm.service || true
     rm -f %{tree}/lib/java/ferrohsm-cli.jsa %{tree}/lib/java/ferrohsm-cli.classlist
 fi
 

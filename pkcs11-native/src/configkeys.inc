@@ -32,6 +32,8 @@
 {"audit.anchor.s3.key.file", ONE_PATH},
 {"audit.anchor.s3.region", NO_PATH},
 {"audit.anchor.s3.days", NO_PATH},
+{"audit.archive.days", NO_PATH},
+{"audit.archive.records", NO_PATH},
 {"backup.to", SEVERAL_PATHS},
 {"backup.wait", NO_PATH},
 {"backup.days", NO_PATH},

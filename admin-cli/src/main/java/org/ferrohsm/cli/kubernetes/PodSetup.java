@@ -37,6 +37,7 @@ final class PodSetup {
     private final Folders folders;
     private final Clock clock;
     private final Consumer<String> log;
+    private final DailyMaintenance maintenance;
     private final Map<String, Done> done = new HashMap<>();
     private final Map<String, String> problems = new HashMap<>();
     private List<String> lastReport = List.of();
@@ -50,6 +51,11 @@ final class PodSetup {
         this.folders = folders;
         this.clock = clock;
         this.log = log;
+        this.maintenance = new DailyMaintenance(clock.instant(), log, work -> {
+            Thread thread = new Thread(work, "ferrohsm-maintain");
+            thread.setDaemon(true);
+            thread.start();
+        });
     }
 
     /** One round. Returns how long to pause before the next. */
@@ -133,6 +139,7 @@ final class PodSetup {
                 done.remove("token");
                 return;
             }
+            maintenance.startIfDue(clock.instant(), invocation::open);
             whenDue("token", plan.digest() + " " + pins.version() + " " + signInProblem, () -> {
                 ApplyRun result = new TokenSetup(invocation, release, folders, clock).run(plan, hsm, signInProblem);
                 if (!result.report().equals(lastReport)) {

@@ -344,6 +344,7 @@ final class Service implements AutoCloseable {
         } catch (IOException e) {
             log.say(String.valueOf(e.getMessage()));
         }
+        renewOwnCertificate();
         try {
             Optional<SSLContext> renewed = settings.usesTls() ? certificate.loadIfChanged() : Optional.empty();
             if (renewed.isPresent()) {
@@ -362,6 +363,17 @@ final class Service implements AutoCloseable {
         acme.ifPresent(AcmeRenewal::refresh);
         spans.ifPresent(SpanExporter::exportInBackground);
         health.check();
+    }
+
+    /** With ACME, it only stands in until the first one arrives. */
+    private void renewOwnCertificate() {
+        try {
+            if (acme.isEmpty() && certificate.isOwn()) {
+                certificate.renewIfDue(settings.host(), clock.instant());
+            }
+        } catch (IOException e) {
+            log.say(String.valueOf(e.getMessage()));
+        }
     }
 
     @Override

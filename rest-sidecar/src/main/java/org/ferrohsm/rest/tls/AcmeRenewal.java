@@ -91,6 +91,7 @@ public final class AcmeRenewal implements AutoCloseable {
 
     private boolean isIssuedForHost(X509Certificate present) throws GeneralSecurityException {
         return !present.getIssuerX500Principal().equals(present.getSubjectX500Principal())
+                && !ServiceCa.isIssuerOf(present)
                 && Stream.ofNullable(present.getSubjectAlternativeNames())
                         .flatMap(Collection::stream)
                         .anyMatch(name -> host.equals(name.get(1)));

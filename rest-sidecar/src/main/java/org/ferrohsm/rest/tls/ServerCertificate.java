@@ -27,12 +27,14 @@ import org.ferrohsm.rest.http.Causes;
 public final class ServerCertificate {
     private final Path certificateFile;
     private final Path keyFile;
+    private final OwnCertificate own;
     private byte[] loaded = new byte[0];
     private volatile Optional<X509Certificate> inUse = Optional.empty();
 
     public ServerCertificate(Path folder) {
         certificateFile = folder.resolve("tls.crt");
         keyFile = folder.resolve("tls.key");
+        own = new OwnCertificate(certificateFile, keyFile);
     }
 
     public Path file() {
@@ -43,22 +45,44 @@ public final class ServerCertificate {
         return inUse;
     }
 
-    /** Writes a self-signed certificate if there is neither a certificate nor a key. */
+    /** Issues a certificate from the service's own CA if there is neither a certificate nor a key. */
     public void createIfAbsent(String host, Instant now) throws IOException {
         if (Files.exists(certificateFile) || Files.exists(keyFile)) {
             return;
         }
         try {
-            SelfSigned made = SelfSigned.create(host, now);
             Files.createDirectories(
                     keyFile.resolveSibling(""),
                     PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
-            writePrivately(keyFile, made.key());
-            Files.writeString(certificateFile, made.certificate());
+            own.create(host, now);
         } catch (GeneralSecurityException | IOException e) {
             throw new IOException(
                     "cannot create " + certificateFile + " (" + Causes.of(e)
-                            + "): set serve.folder to a folder that you can write to",
+                            + "): serve.folder must be writable, and have both ca.crt and ca.key or neither",
+                    e);
+        }
+    }
+
+    /** Whether the certificate in use is from the service's own CA. */
+    public boolean isOwn() {
+        return inUse().filter(ServiceCa::isIssuerOf).isPresent();
+    }
+
+    /** Renews the file if it is from the service's own CA, and that is due. */
+    public void renewIfDue(String host, Instant now) throws IOException {
+        X509Certificate present;
+        try {
+            present = read();
+        } catch (GeneralSecurityException | IOException | IllegalArgumentException e) {
+            // Somebody is replacing it, and loading says what is wrong.
+            return;
+        }
+        try {
+            own.renewIfDue(present, host, now);
+        } catch (GeneralSecurityException | IOException | IllegalArgumentException e) {
+            throw new IOException(
+                    "cannot renew " + certificateFile + " (" + Causes.of(e)
+                            + "): the folder must be writable, and have ca.crt and ca.key from the safe",
                     e);
         }
     }

@@ -10,6 +10,7 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -48,6 +49,21 @@ class TlsTest {
         sh("openssl ec -in new.key -out tls.key");
         site.service.refresh();
         assertTrue(live("tls.crt").contains("live"));
+    }
+
+    @Test
+    void its_own_certificate_is_renewed_while_it_runs_and_an_operators_never() throws Exception {
+        sh("cp tls.crt first.crt");
+        site.stepClock(Duration.ofDays(400));
+        site.service.refresh();
+        String later = " -x509_strict -attime " + site.clock.instant().getEpochSecond();
+        assertTrue(live("ca.crt" + later).contains("live"));
+        assertTrue(live("first.crt" + later).contains("live"));
+
+        sh(NEW + "-days 1 -subj /CN=mine -keyout tls.key -out tls.crt; cp tls.crt mine.crt");
+        site.service.refresh();
+        site.service.refresh();
+        sh("cmp tls.crt mine.crt");
     }
 
     @Test

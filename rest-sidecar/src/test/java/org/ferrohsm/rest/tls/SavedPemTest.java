@@ -33,7 +33,7 @@ class SavedPemTest {
     })
     void each_file_is_read_in_every_form(String encoding, String before, String lineEnd, String after)
             throws Exception {
-        SelfSigned made = SelfSigned.create("localhost", Instant.now());
+        Made made = Made.create();
         Charset charset = Charset.forName(encoding);
         Path saved = Files.writeString(
                 folder.resolve("tls.crt"), before + made.certificate().replace("\n", lineEnd) + after, charset);
@@ -48,7 +48,7 @@ class SavedPemTest {
 
     @Test
     void a_chain_that_is_cut_off_is_refused_for_that() throws Exception {
-        SelfSigned made = SelfSigned.create("localhost", Instant.now());
+        Made made = Made.create();
         Files.writeString(
                 folder.resolve("tls.crt"),
                 made.certificate() + made.certificate().substring(0, 99));
@@ -56,5 +56,13 @@ class SavedPemTest {
         String said = String.valueOf(assertThrows(IOException.class, new ServerCertificate(folder)::loadIfChanged)
                 .getMessage());
         assertTrue(said.contains("tls.crt") && said.contains("incomplete"), said);
+    }
+
+    /** A certificate and its key in PEM. */
+    private record Made(String certificate, String key) {
+        static Made create() throws Exception {
+            ServiceCa ca = ServiceCa.create(Instant.now());
+            return new Made(ca.pem(), Pem.write("PRIVATE KEY", ca.key().getEncoded()));
+        }
     }
 }

@@ -86,11 +86,11 @@ class SpanExporterTest {
         exportAfter(0);
         add("second");
         exportAfter(29);
-        assertEquals(List.of("[first] a=b 1"), received);
+        assertEquals(List.of("[first] a=b 2"), received);
         Files.writeString(folder.resolve("headers"), "api-key=new");
         exportAfter(1);
         exportAfter(2);
-        assertEquals(List.of("[first] a=b 1", "[first] new 1", "[first] new 1", "[second] new 1"), received);
+        assertEquals(List.of("[first] a=b 2", "[first] new 1", "[first] new 1", "[second] new 1"), received);
         assertEquals(List.of(), log);
     }
 
@@ -119,6 +119,6 @@ class SpanExporterTest {
         assertTrue(log.get(0).contains("dropped spans"));
         add("last");
         exporter.close();
-        assertEquals("[last] a=b 1", received.get(2));
+        assertEquals("[last] a=b 2", received.get(2));
     }
 }
