@@ -35,6 +35,7 @@ import org.ferrohsm.core.governance.content.FileEnds;
 import org.ferrohsm.core.openpgp.Sha2;
 import org.ferrohsm.core.text.SmallText;
 import org.ferrohsm.crypto.engine.Engines;
+import org.ferrohsm.crypto.mechanism.family.ExternalMu;
 
 /**
  * Compares the files of a request with an approver's files, folders and files of checksums. The requester's names are never used as
@@ -115,9 +116,12 @@ final class ListCheck {
                 .toList();
         return names.isEmpty()
                 ? Optional.empty()
-                : Optional.of("nothing there has the " + list.hash() + " checksum of "
+                : Optional.of("nothing there has the " + list.hash() + (list.byMu() ? " of " : " checksum of ")
                         + names.stream().limit(NAMED).collect(Collectors.joining(", "))
-                        + (names.size() > NAMED ? " and " + (names.size() - NAMED) + " more" : ""));
+                        + (names.size() > NAMED ? " and " + (names.size() - NAMED) + " more" : "")
+                        + (list.byMu()
+                                ? ". Mu is computed from the file itself, so a checksum cannot stand in for it"
+                                : ""));
     }
 
     /** One witness for a file is not enough if another contradicts it. */
@@ -175,7 +179,7 @@ final class ListCheck {
                 return;
             }
             known.add(file);
-            if (start.length <= SmallText.MAX) {
+            if (start.length <= SmallText.MAX && !list.byMu()) {
                 addChecksums(path, start);
             }
         }
@@ -228,7 +232,9 @@ final class ListCheck {
     }
 
     private MessageDigest digest() {
-        return engines.digest(Sha2.named(list.hash()).hash().digestName());
+        return list.byMu()
+                ? new ExternalMu(HexFormat.of().parseHex(list.fingerprint()))
+                : engines.digest(Sha2.named(list.hash()).hash().digestName());
     }
 
     private static String lastPart(String name) {

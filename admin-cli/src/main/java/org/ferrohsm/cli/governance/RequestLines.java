@@ -117,6 +117,9 @@ final class RequestLines {
         if (list.format().isOpenPgp()) {
             add("OpenPGP", list.fingerprint());
         }
+        if (list.byMu()) {
+            add("", "Mu is ML-DSA's own hash of a file. No checksum shows it: give the files to --file.");
+        }
     }
 
     private void addContent(List<String> difference, Optional<String> comparison) {

@@ -75,6 +75,9 @@ final class RequestView {
         }
         shown.file().files().ifPresent(list -> {
             fields.put("format", list.format().toString());
+            if (list.byMu()) {
+                fields.put("tr", list.fingerprint());
+            }
             fields.put(
                     "files",
                     list.files().stream()

@@ -26,9 +26,11 @@ import org.ferrohsm.cli.output.CliException;
 import org.ferrohsm.cli.output.ExitCode;
 import org.ferrohsm.core.admin.FileInput;
 import org.ferrohsm.core.admin.FileInput.Form;
+import org.ferrohsm.core.admin.KeyAction.Scheme;
 import org.ferrohsm.core.admin.KeyAction.SignFiles;
 import org.ferrohsm.core.admin.KeyType;
 import org.ferrohsm.core.admin.SignatureFormat;
+import org.ferrohsm.core.ck.Ckk;
 import org.ferrohsm.core.openpgp.HashState;
 import org.ferrohsm.core.openpgp.OpenPgpKey;
 import org.ferrohsm.core.openpgp.Sha2;
@@ -124,7 +126,8 @@ final class FileSet implements AutoCloseable {
     /** The signature of each file, by all these versions. */
     List<byte[]> sign(Signers signers, List<Signer> chosen, Sha2 hash, boolean pss) {
         Map<Signer, SignFiles> orders = new LinkedHashMap<>();
-        chosen.forEach(each -> orders.put(each, order(signers.type(each), hash.toString(), pss)));
+        chosen.forEach(
+                each -> orders.put(each, order(signers.type(each), signers.publicKey(each), hash.toString(), pss)));
         List<List<byte[]>> signatures = signers.sign(this, orders);
         return IntStream.range(0, paths.size())
                 .mapToObj(index -> SignatureFiles.join(
@@ -133,7 +136,9 @@ final class FileSet implements AutoCloseable {
     }
 
     /** Reads the files for a key of this type. */
-    private SignFiles order(KeyType type, String hash, boolean pss) {
+    private SignFiles order(KeyType type, byte[] publicKey, String checksums, boolean pss) {
+        // Files that fit are sent whole, because approvers can then compare ordinary checksums.
+        String hash = type.keyType() == Ckk.CKK_ML_DSA && size() > FileInput.MAX_DATA ? Scheme.MU : checksums;
         Method method = Method.of(type, new SignFiles(format, hash, pss, List.of()));
         boolean whole = format == SignatureFormat.OPENPGP_CLEAR
                 || (format == SignatureFormat.BARE && method.needsData())
@@ -142,7 +147,7 @@ final class FileSet implements AutoCloseable {
         List<FileInput> files = new ArrayList<>();
         long sent = 0;
         for (int i = 0; i < paths.size(); i++) {
-            byte[] content = read(paths.get(i), form, method.hash());
+            byte[] content = read(paths.get(i), form, hash, publicKey);
             sent += content.length;
             if (sent > FileInput.MAX_DATA) {
                 throw new CliException(
@@ -155,28 +160,37 @@ final class FileSet implements AutoCloseable {
         return new SignFiles(format, hash, pss, files);
     }
 
+    private long size() {
+        return paths.stream()
+                .mapToLong(path -> DataFiles.read(path, in -> Files.size(path)))
+                .sum();
+    }
+
     /** The token tells approvers the name and the commit of a tag that it gets whole. */
     private boolean isGitTag() {
         byte[] start = !single ? new byte[0] : DataFiles.read(paths.get(0), in -> in.readNBytes(LONGEST_TAG));
         return start.length < LONGEST_TAG && Arrays.equals(Arrays.copyOf(start, GIT_TAG.length), GIT_TAG);
     }
 
-    private static byte[] read(Path file, Form form, Sha2 hash) {
+    private static byte[] read(Path file, Form form, String hash, byte[] publicKey) {
         return DataFiles.read(file, in -> switch (form) {
             case DATA -> in.readNBytes(FileInput.MAX_DATA + 1);
-            case STATE -> HashState.of(hash, in).encode();
-            case DIGEST -> HashState.of(hash, in).checksum();
+            case STATE -> HashState.of(Sha2.named(hash), in).encode();
+            case DIGEST ->
+                hash.equals(Scheme.MU)
+                        ? MlDsaCheck.mu(in, publicKey)
+                        : HashState.of(Sha2.named(hash), in).checksum();
         });
     }
 
     /** Refuses signatures that would not fit the files as they are now. */
-    void requireUnchanged(SignFiles order) {
-        IntStream.range(0, paths.size()).forEach(index -> requireUnchanged(order, index));
+    void requireUnchanged(SignFiles order, byte[] publicKey) {
+        IntStream.range(0, paths.size()).forEach(index -> requireUnchanged(order, publicKey, index));
     }
 
-    void requireUnchanged(SignFiles order, int index) {
+    void requireUnchanged(SignFiles order, byte[] publicKey, int index) {
         FileInput before = order.files().get(index);
-        if (!Arrays.equals(before.content(), read(paths.get(index), before.form(), Sha2.named(order.hash())))) {
+        if (!Arrays.equals(before.content(), read(paths.get(index), before.form(), order.hash(), publicKey))) {
             throw new CliException(
                     ExitCode.INVALID,
                     paths.get(index)

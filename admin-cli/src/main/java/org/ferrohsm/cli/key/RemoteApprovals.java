@@ -17,6 +17,9 @@ import org.ferrohsm.cli.remote.Call;
 
 /** Calls to the HTTP service that are of use only together. If one fails, or the job is stopped, their open requests are withdrawn. */
 final class RemoteApprovals implements AutoCloseable {
+    /** The service answers 422 for a longer call that would have to wait. */
+    private static final int LONGEST_WAITING = 64 * 1024;
+
     private final Invocation invocation;
     private final AuthenticatedClient client;
     private final List<RemoteApproval> open = new CopyOnWriteArrayList<>();
@@ -33,10 +36,22 @@ final class RemoteApprovals implements AutoCloseable {
 
     /** Sends a call. What it returns waits for the answer or, without {@code --wait}, ends the command if approval is needed. */
     Supplier<Answer> ask(Call call) {
-        // If an answer is lost, the repeated call must not spend the approval and then ask for another.
-        Answer first = client.send(
-                        call.header("Idempotency-Key", UUID.randomUUID().toString()))
-                .require();
+        return follow(call, send(call).require());
+    }
+
+    /** The same, but empty if the service refuses the call for its size. */
+    Optional<Supplier<Answer>> askUnlessTooLong(Call call) {
+        Answer first = send(call);
+        boolean isTooLong = first.status() == 413 || (first.status() == 422 && call.body().length > LONGEST_WAITING);
+        return isTooLong ? Optional.empty() : Optional.of(follow(call, first.require()));
+    }
+
+    /** If an answer is lost, the repeated call must not spend the approval and then ask for another. */
+    private Answer send(Call call) {
+        return client.send(call.header("Idempotency-Key", UUID.randomUUID().toString()));
+    }
+
+    private Supplier<Answer> follow(Call call, Answer first) {
         if (first.status() != RemoteApproval.WAITING) {
             return () -> first;
         }

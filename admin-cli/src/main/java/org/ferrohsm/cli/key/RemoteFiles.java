@@ -60,9 +60,9 @@ record RemoteFiles(RemoteSigner remote) {
                     files.path(i),
                     in -> issuer.isPresent()
                             ? verifies(issuer.get(), order, in, signature)
-                            : SignatureCheck.read(in, method, publicKey, false).accepts(signature));
+                            : SignatureCheck.verifies(in, method, publicKey, signature));
             if (!verifies) {
-                files.requireUnchanged(order, i);
+                files.requireUnchanged(order, publicKey, i);
                 throw new CliException(
                         ExitCode.INVALID,
                         "a signature from " + answer.origin() + " does not verify, so none was written");

@@ -3,13 +3,17 @@
 package org.ferrohsm.cli.key;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.SequenceInputStream;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.ferrohsm.cli.command.DataFiles;
 import org.ferrohsm.cli.command.Invocation;
@@ -23,6 +27,7 @@ import org.ferrohsm.cli.remote.Answer;
 import org.ferrohsm.cli.remote.AuthenticatedClient;
 import org.ferrohsm.cli.remote.Call;
 import org.ferrohsm.core.admin.KeyType;
+import org.ferrohsm.sandbox.Limits;
 import org.jspecify.annotations.Nullable;
 
 /** Signs with a key of the HTTP service, and believes the answer only if it verifies. */
@@ -30,23 +35,57 @@ record RemoteSigner(
         Invocation invocation, AuthenticatedClient client, String label, SigningOptions signing, boolean sendsData) {
     private static final int LONGEST_PURPOSE = 200;
 
+    private record MlDsaInput(Optional<byte[]> whole, byte[] mu) {}
+
     /** {@code file} is null for the standard input. */
     byte[] sign(@Nullable Path file, Signer signer, byte[] served) {
         SignatureCheck.Method method = method(served);
         long version = signer.number();
         requireNotReplaced(signer);
-        SignatureCheck check = DataFiles.read(file, in -> SignatureCheck.read(in, method, served, sendsData));
-        Answer answer = perform(withPurpose(call(method, version, check.input()), file), version);
-        byte[] signature = bytes(answer, answer.json().path("signature"));
-        if (!check.accepts(signature)) {
-            throw new CliException(
-                    ExitCode.INVALID, "the signature from " + client.service().origin() + " does not verify");
-        }
+        byte[] signature =
+                method.isMlDsa() ? signMlDsa(file, method, version, served) : sign(file, method, version, served);
         if (file != null
                 && Files.isRegularFile(file)
-                && !DataFiles.read(file, in -> SignatureCheck.read(in, method, served, sendsData))
-                        .accepts(signature)) {
+                && !DataFiles.read(file, in -> SignatureCheck.verifies(in, method, served, signature))) {
             throw new CliException(ExitCode.INVALID, file + " has changed while the command waited: sign it again");
+        }
+        return signature;
+    }
+
+    private byte[] sign(@Nullable Path file, SignatureCheck.Method method, long version, byte[] served) {
+        SignatureCheck check = DataFiles.read(file, in -> SignatureCheck.read(in, method, served, sendsData));
+        return verified(perform(withPurpose(call(method, version, check.input()), file), version), check::accepts);
+    }
+
+    /**
+     * The data goes whole if the service takes it, because a policy may allow only that. Otherwise its mu goes: the service has a limit
+     * for each call, and a lower one for those that wait for approval.
+     */
+    private byte[] signMlDsa(@Nullable Path file, SignatureCheck.Method method, long version, byte[] served) {
+        int most = sendsData ? Limits.DATA_BYTES : SignatureCheck.MOST_UNHASHED;
+        MlDsaInput input = DataFiles.read(file, in -> {
+            boolean isTooLong = file != null && Files.isRegularFile(file) && Files.size(file) > most;
+            byte[] start = isTooLong ? new byte[0] : in.readNBytes(most + 1);
+            Optional<byte[]> whole = isTooLong || start.length > most ? Optional.empty() : Optional.of(start);
+            if (sendsData && whole.isEmpty()) {
+                throw SignatureCheck.tooLongForModule();
+            }
+            return new MlDsaInput(
+                    whole, MlDsaCheck.mu(new SequenceInputStream(new ByteArrayInputStream(start), in), served));
+        });
+        Call byMu = withPurpose(Call.post(path("/sign"), Map.of("mu", input.mu, "version", version)), file);
+        try (RemoteApprovals approvals = new RemoteApprovals(invocation, client)) {
+            Supplier<Answer> answer = input.whole
+                    .flatMap(data -> approvals.askUnlessTooLong(withPurpose(call(method, version, data), file)))
+                    .orElseGet(() -> approvals.ask(byMu));
+            return verified(await(answer, version), signature -> MlDsaCheck.verifies(input.mu, served, signature));
+        }
+    }
+
+    private static byte[] verified(Answer answer, Predicate<byte[]> check) {
+        byte[] signature = bytes(answer, answer.json().path("signature"));
+        if (!check.test(signature)) {
+            throw new CliException(ExitCode.INVALID, "the signature from " + answer.origin() + " does not verify");
         }
         return signature;
     }

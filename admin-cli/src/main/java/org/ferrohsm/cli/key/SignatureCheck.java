@@ -20,10 +20,9 @@ import org.ferrohsm.sandbox.Limits;
 /** Reads data once, for both what a service has to sign and the check of its answer. The token's code does not verify. */
 final class SignatureCheck {
     static final String EDDSA = "EdDSA";
-    static final String ML_DSA = "ML-DSA";
 
     /** Ed25519 and ML-DSA sign the data itself, and the service takes no more than this. */
-    private static final int MOST_UNHASHED = 63 << 20;
+    static final int MOST_UNHASHED = 63 << 20;
 
     private static final int PART = 1 << 16;
 
@@ -43,15 +42,26 @@ final class SignatureCheck {
      */
     record Method(String type, String algorithm) {
         boolean signsDigest() {
-            return !algorithm.equals(EDDSA) && !algorithm.startsWith(ML_DSA);
+            return !algorithm.equals(EDDSA) && !isMlDsa();
+        }
+
+        boolean isMlDsa() {
+            return algorithm.startsWith("ML-DSA");
         }
 
         private boolean isInJdk() {
-            return !type.equals("ec:secp256k1") && !algorithm.startsWith(ML_DSA);
+            return !type.equals("ec:secp256k1");
         }
     }
 
-    /** {@code keepsData} is for a module, which must see them. */
+    static boolean verifies(InputStream data, Method method, byte[] publicKeyInfo, byte[] signature)
+            throws IOException {
+        return method.isMlDsa()
+                ? MlDsaCheck.verifies(MlDsaCheck.mu(data, publicKeyInfo), publicKeyInfo, signature)
+                : read(data, method, publicKeyInfo, false).accepts(signature);
+    }
+
+    /** {@code keepsData} is for a module, which must see them. Not for ML-DSA, which has {@link MlDsaCheck}. */
     static SignatureCheck read(InputStream data, Method method, byte[] publicKeyInfo, boolean keepsData)
             throws IOException {
         String algorithm = method.algorithm;
@@ -61,11 +71,11 @@ final class SignatureCheck {
                 int most = keepsData ? Limits.DATA_BYTES : MOST_UNHASHED;
                 byte[] whole = data.readNBytes(most + 1);
                 if (whole.length > most) {
-                    throw new CliException(
-                            ExitCode.INVALID,
-                            keepsData
-                                    ? "--send-data takes at most 64 KiB, since no module sees more"
-                                    : "an Ed25519 or ML-DSA key can sign at most 63 MiB through the service: sign a file of checksums");
+                    throw keepsData
+                            ? tooLongForModule()
+                            : new CliException(
+                                    ExitCode.INVALID,
+                                    "an Ed25519 key can sign at most 63 MiB through the service: sign a file of checksums");
                 }
                 verifier.update(whole);
                 return new SignatureCheck(verifier, whole);
@@ -83,7 +93,11 @@ final class SignatureCheck {
         }
     }
 
-    /** The data's digest or, for Ed25519, ML-DSA or a module, the data. */
+    static CliException tooLongForModule() {
+        return new CliException(ExitCode.INVALID, "--send-data takes at most 64 KiB, since no module sees more");
+    }
+
+    /** The data's digest or, for Ed25519 or a module, the data. */
     byte[] input() {
         return input;
     }
@@ -102,7 +116,6 @@ final class SignatureCheck {
         String family = switch (algorithm.substring(0, 2)) {
             case "ES" -> "EC";
             case "RS", "PS" -> "RSA";
-            case "ML" -> ML_DSA;
             default -> "Ed25519";
         };
         String bits = algorithm.substring(2);

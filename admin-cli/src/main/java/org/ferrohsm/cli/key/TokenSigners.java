@@ -129,7 +129,7 @@ final class TokenSigners implements Signers {
         });
         List<List<byte[]>> signatures = invocation.approvals().repeatAll(calls);
         if (invocation.approvals().isWanted()) {
-            orders.values().forEach(files::requireUnchanged);
+            orders.forEach((signer, order) -> files.requireUnchanged(order, publicKey(signer)));
         }
         return signatures;
     }

@@ -66,7 +66,7 @@ class ComparisonTest {
 
     @Test
     void the_pages_agree_with_the_command() throws IOException, InterruptedException {
-        for (String script : List.of("api.js", "session.js", "checksums.js", "match.js", "meaning.js")) {
+        for (String script : List.of("api.js", "session.js", "checksums.js", "match.js", "meaning.js", "mu.js")) {
             Files.copy(SCRIPTS.resolve(script), folder.resolve(script));
         }
         Files.copy(Path.of("src/test/resources/comparison.mjs"), folder.resolve("comparison.mjs"));

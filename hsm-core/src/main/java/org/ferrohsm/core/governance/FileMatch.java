@@ -5,10 +5,9 @@ package org.ferrohsm.core.governance;
 import java.io.IOException;
 import java.io.InputStream;
 import java.security.MessageDigest;
+import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import org.ferrohsm.core.ck.Ckm;
@@ -21,6 +20,7 @@ import org.ferrohsm.core.governance.policy.GovernedOperation;
 import org.ferrohsm.core.governance.policy.SigningInput;
 import org.ferrohsm.crypto.engine.Engines;
 import org.ferrohsm.crypto.mechanism.Hash;
+import org.ferrohsm.crypto.mechanism.family.ExternalMu;
 
 /**
  * Whether a file is what a request is about (docs/spec/signed-files.md). For a signature, that must be one of the whole file, and of nothing
@@ -40,6 +40,9 @@ public record FileMatch(Optional<String> form, String why) {
     /** For a mechanism whose parameters name the hash. The token marks a request that has another. */
     private static final List<Hash> USUAL_HASHES = List.of(Hash.SHA256, Hash.SHA384, Hash.SHA512);
 
+    /** A hash of the file that, after {@code prefix}, may be the request's data. */
+    private record Candidate(String name, byte[] prefix, MessageDigest hash) {}
+
     /** {@code name} is the last part of the file's path. */
     public static FileMatch of(Request request, String name, InputStream file, Engines engines) throws IOException {
         Subject subject = request.subject();
@@ -55,25 +58,36 @@ public record FileMatch(Optional<String> form, String why) {
         if (input == SigningInput.NONE) {
             return no("with " + Ckm.name(mechanism) + ", the result could be the signature of another file");
         }
-        if (Objects.toString(request.description(), "").contains(SignedInput.UNUSUAL)) {
+        String description = Objects.toString(request.description(), "");
+        if (description.contains(SignedInput.UNUSUAL)) {
             return no(
                     "it is not for an ordinary signature of a file. That has no context, and its digest is of SHA-256, SHA-384"
                             + " or SHA-512, and no longer than the key");
         }
         MessageDigest itself =
                 Digests.begin(subject.operation() == GovernedOperation.POLICY ? Digests.POLICY : GovernedUse.DATA);
-        Map<Hash, MessageDigest> hashes = new LinkedHashMap<>();
-        if (input != SigningInput.MESSAGE) {
-            (subject.parameters() == null ? HASHES : USUAL_HASHES)
-                    .forEach(hash -> hashes.put(hash, engines.digest(hash.digestName())));
+        List<Candidate> hashes = new ArrayList<>();
+        if (input == SigningInput.MU) {
+            Optional<byte[]> keyHash = SignedInput.keyHashIn(description);
+            if (keyHash.isEmpty()) {
+                return no("it does not name one public key for its mu");
+            }
+            hashes.add(new Candidate("mu", new byte[0], new ExternalMu(keyHash.get())));
+        } else if (input != SigningInput.MESSAGE) {
+            for (Hash hash : subject.parameters() == null ? HASHES : USUAL_HASHES) {
+                hashes.add(new Candidate(
+                        hash.digestName(),
+                        input == SigningInput.DIGEST_INFO ? hash.digestInfoPrefix() : new byte[0],
+                        engines.digest(hash.digestName())));
+            }
         }
         FileEnds ends = new FileEnds();
         byte[] part = new byte[PART];
         for (int length = file.read(part); length >= 0; length = file.read(part)) {
             itself.update(part, 0, length);
             ends.write(part, 0, length);
-            for (MessageDigest hash : hashes.values()) {
-                hash.update(part, 0, length);
+            for (Candidate each : hashes) {
+                each.hash.update(part, 0, length);
             }
         }
         boolean isItself = Arrays.equals(data, itself.digest());
@@ -81,7 +95,7 @@ public record FileMatch(Optional<String> form, String why) {
             return no(Ckm.name(mechanism)
                     + " takes this file for a digest, so the signature would be one of another file");
         }
-        Optional<String> form = isItself ? Optional.of("byte by byte") : byDigest(data, hashes, input);
+        Optional<String> form = isItself ? Optional.of("byte by byte") : byDigest(data, hashes);
         return form.isPresent() && signs
                 ? ends.objection(name, mechanism)
                         .map(FileMatch::no)
@@ -89,14 +103,12 @@ public record FileMatch(Optional<String> form, String why) {
                 : new FileMatch(form, "");
     }
 
-    private static Optional<String> byDigest(byte[] data, Map<Hash, MessageDigest> hashes, SigningInput input) {
-        for (Map.Entry<Hash, MessageDigest> each : hashes.entrySet()) {
+    private static Optional<String> byDigest(byte[] data, List<Candidate> hashes) {
+        for (Candidate each : hashes) {
             MessageDigest given = Digests.begin(GovernedUse.DATA);
-            if (input == SigningInput.DIGEST_INFO) {
-                given.update(each.getKey().digestInfoPrefix());
-            }
-            if (Arrays.equals(data, given.digest(each.getValue().digest()))) {
-                return Optional.of("by its " + each.getKey().digestName());
+            given.update(each.prefix);
+            if (Arrays.equals(data, given.digest(each.hash.digest()))) {
+                return Optional.of("by its " + each.name);
             }
         }
         return Optional.empty();

@@ -33,6 +33,7 @@ import org.ferrohsm.core.mechanism.parameter.OaepParameters;
 import org.ferrohsm.core.mechanism.parameter.PssParameters;
 import org.ferrohsm.core.mechanism.parameter.RsaAesWrapParameters;
 import org.ferrohsm.crypto.mechanism.Hash;
+import org.ferrohsm.crypto.mechanism.family.ExternalMu;
 
 /** What an algorithm's name means for a key: a mechanism, and the input for it. */
 record Algorithm(String name, MechanismCall call, byte[] input) {
@@ -43,6 +44,7 @@ record Algorithm(String name, MechanismCall call, byte[] input) {
     private static final int TEMPORARY_BITS = 256;
     private static final int X25519_BYTES = 32;
 
+    private static final String ANY_ML_DSA = "ML-DSA";
     static final String RSA_AES = "RSA-AES-KWP";
 
     /** The mechanisms that use one hash. Only the suffixes without a dash, those of JWS, can be chosen by name. */
@@ -192,13 +194,23 @@ record Algorithm(String name, MechanismCall call, byte[] input) {
         String name = names.isEmpty()
                 ? type.defaultSignature()
                 : names.stream().filter(each -> fits(type, each)).findFirst().orElse("");
-        boolean pure = type == KeyType.ED25519 || type.keyType() == Ckk.CKK_ML_DSA;
-        if (wanted.prehashed() && (pure || type == KeyType.HMAC)) {
-            throw Fault.MECHANISM_INVALID.because("this key needs the data itself, not a digest");
+        boolean isMlDsa = type.keyType() == Ckk.CKK_ML_DSA;
+        boolean pure = type == KeyType.ED25519 || isMlDsa;
+        boolean byMu = wanted.hash().equals(Scheme.MU);
+        if (byMu && !(isMlDsa && wanted.prehashed())) {
+            throw Fault.MECHANISM_INVALID.because(
+                    "only an ML-DSA key takes an external mu, and only as prehashed data");
         }
-        if (pure && name.equals(type.defaultSignature())) {
-            return new Algorithm(
-                    name, MechanismCall.of(type == KeyType.ED25519 ? Ckm.CKM_EDDSA : Ckm.CKM_ML_DSA), data);
+        if (byMu && data.length != ExternalMu.LENGTH) {
+            throw Fault.DATA_LEN_RANGE.because("an external mu must have 64 bytes");
+        }
+        if (wanted.prehashed() && !byMu && (pure || type == KeyType.HMAC)) {
+            throw Fault.MECHANISM_INVALID.because(
+                    "this key needs the data itself" + (isMlDsa ? " or its external mu" : "") + ", not a digest");
+        }
+        if (pure && (name.equals(type.defaultSignature()) || name.equals(ANY_ML_DSA))) {
+            long mechanism = byMu ? Ckm.CKM_ML_DSA_EXTERNAL_MU : isMlDsa ? Ckm.CKM_ML_DSA : Ckm.CKM_EDDSA;
+            return new Algorithm(type.defaultSignature(), MechanismCall.of(mechanism), data);
         }
         // JWS has a name of its own for ES256 on this curve.
         String plain = type == KeyType.SECP256K1 && name.equals(type.defaultSignature()) ? "ES256" : name;

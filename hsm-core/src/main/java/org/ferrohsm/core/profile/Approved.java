@@ -98,6 +98,8 @@ public final class Approved {
             Ckm.CKM_ML_KEM_KEY_PAIR_GEN,
             Ckm.CKM_ML_DSA,
             Ckm.CKM_ML_DSA_KEY_PAIR_GEN,
+            Ckm.CKM_ML_DSA_EXTERNAL_MU_GEN,
+            Ckm.CKM_ML_DSA_EXTERNAL_MU,
             Ckm.CKM_HASH_ML_DSA,
             Ckm.CKM_HASH_ML_DSA_SHA224,
             Ckm.CKM_HASH_ML_DSA_SHA256,

@@ -262,7 +262,7 @@ public final class CryptoService {
                 throw Fault.MECHANISM_INVALID.because(mechanism.name() + " is not a digest mechanism");
             }
             mechanism.checkParameters(call.parameters());
-            DigestOperation operation = new DigestOperation(factory.open());
+            DigestOperation operation = new DigestOperation(factory.open(OperationFlow.withKeys(session, call)));
             gate.indicator().markDigest(operation, call.type());
             session.begin(OperationKind.DIGEST, operation);
         }

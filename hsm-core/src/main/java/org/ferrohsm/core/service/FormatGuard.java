@@ -3,6 +3,8 @@
 package org.ferrohsm.core.service;
 
 import java.util.Collections;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
@@ -10,6 +12,7 @@ import java.util.function.BiPredicate;
 import java.util.function.Supplier;
 import org.ferrohsm.audit.record.AuditAction;
 import org.ferrohsm.core.call.MechanismCall;
+import org.ferrohsm.core.ck.Ckm;
 import org.ferrohsm.core.ck.Cko;
 import org.ferrohsm.core.fault.Reason;
 import org.ferrohsm.core.governance.ActivePolicy;
@@ -77,19 +80,38 @@ final class FormatGuard {
     private void require(
             Session session, PolicyEnforcer.Use use, ActivePolicy activePolicy, Supplier<Set<SignedFormat>> formats) {
         KeyFormats limit = of(session, activePolicy, use.key());
-        if (limit.isLimited() && gate.enforcer().givesSignature(session, use) && !limit.allowsOneOf(formats.get())) {
+        if (!limit.isLimited() || !gate.enforcer().givesSignature(session, use)) {
+            return;
+        }
+        Optional<String> refusal =
+                refusal(activePolicy, use.key(), limit, use.call().type(), formats.get());
+        if (refusal.isPresent()) {
             throw gate.refuse(
                     session,
                     use.action(),
                     use.key(),
                     use.call().type(),
-                    Reason.POLICY_DENIED.because("the policy does not allow it: " + refusal(limit, formats.get())));
+                    Reason.POLICY_DENIED.because("the policy does not allow it: " + refusal.get()));
         }
     }
 
-    private static String refusal(KeyFormats limit, Set<SignedFormat> formats) {
-        return limit.inWords() + ". For " + SignedFormat.inWords(Set.of(Collections.min(formats)))
-                + ", use another key";
+    private static Optional<String> refusal(
+            ActivePolicy activePolicy,
+            HsmObject key,
+            KeyFormats limit,
+            @Nullable Long mechanism,
+            Set<SignedFormat> formats) {
+        if (!limit.allowsOneOf(formats)) {
+            return Optional.of(limit.inWords() + ". For " + SignedFormat.inWords(Set.of(Collections.min(formats)))
+                    + ", use another key");
+        }
+        return Objects.equals(mechanism, Ckm.CKM_ML_DSA_EXTERNAL_MU)
+                        && limit.isEvadedByMu(activePolicy.policy(), GovernedAction.facts(key))
+                ? Optional.of(
+                        limit.inWords()
+                                + ", and an external mu could be that of a certificate. Send the data itself, or have"
+                                + " a rule ask for approval of each signature, or list CKM_ML_DSA_EXTERNAL_MU in its \"mechanisms\"")
+                : Optional.empty();
     }
 
     /** A decision with what the formats add to it. Without a whole message, a signature could have any format. */
@@ -114,8 +136,9 @@ final class FormatGuard {
             input.add(message.start());
             formats = input.formats();
         }
-        if (!limit.allowsOneOf(formats)) {
-            return new Decision.Deny(refusal(limit, formats));
+        Optional<String> refusal = refusal(activePolicy, key, limit, mechanism, formats);
+        if (refusal.isPresent()) {
+            return new Decision.Deny(refusal.get());
         }
         return limit.isLimited() ? decision.noting(limit.inWords()) : decision;
     }

@@ -14,6 +14,8 @@ import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.mechanism.parameter.AeadParameters;
+import org.ferrohsm.core.mechanism.parameter.KeyedParameters;
+import org.ferrohsm.core.mechanism.parameter.MechanismParameters;
 import org.ferrohsm.core.mechanism.parameter.MessageParameters;
 import org.ferrohsm.core.operation.Operation;
 import org.ferrohsm.core.profile.UsedNonces;
@@ -130,6 +132,15 @@ final class OperationFlow {
             throw Fault.KEY_TYPE_INCONSISTENT.because(mechanism.name() + " cannot be used with this type of key");
         }
         return key;
+    }
+
+    /** The parameters of a digest, with the keys that they name. It reads only what is public of those, so it is no use of them. */
+    static MechanismParameters withKeys(Session session, MechanismCall call) {
+        return call.parameters() instanceof KeyedParameters keyed
+                ? keyed.withKeys(keyed.keyHandles().stream()
+                        .map(handle -> session.access().open(handle, Fault.KEY_HANDLE_INVALID))
+                        .toList())
+                : call.parameters();
     }
 
     /** The operation of an admitted key; whatever fails is on record. */

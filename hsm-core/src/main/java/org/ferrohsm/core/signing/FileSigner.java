@@ -25,6 +25,7 @@ import org.ferrohsm.core.admin.FileInput.Form;
 import org.ferrohsm.core.admin.KeyAction.SignFiles;
 import org.ferrohsm.core.admin.KeyType;
 import org.ferrohsm.core.admin.SignatureFormat;
+import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.governance.Batch;
 import org.ferrohsm.core.governance.GovernedAction;
@@ -40,6 +41,7 @@ import org.ferrohsm.core.service.BatchSigning;
 import org.ferrohsm.core.session.Session;
 import org.ferrohsm.core.text.Printable;
 import org.ferrohsm.crypto.engine.RunningCall;
+import org.ferrohsm.crypto.mechanism.family.ExternalMu;
 import org.ferrohsm.crypto.object.HsmObject;
 
 /** Signs files. What approvers check and what the key signs are computed here, from the same input. */
@@ -60,10 +62,13 @@ public record FileSigner(BatchSigning signing, OpenPgpCertificates certificates,
         Instant now = clock.instant();
         Optional<OpenPgpCertificates.Issuer> issuer =
                 order.format().isOpenPgp() ? Optional.of(certificates.issuer(session, key)) : Optional.empty();
+        Optional<byte[]> keyHash = method.byMu()
+                ? Optional.of(ExternalMu.keyHash(key.attributes().bytes(Cka.CKA_PUBLIC_KEY_INFO)))
+                : Optional.empty();
         List<Job> jobs = order.files().stream()
                 .map(file -> issuer.isPresent()
                         ? openPgp(file, method, order.format(), issuer.get().key(), now)
-                        : bare(file, method))
+                        : keyHash.isPresent() ? byMu(file, keyHash.get()) : bare(file, method))
                 .toList();
         List<ListedFile> listed = IntStream.range(0, jobs.size())
                 .mapToObj(i -> new ListedFile(
@@ -72,7 +77,9 @@ public record FileSigner(BatchSigning signing, OpenPgpCertificates certificates,
         byte[] text = FileList.encode(new RequestedFiles(
                 order.format(),
                 order.hash(),
-                issuer.map(each -> each.primary().fingerprint()).orElse(""),
+                issuer.map(each -> each.primary().fingerprint())
+                        .or(() -> keyHash.map(HexFormat.of()::formatHex))
+                        .orElse(""),
                 listed));
         Batch batch = new Batch(
                 description(order, key),
@@ -122,14 +129,24 @@ public record FileSigner(BatchSigning signing, OpenPgpCertificates certificates,
                         .sum()
                 > FileInput.MAX_DATA) {
             throw Fault.DATA_LEN_RANGE.because(
-                    "the files that are sent whole can have at most 2 MiB together: detached OpenPGP signatures need only their hashes");
+                    "the files that are sent whole can have at most 2 MiB together: detached OpenPGP signatures need only their hashes, and ML-DSA their mu");
         }
+    }
+
+    /** Approvers get mu alone. The token could not tell whether a checksum beside it is one of the same file. */
+    private static Job byMu(FileInput file, byte[] keyHash) {
+        byte[] mu = file.form() == Form.DATA ? new ExternalMu(keyHash).digest(file.content()) : file.content();
+        if (file.form() == Form.STATE || mu.length != ExternalMu.LENGTH) {
+            throw Fault.DATA_LEN_RANGE.because("the mu of " + quoted(file) + " must be a digest of 64 bytes");
+        }
+        return new Job(mu, mu, signature -> signature);
     }
 
     private static Job bare(FileInput file, Method method) {
         if (method.needsData() && file.form() != Form.DATA) {
             throw Fault.MECHANISM_INVALID.because(
-                    "a bare signature with this key needs the data of " + quoted(file) + ", not its hash");
+                    "a bare signature with this key needs the data of " + quoted(file) + ", not its hash"
+                            + (method.type() == KeyType.ED25519 ? "" : ". For large files, use the hash mu"));
         }
         byte[] checksum = file.form() == Form.DIGEST
                 ? file.content()

@@ -7,6 +7,7 @@ import org.ferrohsm.core.admin.KeyAction.SignFiles;
 import org.ferrohsm.core.admin.KeyType;
 import org.ferrohsm.core.call.MechanismCall;
 import org.ferrohsm.core.ck.Ckg;
+import org.ferrohsm.core.ck.Ckk;
 import org.ferrohsm.core.ck.Ckm;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.mechanism.parameter.PssParameters;
@@ -14,11 +15,19 @@ import org.ferrohsm.core.openpgp.OpenPgpKey;
 import org.ferrohsm.core.openpgp.Sha2;
 import org.ferrohsm.crypto.mechanism.family.EcdsaSignature;
 
-/** How a key signs a digest. Ed25519 and ML-DSA have no such mechanism, and take it as their message. */
-public record Method(KeyType type, Sha2 hash, boolean pss) {
+/**
+ * How a key signs a digest. Ed25519 has no such mechanism, and takes it as its message.
+ *
+ * @param byMu whether ML-DSA gets an external mu instead of the message. Then {@code hash} plays no part
+ */
+public record Method(KeyType type, Sha2 hash, boolean pss, boolean byMu) {
     /** Refuses what the key cannot do. */
     public static Method of(KeyType type, SignFiles order) {
-        Method method = new Method(type, Sha2.named(order.hash()), order.pss());
+        if (order.byMu() && type.keyType() != Ckk.CKK_ML_DSA) {
+            throw Fault.MECHANISM_INVALID.because("only an ML-DSA key signs an external mu");
+        }
+        Method method =
+                new Method(type, order.byMu() ? Sha2.SHA256 : Sha2.named(order.hash()), order.pss(), order.byMu());
         if (order.pss() && (type != KeyType.RSA || order.format().isOpenPgp())) {
             throw Fault.MECHANISM_INVALID.because("PSS is only for bare signatures with an RSA key");
         }
@@ -37,12 +46,12 @@ public record Method(KeyType type, Sha2 hash, boolean pss) {
             throw Fault.KEY_TYPE_INCONSISTENT.because(
                     "OpenPGP needs a key of type rsa, ed25519, ec:P-256, ec:P-384 or ec:P-521");
         }
-        return new Method(type, OpenPgpKey.shortestHash(type), false);
+        return new Method(type, OpenPgpKey.shortestHash(type), false, false);
     }
 
     /** Whether its bare signature is one of the file itself. */
     public boolean needsData() {
-        return type != KeyType.RSA && type.ecdsaWidth() == 0;
+        return type != KeyType.RSA && type.ecdsaWidth() == 0 && !byMu;
     }
 
     public MechanismCall call() {
@@ -55,6 +64,9 @@ public record Method(KeyType type, Sha2 hash, boolean pss) {
             return new MechanismCall(
                     Ckm.CKM_RSA_PKCS_PSS,
                     new PssParameters(hash.hash().mechanism(), mgf, hash.hash().length()));
+        }
+        if (byMu) {
+            return MechanismCall.of(Ckm.CKM_ML_DSA_EXTERNAL_MU);
         }
         if (needsData()) {
             return MechanismCall.of(type == KeyType.ED25519 ? Ckm.CKM_EDDSA : Ckm.CKM_ML_DSA);

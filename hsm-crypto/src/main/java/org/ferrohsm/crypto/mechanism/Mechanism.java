@@ -43,7 +43,7 @@ public final class Mechanism {
     /** Makes a running digest. */
     @FunctionalInterface
     public interface DigesterFactory {
-        Digester open();
+        Digester open(MechanismParameters parameters);
     }
 
     /** Makes a secret key for a template (which gives, say, CKA_VALUE_LEN). */

@@ -104,8 +104,17 @@ public interface ClientKeyOperations {
     /** A file of a request, with its checksum in hexadecimal. */
     record ListedFile(String name, String checksum) {}
 
-    /** The files that a request would sign. {@code fingerprint} is empty for bare signatures. */
-    record RequestedFiles(SignatureFormat format, String hash, String fingerprint, List<ListedFile> files) {}
+    /**
+     * The files that a request would sign.
+     *
+     * @param fingerprint that of the OpenPGP certificate; for mu the public key's hash, and for other bare signatures empty
+     */
+    record RequestedFiles(SignatureFormat format, String hash, String fingerprint, List<ListedFile> files) {
+        /** Whether each checksum is the file's external mu. */
+        public boolean byMu() {
+            return hash.equals(KeyAction.Scheme.MU);
+        }
+    }
 
     /** Empty unless the request is about a list of files. A person who has signed in can call this too. */
     Optional<RequestedFiles> requestedFiles(String credential, UUID request);

@@ -28,13 +28,16 @@ public sealed interface KeyAction {
      * @param algorithms names from JWS, of which the key's type picks one; none for the key's default
      * @param prehashed whether the data is a digest
      * @param der whether an ECDSA signature is DER; otherwise it is r and s
-     * @param hash a digest's standard name, or {@link #NO_HASH}. Unless it is empty, it takes the place of the algorithm's own, and
+     * @param hash a digest's standard name, {@link #MU} or {@link #NO_HASH}. Unless it is empty, it takes the place of the algorithm's own, and
      *     ECDSA takes a digest of any length
      * @param salt the bytes of a PSS salt, or {@link #AUTO_SALT}; the default is the length of the hash
      */
     record Scheme(List<String> algorithms, boolean prehashed, boolean der, String hash, Optional<Long> salt) {
         /** The data is signed as it is, with PKCS#1 v1.5 padding. */
         public static final String NO_HASH = CallOptions.NO_HASH;
+
+        /** The data is the external mu of ML-DSA. */
+        public static final String MU = "mu";
 
         /** The longest salt when signing, and any when verifying. */
         public static final long AUTO_SALT = -1;
@@ -64,7 +67,7 @@ public sealed interface KeyAction {
     /**
      * Signs files with one approval, all of them or none.
      *
-     * @param hash sha256, sha384 or sha512
+     * @param hash sha256, sha384 or sha512; for ML-DSA also {@link Scheme#MU}
      */
     record SignFiles(SignatureFormat format, String hash, boolean pss, List<FileInput> files) implements KeyAction {
         /** The algorithm of its result, whose data is that of {@link #pack}. */
@@ -73,6 +76,11 @@ public sealed interface KeyAction {
         @Override
         public Right right() {
             return Right.SIGN;
+        }
+
+        /** Whether each file stands for itself by its external mu. */
+        public boolean byMu() {
+            return hash.equals(Scheme.MU);
         }
 
         /** Each item after its length in four bytes. */

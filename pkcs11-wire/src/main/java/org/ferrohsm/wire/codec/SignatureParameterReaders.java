@@ -7,6 +7,7 @@ import org.ferrohsm.core.mechanism.parameter.EcdhAesWrapParameters;
 import org.ferrohsm.core.mechanism.parameter.EddsaParameters;
 import org.ferrohsm.core.mechanism.parameter.HashSignContextParameters;
 import org.ferrohsm.core.mechanism.parameter.KmacParameters;
+import org.ferrohsm.core.mechanism.parameter.MuParameters;
 import org.ferrohsm.core.mechanism.parameter.OaepParameters;
 import org.ferrohsm.core.mechanism.parameter.PssParameters;
 import org.ferrohsm.core.mechanism.parameter.RsaAesWrapParameters;
@@ -26,6 +27,8 @@ final class SignatureParameterReaders {
             ParameterLayout.CK_HASH_SIGN_ADDITIONAL_CONTEXT,
                     in -> new HashSignContextParameters(in.ulong(), in.blockOrEmpty(), in.ulong()),
             ParameterLayout.CK_KMAC_PARAMS, in -> new KmacParameters(in.ulong(), in.ulong(), in.blockOrEmpty()),
+            ParameterLayout.CK_MU_GEN_PARAMS,
+                    in -> new MuParameters(in.ulong(), in.blockOrEmpty(), in.blockOrEmpty(), null),
             ParameterLayout.CK_EDDSA_PARAMS, in -> new EddsaParameters(in.flag(), in.blockOrEmpty()));
 
     private SignatureParameterReaders() {}

@@ -7,6 +7,7 @@ import org.ferrohsm.core.mechanism.parameter.EcdhAesWrapParameters;
 import org.ferrohsm.core.mechanism.parameter.EddsaParameters;
 import org.ferrohsm.core.mechanism.parameter.HashSignContextParameters;
 import org.ferrohsm.core.mechanism.parameter.KmacParameters;
+import org.ferrohsm.core.mechanism.parameter.MuParameters;
 import org.ferrohsm.core.mechanism.parameter.OaepParameters;
 import org.ferrohsm.core.mechanism.parameter.PssParameters;
 import org.ferrohsm.core.mechanism.parameter.RsaAesWrapParameters;
@@ -30,6 +31,7 @@ final class SignatureParameterWriters {
             ParameterLayout.CK_HASH_SIGN_ADDITIONAL_CONTEXT,
                     ParameterWriter.of(HashSignContextParameters.class, SignatureParameterWriters::hashContext),
             ParameterLayout.CK_KMAC_PARAMS, ParameterWriter.of(KmacParameters.class, SignatureParameterWriters::kmac),
+            ParameterLayout.CK_MU_GEN_PARAMS, ParameterWriter.of(MuParameters.class, SignatureParameterWriters::mu),
             ParameterLayout.CK_EDDSA_PARAMS,
                     ParameterWriter.of(EddsaParameters.class, SignatureParameterWriters::eddsa));
 
@@ -74,6 +76,12 @@ final class SignatureParameterWriters {
         out.ulong(parameters.key());
         out.ulong(parameters.length());
         out.block(parameters.customization());
+    }
+
+    private static void mu(MuParameters parameters, WireWriter out) {
+        out.ulong(parameters.handle());
+        out.block(parameters.keyHash());
+        out.block(parameters.context());
     }
 
     private static void eddsa(EddsaParameters parameters, WireWriter out) {

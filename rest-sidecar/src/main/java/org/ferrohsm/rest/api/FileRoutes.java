@@ -15,6 +15,7 @@ import org.ferrohsm.core.admin.ClientKeyOperations.RequestedFiles;
 import org.ferrohsm.core.admin.FileInput;
 import org.ferrohsm.core.admin.KeyAction;
 import org.ferrohsm.core.admin.KeyAction.CertifyOpenPgp;
+import org.ferrohsm.core.admin.KeyAction.Scheme;
 import org.ferrohsm.core.admin.KeyAction.SignFiles;
 import org.ferrohsm.core.admin.KeyRequest;
 import org.ferrohsm.core.admin.ServiceOperations.CallResult;
@@ -50,7 +51,7 @@ public record FileRoutes(KeyCalls calls) {
                 Arrays.stream(SignatureFormat.values()).map(Object::toString).toArray(String[]::new));
         SignFiles order = new SignFiles(
                 SignatureFormat.named(format).orElseThrow(),
-                body.choice("hash", "sha256", "sha384", "sha512"),
+                body.choice("hash", "sha256", "sha384", "sha512", Scheme.MU),
                 body.flag("pss"),
                 files.valueStream().map(FileRoutes::file).toList());
         return answer(call, body, order);
@@ -111,6 +112,7 @@ public record FileRoutes(KeyCalls calls) {
         ObjectNode view = Json.object();
         list.ifPresent(each -> view.put("format", each.format().toString()).put("hash", each.hash()));
         list.filter(each -> each.format().isOpenPgp()).ifPresent(each -> view.put("fingerprint", each.fingerprint()));
+        list.filter(RequestedFiles::byMu).ifPresent(each -> view.put("tr", each.fingerprint()));
         return Reply.json(view.set(
                 "items",
                 Json.array(

@@ -3,10 +3,12 @@
 package org.ferrohsm.rest.api;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.ferrohsm.core.admin.ClientOperations.Right;
 import org.ferrohsm.core.admin.GovernanceOperations.Explanation;
 import org.ferrohsm.core.admin.KeyAction;
@@ -37,14 +39,14 @@ public record OperationRoutes(ServiceOperations service, KeyCalls calls, Uploade
                 router,
                 Right.SIGN,
                 call -> signature(
-                        call, Right.SIGN, call.fields("data", "digest", "algorithm", "format", "version", "id")));
+                        call, Right.SIGN, call.fields("data", "digest", "mu", "algorithm", "format", "version", "id")));
         addWithUploads(
                 router,
                 Right.VERIFY,
                 call -> signature(
                         call,
                         Right.VERIFY,
-                        call.fields("data", "digest", "algorithm", "format", "version", "id", "signature")));
+                        call.fields("data", "digest", "mu", "algorithm", "format", "version", "id", "signature")));
         addWithUploads(router, Right.ENCRYPT, this::encrypt);
         addWithUploads(router, Right.DECRYPT, call -> open(call, Right.DECRYPT));
         router.add("POST", "/api/v1/keys/{label}/rewrap", call -> open(call, Right.REWRAP));
@@ -68,15 +70,19 @@ public record OperationRoutes(ServiceOperations service, KeyCalls calls, Uploade
     }
 
     private Reply signature(Exchange call, Right operation, Fields body) {
-        boolean prehashed = body.get("digest").isPresent();
-        if (prehashed == body.get("data").isPresent()) {
-            throw Problem.invalid("send either \"data\" or \"digest\"");
+        List<String> given = Stream.of("data", "digest", Scheme.MU)
+                .filter(name -> body.get(name).isPresent())
+                .toList();
+        if (given.size() != 1) {
+            throw Problem.invalid("send either \"data\" or \"digest\", or for ML-DSA \"mu\"");
         }
+        String field = given.get(0);
         Scheme scheme = Scheme.of(
-                body.optionalText("algorithm").orElse(""),
-                prehashed,
-                body.choice("format", "der", "raw").equals("der"));
-        byte[] data = body.bytes(prehashed ? "digest" : "data");
+                        body.optionalText("algorithm").orElse(""),
+                        !field.equals("data"),
+                        body.choice("format", "der", "raw").equals("der"))
+                .with(field.equals(Scheme.MU) ? Scheme.MU : "", Optional.empty());
+        byte[] data = body.bytes(field);
         return answer(
                 call,
                 body,

@@ -16,7 +16,6 @@ import org.bouncycastle.asn1.pkcs.PKCSObjectIdentifiers;
 import org.bouncycastle.asn1.x500.RDN;
 import org.bouncycastle.asn1.x500.X500Name;
 import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
-import org.bouncycastle.operator.DefaultSignatureAlgorithmIdentifierFinder;
 import org.bouncycastle.pkcs.PKCS10CertificationRequest;
 import org.ferrohsm.core.admin.ServiceOperations.CallResult;
 import org.ferrohsm.rest.http.Problem;
@@ -45,15 +44,11 @@ public final class RequestTemplate {
     public String signedBy(Function<byte[], CallResult> signer) {
         try {
             CallResult signature = signer.apply(info.getEncoded(ASN1Encoding.DER));
-            String algorithm = signature.algorithm();
-            String name = algorithm.equals("EdDSA")
-                    ? "Ed25519"
-                    : "SHA" + algorithm.substring(2) + (algorithm.startsWith("ES") ? "withECDSA" : "withRSA");
             return Pem.write(
                     "CERTIFICATE REQUEST",
                     new CertificationRequest(
                                     info,
-                                    new DefaultSignatureAlgorithmIdentifierFinder().find(name),
+                                    SigningRequest.identifier(signature.algorithm()),
                                     new DERBitString(signature.data()))
                             .getEncoded(ASN1Encoding.DER));
         } catch (IOException e) {

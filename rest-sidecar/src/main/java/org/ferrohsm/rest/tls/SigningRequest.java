@@ -15,6 +15,7 @@ import org.bouncycastle.asn1.pkcs.CertificationRequest;
 import org.bouncycastle.asn1.pkcs.CertificationRequestInfo;
 import org.bouncycastle.asn1.pkcs.PKCSObjectIdentifiers;
 import org.bouncycastle.asn1.x500.X500Name;
+import org.bouncycastle.asn1.x509.AlgorithmIdentifier;
 import org.bouncycastle.asn1.x509.Extension;
 import org.bouncycastle.asn1.x509.Extensions;
 import org.bouncycastle.asn1.x509.GeneralName;
@@ -48,17 +49,19 @@ public final class SigningRequest {
 
     /** The request in PEM. {@code algorithm} is the signature's name in JWS. */
     public String signed(String algorithm, byte[] signature) {
+        return Pem.write(
+                "CERTIFICATE REQUEST",
+                der(new CertificationRequest(info, identifier(algorithm), new DERBitString(signature))));
+    }
+
+    /** The identifier of what JWS calls {@code algorithm}. */
+    static AlgorithmIdentifier identifier(String algorithm) {
         String name = algorithm.equals("EdDSA")
                 ? "Ed25519"
                 : algorithm.startsWith("ML-DSA")
                         ? algorithm
-                        : "SHA" + algorithm.substring(2) + (algorithm.startsWith("ES") ? "withECDSA" : "withRSA");
-        return Pem.write(
-                "CERTIFICATE REQUEST",
-                der(new CertificationRequest(
-                        info,
-                        new DefaultSignatureAlgorithmIdentifierFinder().find(name),
-                        new DERBitString(signature))));
+                        : "SHA" + algorithm.substring(2, 5) + (algorithm.startsWith("ES") ? "withECDSA" : "withRSA");
+        return new DefaultSignatureAlgorithmIdentifierFinder().find(name);
     }
 
     private static X500Name name(String subject) {

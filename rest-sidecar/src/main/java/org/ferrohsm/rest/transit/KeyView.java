@@ -3,13 +3,13 @@
 package org.ferrohsm.rest.transit;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
 import org.ferrohsm.core.admin.Derivation;
 import org.ferrohsm.core.admin.KeyDetails;
 import org.ferrohsm.core.admin.KeySpec;
@@ -24,7 +24,6 @@ import org.ferrohsm.rest.tls.Pem;
 
 /** A key as Vault describes it. */
 record KeyView(KeyDetails details) {
-    private static final int ED25519_BYTES = 32;
     private static final String HMAC = "hmac";
     private static final Map<String, String> TYPES = Map.ofEntries(
             Map.entry("aes256-gcm96", "aes:256"),
@@ -32,7 +31,11 @@ record KeyView(KeyDetails details) {
             Map.entry("ecdsa-p256", "ec:P-256"),
             Map.entry("ecdsa-p384", "ec:P-384"),
             Map.entry("ecdsa-p521", "ec:P-521"),
+            Map.entry("ecdsa-secp256k1", "ec:secp256k1"),
             Map.entry("ed25519", "ed25519"),
+            Map.entry("mldsa-44", "ml-dsa:44"),
+            Map.entry("mldsa-65", "ml-dsa:65"),
+            Map.entry("mldsa-87", "ml-dsa:87"),
             Map.entry("rsa-2048", "rsa:2048"),
             Map.entry("rsa-3072", "rsa:3072"),
             Map.entry("rsa-4096", "rsa:4096"),
@@ -105,14 +108,22 @@ record KeyView(KeyDetails details) {
                 .orElse(minAvailable());
     }
 
+    /** Whether the key signs the message itself, with a hash of its own. Vault shows such a public key raw, and not in PEM. */
+    boolean isPure() {
+        return type().equals("ed25519") || type().startsWith("mldsa");
+    }
+
     /** Empty for a secret key. */
     String publicKey(KeyVersion version) {
         byte[] info = version.publicKey();
         if (info.length == 0) {
             return "";
         }
-        return details.key().type().equals("ed25519")
-                ? Base64.getEncoder().encodeToString(Arrays.copyOfRange(info, info.length - ED25519_BYTES, info.length))
+        return isPure()
+                ? Base64.getEncoder()
+                        .encodeToString(SubjectPublicKeyInfo.getInstance(info)
+                                .getPublicKeyData()
+                                .getOctets())
                 : Pem.write("PUBLIC KEY", info);
     }
 
@@ -175,7 +186,7 @@ record KeyView(KeyDetails details) {
                 keys.put(number, TimeUnit.MILLISECONDS.toSeconds(created));
             } else {
                 keys.putObject(number)
-                        .put("name", type.replace("ecdsa-p", "P-"))
+                        .put("name", type.replace("ecdsa-p", "P-").replace("ecdsa-", ""))
                         .put("creation_time", Json.time(created))
                         .put("public_key", publicKey(version))
                         .put("hybrid_public_key", "")

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import org.ferrohsm.core.admin.KeyAction.Scheme;
 import org.ferrohsm.core.admin.KeyAction.Sign;
@@ -59,12 +60,16 @@ public record TransitPublicKeys(ServiceOperations service, KeyCalls calls) {
         if (!number.matches("|latest|v?[1-9][0-9]{0,8}")) {
             throw Problem.invalid("the version must be a number, or latest");
         }
+        String format = call.exchange().query("format").orElse("");
+        if (!format.matches(key.isPure() ? "|pem|der|raw" : "|pem|der")) {
+            throw Problem.invalid("\"format\" must be pem or der, or for Ed25519 and ML-DSA raw");
+        }
         ObjectNode data = key.named();
         ObjectNode keys = data.putObject("keys");
         for (KeyVersion version : number.isEmpty()
                 ? key.enabled()
                 : List.of(key.version(number.equals("latest") ? 0 : Long.parseLong(number.replace("v", ""))))) {
-            String text = type.equals("public-key") ? key.publicKey(version) : key.chain(version);
+            String text = type.equals("public-key") ? publicKey(key, version, format) : key.chain(version);
             if (text.isEmpty()) {
                 throw Problem.invalid("version " + version.number() + " of the key has no certificate");
             }
@@ -72,6 +77,14 @@ public record TransitPublicKeys(ServiceOperations service, KeyCalls calls) {
             keys.put(Long.toString(version.number()), key.type().startsWith("rsa") ? text : text.strip());
         }
         return call.answer(data);
+    }
+
+    private static String publicKey(KeyView key, KeyVersion version, String format) {
+        return switch (format) {
+            case "pem" -> Pem.write("PUBLIC KEY", version.publicKey());
+            case "der" -> Base64.getEncoder().encodeToString(version.publicKey());
+            default -> key.publicKey(version);
+        };
     }
 
     private KeyView withPublicKey(VaultCall call) {

@@ -111,8 +111,13 @@ public record TransitSignatures(ServiceOperations service, KeyCalls calls) {
         if (hash.equals(Scheme.NO_HASH) && (pss || !prehashed)) {
             throw Problem.invalid("the hash none needs \"prehashed\", and the \"signature_algorithm\" pkcs1v15");
         }
+        if (hash.equals(Scheme.MU) && !prehashed) {
+            throw Problem.invalid("the hash mldsa-mu needs \"prehashed\", and an ML-DSA key");
+        }
         Scheme scheme = Scheme.of(
-                        isHmac ? "HS256" : pss ? "ES256 PS256 EdDSA" : "ES256 RS256 EdDSA", prehashed, !isJws(item))
+                        isHmac ? "HS256" : pss ? "ES256 PS256 EdDSA ML-DSA" : "ES256 RS256 EdDSA ML-DSA",
+                        prehashed,
+                        !isJws(item))
                 .with(hash, salt(item, operation == Right.VERIFY));
         byte[] input = item.body().bytes("input");
         KeyAction action =
@@ -150,13 +155,16 @@ public record TransitSignatures(ServiceOperations service, KeyCalls calls) {
                 .or(() -> item.text("algorithm"))
                 .orElse("sha2-256");
         if (name.equals("none")) {
-            // Ed25519 has no choice of hash.
-            return key(request, request.call, 0).type().equals("ed25519") ? "" : Scheme.NO_HASH;
+            return key(request, request.call, 0).isPure() ? "" : Scheme.NO_HASH;
+        }
+        if (name.equals("mldsa-mu")) {
+            return Scheme.MU;
         }
         return name.equals("sha1")
                 ? "SHA-1"
                 : TransitTools.digestName(name)
-                        .orElseThrow(() -> Problem.invalid("the hash must be none, sha1, or " + TransitTools.HASHES));
+                        .orElseThrow(() ->
+                                Problem.invalid("the hash must be none, mldsa-mu, sha1, or " + TransitTools.HASHES));
     }
 
     /** 0 and -1 are Go's numbers for the two words. */

@@ -3,12 +3,14 @@
 // Compares the files of a request with the approver's own files, folders or checksums. Nothing leaves the browser.
 // The command has the same in ListCheck.java.
 
-import { toHex } from './api.js';
-import { objectionInSet } from './meaning.js';
+import { fromHex, toHex } from './api.js';
+import { endsOf, objectionInSet } from './meaning.js';
+import { muOf } from './mu.js';
 
 /**
  * @typedef {{ name: string, checksum: string }} Item
- * @typedef {{ hash: string, format?: string, mechanism: string, items: Item[] }} FileList
+ * @typedef {{ hash: string, format?: string, tr?: string, mechanism: string, items: Item[] }} FileList
+ *   with `tr`, the hash of an ML-DSA key, each checksum is a file's mu
  * @typedef {{ file: File, isInFolder: boolean }} Given
  * @typedef {{ kind: 'picked' | 'in folder' | 'listed', source?: File, name: string, checksums: string[], objection?: string }} Known
  *   something that the approver has: a file, or the lines for one name in a file of checksums
@@ -80,10 +82,10 @@ export async function checksumsOf(list, given) {
   /** @type {Known[][]} */
   const known = [];
   for (const { file, isInFolder } of given.filter(each => !each.isInFolder || names.has(each.file.name))) {
-    const bytes = new Uint8Array(await contentOf(file));
-    const checksums = [toHex(await crypto.subtle.digest(hashName(list), bytes))];
-    known.push([{ kind: isInFolder ? 'in folder' : 'picked', source: file, name: file.name, checksums, objection: objectionInSet(bytes, list) }]);
-    if (!isInFolder) known.push(listedIn(list, bytes).map(each => ({ ...each, source: file })));
+    const bytes = new Uint8Array(list.tr ? new ArrayBuffer(0) : await contentOf(file));
+    const checksums = [toHex(list.tr ? await muOf(fromHex(list.tr), file) : await crypto.subtle.digest(hashName(list), bytes))];
+    known.push([{ kind: isInFolder ? 'in folder' : 'picked', source: file, name: file.name, checksums, objection: objectionInSet(await endsOf(file), list) }]);
+    if (!isInFolder && !list.tr) known.push(listedIn(list, bytes).map(each => ({ ...each, source: file })));
   }
   return known.flat();
 }

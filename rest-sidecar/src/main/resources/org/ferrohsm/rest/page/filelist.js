@@ -89,9 +89,10 @@ function controls(report, list) {
     report(Promise.resolve(checksumsIn(list, pasted.value)), isOne ? 'this checksum' : 'these checksums');
   };
   return [
-    h('p.fine', isOne ? 'Drop the file that you expect here, or a file with its checksum.' : 'Drop the files that you expect here, their folder, or a file of checksums.', ' Nothing is uploaded.'),
+    h('p.fine', isOne ? 'Drop the file that you expect here' : 'Drop the files that you expect here',
+      list.tr ? '. A checksum will not do.' : isOne ? ', or a file with its checksum.' : ', their folder, or a file of checksums.', ' Nothing is uploaded.'),
     h('div.actions', h('label.choose', isOne ? 'Choose a file' : 'Choose files', files), !isOne && h('label.choose', 'Choose a folder', folder)),
-    h('details.fine', h('summary', isOne ? 'Paste its checksum' : 'Paste their checksums'),
+    !list.tr && h('details.fine', h('summary', isOne ? 'Paste its checksum' : 'Paste their checksums'),
       h('form', { onsubmit }, h('label', `Checksums, as ${list.hash}sum prints them`, pasted), h('button', 'Compare'))),
   ];
 }
@@ -129,7 +130,8 @@ export function fileList(list, doubt) {
   return Object.assign(section(`${count(list.items.length, 'file')} to sign`,
     h('div.drop', controls(report, list), outcome),
     table,
-    h('p.quiet.fine', `The names are the requester’s own words. The ${hashName(list)} checksums say what is signed. `,
+    h('p.quiet.fine', 'The names are the requester’s own words. ',
+      list.tr ? 'Mu, the hash that ML-DSA makes of the key and a file, says what is signed.' : `The ${hashName(list)} checksums say what is signed. `,
       format && list.fingerprint && [`${format} is made of each, for the fingerprint `, grouped(list.fingerprint), '.'])), {
     ondragover: (/** @type {DragEvent} */ event) => event.preventDefault(),
     ondrop: (/** @type {DragEvent} */ event) => {

@@ -4,7 +4,8 @@
 
 import { fromHex, sha256, toHex } from './api.js';
 import { contentOf } from './checksums.js';
-import { isX509, objection } from './meaning.js';
+import { endsOf, isX509, objection } from './meaning.js';
+import { muOf } from './mu.js';
 
 /**
  * @import { Approval } from './request.js'
@@ -23,6 +24,16 @@ const DIGEST_INFO = {
 /** The mechanisms that sign all of a message, and those that take its digest, as in SigningInput.java. */
 const TAKES_MESSAGE = /^CKM_(SHA(3_)?\d{3}_RSA_PKCS(_PSS)?|(EC)?DSA_SHA(3_)?\d{3}|EDDSA|(ML|SLH)_DSA|HASH_(ML|SLH)_DSA_SHA\w+|\w+_(HMAC|CMAC)(_GENERAL)?|AES_XCBC_MAC(_96)?|FERROHSM_KMAC\d+)$/;
 const TAKES_DIGEST = /^CKM_((EC)?DSA|RSA_PKCS(_PSS)?|HASH_(ML|SLH)_DSA)$/;
+const TAKES_MU = 'CKM_ML_DSA_EXTERNAL_MU';
+
+/**
+ * The hash of the public key, as in SignedInput.java. A description also quotes the requester's words, so only one counts.
+ * @param {string} description
+ */
+function keyHashIn(description) {
+  const found = Array.from(description.matchAll(/take the data for an external mu, with tr ([0-9a-f]{128})/g));
+  return found.length === 1 ? found[0][1] : '';
+}
 
 /** @param {Approval} request */
 export const takesDigest = ({ operation, mechanism }) => operation === 'sign' && TAKES_DIGEST.test(mechanism);
@@ -49,6 +60,7 @@ const hasDigest = (request, digest) => request.mechanism === 'CKM_RSA_PKCS'
  * @param {Approval} request
  */
 function obstacle({ operation, mechanism, description }) {
+  if (mechanism === TAKES_MU) return keyHashIn(description) ? '' : 'The request does not name one public key for its mu.';
   if (operation === 'sign' && !TAKES_MESSAGE.test(mechanism) && !TAKES_DIGEST.test(mechanism)) return `With ${mechanism}, the result could be the signature of another file.`;
   return description.includes('(not an ordinary signature)')
     ? 'An ordinary signature has no context, and its digest is of SHA-256, SHA-384 or SHA-512, and no longer than the key.' : '';
@@ -69,15 +81,28 @@ export async function matchChecksum(request, checksum) {
  * @param {File} file
  * @returns {Promise<Match>}
  */
+async function isAbout(request, file) {
+  if (request.mechanism === TAKES_MU) return { matches: await hasData(request, await muOf(fromHex(keyHashIn(request.description)), file)) };
+  const bytes = new Uint8Array(await contentOf(file));
+  let matches = await hasData(request, bytes);
+  if (takesDigest(request)) {
+    if (matches) return { matches: false, why: `${request.mechanism} takes this file for a digest, so the signature would be one of another file.` };
+    for (const hash of Object.keys(DIGEST_INFO)) matches ||= await hasDigest(request, await crypto.subtle.digest(hash, bytes));
+  }
+  return { matches };
+}
+
+/**
+ * @param {Approval} request
+ * @param {File} file
+ * @returns {Promise<Match>}
+ */
 export async function matchFile(request, file) {
   if (obstacle(request)) return { matches: false, why: obstacle(request) };
-  const bytes = new Uint8Array(await contentOf(file));
-  let isIt = await hasData(request, bytes);
-  if (takesDigest(request)) {
-    if (isIt) return { matches: false, why: `${request.mechanism} takes this file for a digest, so the signature would be one of another file.` };
-    for (const hash of Object.keys(DIGEST_INFO)) isIt ||= await hasDigest(request, await crypto.subtle.digest(hash, bytes));
-  }
-  const why = isIt && request.operation === 'sign' ? objection(bytes, file.name, request.mechanism) : '';
-  if (!isIt || why) return { matches: false, why };
-  return { matches: true, why: isX509(bytes) ? 'It is an unsigned certificate or revocation list.' : '' };
+  const match = await isAbout(request, file);
+  if (!match.matches) return match;
+  const ends = await endsOf(file);
+  const why = request.operation === 'sign' ? objection(ends, file.name, request.mechanism) : '';
+  if (why) return { matches: false, why };
+  return { matches: true, why: isX509(ends) ? 'It is an unsigned certificate or revocation list.' : '' };
 }

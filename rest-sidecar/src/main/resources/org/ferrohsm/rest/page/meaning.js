@@ -4,9 +4,20 @@
 
 const [INTEGER, UTC_TIME, GENERALIZED_TIME, SEQUENCE, FIRST_OPTION] = [0x02, 0x17, 0x18, 0x30, 0xa0];
 const START = 1 << 16;
+const END = 10;
 /** The types of the signatures on keys (RFC 9580, section 5.2.1). */
 const ON_KEYS = [0x10, 0x11, 0x12, 0x13, 0x18, 0x19, 0x1f, 0x20, 0x28, 0x30];
 const X509 = 'The file is an unsigned certificate or revocation list, which its signature would issue.';
+
+/** @typedef {{ start: Uint8Array, end: Uint8Array, length: number }} Ends all that matters of a file here */
+
+/**
+ * @param {Blob} file
+ * @returns {Promise<Ends>}
+ */
+export const endsOf = async file => ({
+  start: new Uint8Array(await file.slice(0, START).arrayBuffer()), end: new Uint8Array(await file.slice(-END).arrayBuffer()), length: file.size,
+});
 
 /** @param {Uint8Array} bytes */
 const number = bytes => bytes.reduce((sum, byte) => sum * 256 + byte, 0);
@@ -31,12 +42,11 @@ function element(bytes, start) {
 
 /**
  * Whether a verifier could take it for a certificate or a revocation list, once it is signed.
- * @param {Uint8Array} file
+ * @param {Ends} file
  */
-export function isX509(file) {
-  const start = file.subarray(0, START);
+export function isX509({ start, length }) {
   const whole = element(start, 0);
-  if (whole?.tag !== SEQUENCE || whole.end < file.length) return false;
+  if (whole?.tag !== SEQUENCE || whole.end < length) return false;
   if (start[0] !== SEQUENCE) return true;
   let [sequences, at] = [0, whole.content];
   for (let seen = 0; seen < 5; seen++) {
@@ -45,7 +55,7 @@ export function isX509(file) {
     if (sequences === 2) return [SEQUENCE, UTC_TIME, GENERALIZED_TIME].includes(field.tag);
     if (field.tag === SEQUENCE) sequences++;
     else if (sequences > 0 || ![FIRST_OPTION, INTEGER].includes(field.tag)) return false;
-    if (field.end === Infinity || (file.length > START && field.end > START - 256)) return true;
+    if (field.end === Infinity || (length > START && field.end > START - 256)) return true;
     at = field.end;
   }
   return false;
@@ -53,23 +63,23 @@ export function isX509(file) {
 
 /**
  * The end of what OpenPGP hashes (RFC 9580, section 5.2.4), or of a signature of version 3 on a key.
- * @param {Uint8Array} file
+ * @param {Ends} file
  */
-function hasTrailer(file) {
+function hasTrailer({ start, end, length }) {
   const endsWith = (/** @type {number[]} */ versions, /** @type {number} */ width) =>
-    versions.includes(file[file.length - width - 2]) && file[file.length - width - 1] === 0xff && number(file.subarray(-width)) <= file.length;
-  return endsWith([4, 5, 6], 4) || endsWith([5], 8) || (file.length > 10 && file[0] === 0x99 && file[3] === 4 && ON_KEYS.includes(file[file.length - 5]));
+    versions.includes(end[end.length - width - 2]) && end[end.length - width - 1] === 0xff && number(end.subarray(-width)) <= length;
+  return endsWith([4, 5, 6], 4) || endsWith([5], 8) || (length > END && start[0] === 0x99 && start[3] === 4 && ON_KEYS.includes(end[END - 5]));
 }
 
 /**
  * In OpenPGP, EdDSA's message is a digest. Nobody can find a long one that is text.
- * @param {Uint8Array} file
+ * @param {Ends} file
  */
-const isLikeDigest = file => [20, 28, 32].includes(file.length)
-  || ([48, 64].includes(file.length) && file.some(byte => byte < 9 || (byte > 13 && byte < 32) || byte > 126));
+const isLikeDigest = ({ start, length }) => [20, 28, 32].includes(length)
+  || ([48, 64].includes(length) && start.some(byte => byte < 9 || (byte > 13 && byte < 32) || byte > 126));
 
 /**
- * @param {Uint8Array} file
+ * @param {Ends} file
  * @param {string} mechanism
  */
 function passesForOpenPgp(file, mechanism) {
@@ -80,7 +90,7 @@ function passesForOpenPgp(file, mechanism) {
 
 /**
  * Why one bare signature must not be taken for that of the file; empty if it can.
- * @param {Uint8Array} file
+ * @param {Ends} file
  * @param {string} name
  * @param {string} mechanism
  */
@@ -89,7 +99,7 @@ export const objection = (file, name, mechanism) =>
 
 /**
  * The same for a file of a set.
- * @param {Uint8Array} file
+ * @param {Ends} file
  * @param {{ format?: string, mechanism: string }} list
  */
 export function objectionInSet(file, { format, mechanism }) {

@@ -1537,25 +1537,27 @@ components:
         items: {type: array, items: {$ref: '#/components/schemas/Key'}}
         next: {type: string, description: "The cursor of the next page. A page can be empty and still have one."}
     SignInput:
-      oneOf: [{required: [data]}, {required: [digest]}]
+      oneOf: [{required: [data]}, {required: [digest]}, {required: [mu]}]
       type: object
       additionalProperties: false
       properties:
-        data: {type: string, format: byte, description: "Send either this or digest."}
+        data: {type: string, format: byte, description: "Send exactly one of this, digest and mu."}
         digest: {type: string, format: byte, description: "The hash of the data, for ECDSA and RSA."}
+        mu: {type: string, format: byte, description: "The external mu of the data, for ML-DSA. The answer is 422 unless it has 64 bytes."}
         algorithm: {type: string, enum: [ES256, ES384, ES512, RS256, RS384, RS512, PS256, PS384, PS512, EdDSA, HS256, HS384, HS512, ES256K, ML-DSA-44, ML-DSA-65, ML-DSA-87], description: "The default follows from the key."}
         format: {type: string, enum: [der, raw], description: "Of an ECDSA signature: der (the default) for OpenSSL, raw for JWS."}
         version: {type: integer, format: int64, minimum: 0, maximum: 2147483647, description: "The default, 0, is the newest."}
         id: {type: string, format: uuid, description: "The id of the version. The answer is 412 if the key has none with this id, or if it has another number."}
     VerifyInput:
-      oneOf: [{required: [data]}, {required: [digest]}]
+      oneOf: [{required: [data]}, {required: [digest]}, {required: [mu]}]
       type: object
       additionalProperties: false
       required: [signature]
       properties:
         signature: {type: string, format: byte}
-        data: {type: string, format: byte, description: "Send either this or digest."}
+        data: {type: string, format: byte, description: "Send exactly one of this, digest and mu."}
         digest: {type: string, format: byte, description: "The hash of the data, for ECDSA and RSA."}
+        mu: {type: string, format: byte, description: "The external mu of the data, for ML-DSA. The answer is 422 unless it has 64 bytes."}
         algorithm: {type: string, enum: [ES256, ES384, ES512, RS256, RS384, RS512, PS256, PS384, PS512, EdDSA, HS256, HS384, HS512, ES256K, ML-DSA-44, ML-DSA-65, ML-DSA-87], description: "The default follows from the key."}
         format: {type: string, enum: [der, raw], description: "Of an ECDSA signature: der (the default) for OpenSSL, raw for JWS."}
         version: {type: integer, format: int64, minimum: 0, maximum: 2147483647, description: "The default, 0, is the newest."}
@@ -2054,7 +2056,7 @@ components:
       required: [files]
       properties:
         format: {type: string, enum: [bare, openpgp, openpgp-binary, openpgp-clear], default: bare}
-        hash: {type: string, enum: [sha256, sha384, sha512], default: sha256, description: "OpenPGP needs at least sha384 for P-384, and sha512 for P-521."}
+        hash: {type: string, enum: [sha256, sha384, sha512, mu], default: sha256, description: "OpenPGP needs at least sha384 for P-384, and sha512 for P-521. Only ML-DSA takes mu."}
         pss: {type: boolean, description: "RSA-PSS, for bare signatures."}
         files: {type: array, minItems: 1, maxItems: 1000, items: {$ref: '#/components/schemas/FileInput'}}
         version: {type: integer, format: int64, minimum: 0, maximum: 2147483647, description: "The default, 0, is the newest."}
@@ -2068,7 +2070,7 @@ components:
       maxProperties: 2
       properties:
         name: {type: string, minLength: 1, maxLength: 255, pattern: '^[^\x00-\x1f\x7f-\x9f]+$', description: "At most 255 bytes in UTF-8, without control characters. The answer is 400 if it is longer, or if two files have the same name."}
-        digest: {type: string, format: byte, description: "The file's checksum, for a bare signature with an RSA or EC key."}
+        digest: {type: string, format: byte, description: "The file's checksum, for a bare signature with an RSA or EC key; or its mu, for ML-DSA."}
         state: {type: string, format: byte, description: "The file's hash before its padding (docs/spec/signed-files.md), for a detached OpenPGP signature."}
         data: {type: string, format: byte, description: "The file itself, for any format and key. At most 2 MiB in one call."}
     OpenPgpInput:
@@ -2089,7 +2091,8 @@ components:
       required: [items]
       properties:
         format: {type: string, enum: [bare, openpgp, openpgp-binary, openpgp-clear]}
-        hash: {type: string, enum: [sha256, sha384, sha512]}
+        hash: {type: string, enum: [sha256, sha384, sha512, mu]}
+        tr: {type: string, description: "With the hash mu: that of the ML-DSA public key, in hexadecimal."}
         fingerprint: {type: string, description: "That of the OpenPGP certificate."}
         items:
           type: array

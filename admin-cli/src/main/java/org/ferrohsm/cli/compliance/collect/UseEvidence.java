@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 /** Counts the uses of keys in the period. Records have no curves or sizes, so those come from the keys that still exist. */
 final class UseEvidence {
     private static final Pattern CNSA =
-            Pattern.compile("CKM_(AES_.*|ML_KEM|ML_DSA|HSS|XMSS|SHA(384|512)(_HMAC(_GENERAL)?)?)");
+            Pattern.compile("CKM_(AES_.*|ML_KEM|ML_DSA(_EXTERNAL_MU)?|HSS|XMSS|SHA(384|512)(_HMAC(_GENERAL)?)?)");
 
     /** Their hash function is a parameter, which records do not have. */
     private static final Pattern ANY_HASH = Pattern.compile("CKM_(HKDF|SP800_108)_.*");

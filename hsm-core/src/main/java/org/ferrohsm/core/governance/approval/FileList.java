@@ -22,6 +22,7 @@ public final class FileList {
     private static final String PURPOSE = "ferrohsm-approval-files-v1";
     private static final Pattern HEADER =
             Pattern.compile("ferrohsm-files 1 ([a-z-]+) (sha256|sha384|sha512)(?: ([0-9A-F]{40}))?");
+    private static final Pattern MU_HEADER = Pattern.compile("ferrohsm-files 2 (bare) (mu) ([0-9a-f]{128})");
     private static final Pattern LINE = Pattern.compile("([0-9a-f]{64,128})  ([^\n]+)");
 
     private FileList() {}
@@ -41,7 +42,9 @@ public final class FileList {
 
     /** The same for any order of the files. */
     public static byte[] encode(RequestedFiles list) {
-        String header = ("ferrohsm-files 1 " + list.format() + " " + list.hash() + " " + list.fingerprint()).strip();
+        String header = ("ferrohsm-files " + (list.byMu() ? 2 : 1) + " " + list.format() + " " + list.hash() + " "
+                        + list.fingerprint())
+                .strip();
         return list.files().stream()
                 .sorted(Comparator.comparing(file -> file.name().getBytes(UTF_8), Arrays::compareUnsigned))
                 .map(file -> file.checksum() + "  " + file.name() + "\n")
@@ -64,7 +67,7 @@ public final class FileList {
         if (lines.size() < 2) {
             throw unknown();
         }
-        Matcher header = parts(HEADER, lines.get(0));
+        Matcher header = parts(MU_HEADER.matcher(lines.get(0)).matches() ? MU_HEADER : HEADER, lines.get(0));
         return new RequestedFiles(
                 SignatureFormat.named(header.group(1)).orElseThrow(FileList::unknown),
                 header.group(2),

@@ -14,6 +14,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.ferrohsm.core.admin.AuditEvents.Phrase;
 import org.ferrohsm.core.admin.JobOrigin;
+import org.ferrohsm.core.ck.Ckm;
 import org.ferrohsm.core.governance.people.Approver;
 import org.ferrohsm.core.governance.people.People;
 import org.ferrohsm.core.governance.policy.GovernedOperation;
@@ -40,7 +41,11 @@ public final class RequestWording {
     /** The headline as a part of a sentence. */
     public static String action(Request request) {
         if (request.description() != null && !request.description().isEmpty()) {
-            return JobOrigin.actionIn(request.description());
+            String action = JobOrigin.actionIn(request.description());
+            // The key's hash is for the comparison of a file, and tells people nothing.
+            return Objects.equals(request.subject().mechanism(), Ckm.CKM_ML_DSA_EXTERNAL_MU)
+                    ? action.replaceFirst(", with tr [0-9a-f]{128}$", "")
+                    : action;
         }
         GovernedOperation operation = request.subject().operation();
         String key = "the key " + ShownText.quoted(request.label());

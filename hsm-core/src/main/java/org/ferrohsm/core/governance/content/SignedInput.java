@@ -5,9 +5,11 @@ package org.ferrohsm.core.governance.content;
 import java.io.ByteArrayOutputStream;
 import java.math.BigInteger;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.ferrohsm.core.call.MechanismCall;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Ckm;
@@ -18,6 +20,7 @@ import org.ferrohsm.core.mechanism.parameter.HashSignContextParameters;
 import org.ferrohsm.core.mechanism.parameter.MechanismParameters;
 import org.ferrohsm.core.mechanism.parameter.PssParameters;
 import org.ferrohsm.core.mechanism.parameter.SignContextParameters;
+import org.ferrohsm.crypto.mechanism.family.ExternalMu;
 import org.ferrohsm.crypto.object.HsmObject;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +29,10 @@ public final class SignedInput {
     /** Ends the description of a request that no file matches. The command and the pages look for it. */
     public static final String UNUSUAL = "(not an ordinary signature)";
 
+    /** Precedes the public key's hash in a description. The pages look for it too. */
+    private static final String MU_UNDER = "take the data for an external mu, with tr ";
+
+    private static final Pattern KEY_HASH = Pattern.compile(MU_UNDER + "([0-9a-f]{128})");
     private static final int LONGEST_X509 = 2 << 20;
     private static final Set<Long> USUAL_HASHES = Set.of(Ckm.CKM_SHA256, Ckm.CKM_SHA384, Ckm.CKM_SHA512);
     private static final Set<SignedFormat> BARE = Set.of(SignedFormat.BARE);
@@ -83,8 +90,23 @@ public final class SignedInput {
         }
         List<String> effects = new ArrayList<>();
         x509().ifPresent(each -> effects.add(each.effect()));
+        if (SigningInput.of(call.type()) == SigningInput.MU) {
+            effects.add(MU_UNDER + HexFormat.of().formatHex(ExternalMu.keyHash(publicKey())));
+        }
         oddity().ifPresent(each -> effects.add(each + " " + UNUSUAL));
         return effects.isEmpty() ? Optional.empty() : Optional.of(String.join(", and ", effects));
+    }
+
+    /**
+     * The hash of the public key in the description of a request for mu. Empty unless there is exactly one, since a description also
+     * quotes the requester's words.
+     */
+    public static Optional<byte[]> keyHashIn(String description) {
+        List<String> found = KEY_HASH.matcher(description)
+                .results()
+                .map(each -> each.group(1))
+                .toList();
+        return found.size() == 1 ? Optional.of(HexFormat.of().parseHex(found.get(0))) : Optional.empty();
     }
 
     /** All of it, if it may be DER and nothing about its signature is unusual. */

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
+import org.ferrohsm.core.ck.Ckm;
 
 /**
  * The formats that a policy lets one key sign.
@@ -35,6 +36,18 @@ public record KeyFormats(Set<SignedFormat> allowed, List<PolicyRule> rules) {
         Set<SignedFormat> allowed = EnumSet.allOf(SignedFormat.class);
         rules.forEach(rule -> allowed.retainAll(rule.formats()));
         return new KeyFormats(allowed, rules);
+    }
+
+    /**
+     * Whether an external mu would get round the limit. The token cannot see that one is of a certificate, so approvers must check each,
+     * unless a rule accepts the mechanism by name.
+     */
+    public boolean isEvadedByMu(PolicyDocument policy, KeyFacts key) {
+        return !allowed.contains(SignedFormat.X509)
+                && policy.rules().stream()
+                        .filter(rule -> rule.covers(GovernedOperation.SIGN, key))
+                        .noneMatch(rule -> rule.mechanisms().contains(Ckm.name(Ckm.CKM_ML_DSA_EXTERNAL_MU))
+                                || (rule.approval() != null && rule.approval().activationUses() == null));
     }
 
     public boolean isLimited() {

@@ -15,6 +15,8 @@ public enum SigningInput {
     DIGEST("CKM_((EC)?DSA|RSA_PKCS_PSS|HASH_(ML|SLH)_DSA)"),
     /** Its digest in a DigestInfo (RFC 8017 section 9.2). */
     DIGEST_INFO("CKM_RSA_PKCS"),
+    /** The hash that ML-DSA signs, which covers the public key too. */
+    MU("CKM_ML_DSA_EXTERNAL_MU"),
     /** Nothing will do: raw RSA takes any number, and with SHA-1 or MD5 another message can have the same signature. */
     NONE(".*");
 

@@ -7,14 +7,20 @@ import java.util.function.Function;
 import org.ferrohsm.core.mechanism.parameter.EcdhAesWrapParameters;
 import org.ferrohsm.core.mechanism.parameter.HashSignContextParameters;
 import org.ferrohsm.core.mechanism.parameter.MechanismParameters;
+import org.ferrohsm.core.mechanism.parameter.MuParameters;
 import org.ferrohsm.core.mechanism.parameter.OaepParameters;
 import org.ferrohsm.core.mechanism.parameter.RsaAesWrapParameters;
 import org.ferrohsm.core.mechanism.parameter.SignContextParameters;
 
 /** The parameters of asymmetric mechanisms in a vector, by a field that only they have. */
 final class AsymmetricVectorParameters {
-    static final Map<String, Function<VectorFields, MechanismParameters>> BY_FIELD =
-            Map.of("aes-bits", AsymmetricVectorParameters::wrapping, "hedge", AsymmetricVectorParameters::signing);
+    static final Map<String, Function<VectorFields, MechanismParameters>> BY_FIELD = Map.of(
+            "aes-bits",
+            AsymmetricVectorParameters::wrapping,
+            "hedge",
+            AsymmetricVectorParameters::signing,
+            "tr",
+            f -> new MuParameters(0, f.bytes("tr"), f.bytes("context"), null));
 
     private AsymmetricVectorParameters() {}
 

@@ -34,14 +34,14 @@ final class DigestFamily implements MechanismFamily {
     /** With outputs of the lengths of RFC 8702 section 3.1. */
     private static Mechanism shake(long type, int strength) {
         return Mechanism.row(type, Mechanism.ANY_KEY_TYPE)
-                .digests(() -> new ShakeDigester(strength, strength / 4))
+                .digests(parameters -> new ShakeDigester(strength, strength / 4))
                 .build();
     }
 
     private Mechanism row(DigestAlgorithm digest) {
         return Mechanism.row(digest.digest(), Mechanism.ANY_KEY_TYPE)
                 .legacy(digest.legacy())
-                .digests(() -> new EngineDigester(engines, digest.digestName(), digest.length()))
+                .digests(parameters -> new EngineDigester(engines, digest.digestName(), digest.length()))
                 .build();
     }
 }

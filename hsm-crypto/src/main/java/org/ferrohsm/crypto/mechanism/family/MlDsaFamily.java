@@ -10,9 +10,12 @@ import org.ferrohsm.core.ck.Ckk;
 import org.ferrohsm.core.ck.Ckm;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.mechanism.parameter.MechanismParameters;
+import org.ferrohsm.core.mechanism.parameter.MuParameters;
+import org.ferrohsm.core.mechanism.parameter.SignContextParameters;
 import org.ferrohsm.core.secret.SecretBytes;
 import org.ferrohsm.crypto.engine.Engines;
 import org.ferrohsm.crypto.engine.MlDsaEngine;
+import org.ferrohsm.crypto.mechanism.Digester;
 import org.ferrohsm.crypto.mechanism.Gives;
 import org.ferrohsm.crypto.mechanism.KeyCodec;
 import org.ferrohsm.crypto.mechanism.Mechanism;
@@ -22,7 +25,7 @@ import org.ferrohsm.crypto.mechanism.Signer;
 import org.ferrohsm.crypto.mechanism.Verifier;
 import org.ferrohsm.crypto.object.HsmObject;
 
-/** ML-DSA, pure and over digests (PKCS#11 3.2 section 6.67, FIPS 204). */
+/** ML-DSA, pure, over digests (PKCS#11 3.2 section 6.67, FIPS 204), and by external mu (the draft after 3.2). */
 final class MlDsaFamily implements MechanismFamily {
     private static final long MIN_KEY = 1312;
     private static final long MAX_KEY = 2592;
@@ -41,6 +44,15 @@ final class MlDsaFamily implements MechanismFamily {
         rows.add(row(Ckm.CKM_ML_DSA_KEY_PAIR_GEN).makesKeyPairs(this::generate).build());
         rows.addAll(new ContextSignatures(engines, MlDsaFamily::row, this::signer, this::verifier)
                 .rows(Ckm.CKM_ML_DSA, Ckm.CKM_HASH_ML_DSA, PreHash::mlDsaRow));
+        rows.add(row(Ckm.CKM_ML_DSA_EXTERNAL_MU_GEN)
+                .parameters(MuParameters.class)
+                .digests(MuDigesters::forCaller)
+                .build());
+        rows.add(row(Ckm.CKM_ML_DSA_EXTERNAL_MU)
+                .optionalParameters(SignContextParameters.class)
+                .signs(this::muSigner)
+                .verifies(this::muVerifier)
+                .build());
         return rows;
     }
 
@@ -61,44 +73,30 @@ final class MlDsaFamily implements MechanismFamily {
 
     private Signer signer(HsmObject key, SignContext context) {
         MlDsaKeys.Private prepared = keys.privateKey(key);
-        return new Signing(new Message(prepared.publicKeyHash(), context), prepared, context.deterministic());
+        return new Signing(MuDigesters.ofMessage(prepared.publicKeyHash(), context), prepared, context.deterministic());
     }
 
     private Verifier verifier(HsmObject key, SignContext context) {
         MlDsaKeys.Public prepared = keys.publicKey(key);
-        return new Verifying(engines.mlDsa(), new Message(prepared.publicKeyHash(), context), prepared);
+        return new Verifying(engines.mlDsa(), MuDigesters.ofMessage(prepared.publicKeyHash(), context), prepared);
     }
 
-    /** The message representative mu, to which any length of message runs down (FIPS 204 section 6.2). */
-    private static final class Message {
-        private final ShakeDigester mu = new ShakeDigester(256, MlDsaEngine.MU_LENGTH);
-        private final SignContext context;
-        private long length;
+    private Signer muSigner(HsmObject key, MechanismParameters parameters) {
+        SignContext context = SignContext.of(parameters, null);
+        return new Signing(MuDigesters.external(context), keys.privateKey(key), context.deterministic());
+    }
 
-        Message(byte[] publicKeyHash, SignContext context) {
-            this.context = context;
-            mu.update(publicKeyHash, 0, publicKeyHash.length);
-            byte[] prefix = context.prefix();
-            mu.update(prefix, 0, prefix.length);
-        }
-
-        void update(byte[] data, int offset, int count) {
-            length += count;
-            mu.update(data, offset, count);
-        }
-
-        byte[] finish() {
-            context.checkDigest(length);
-            return mu.digest();
-        }
+    private Verifier muVerifier(HsmObject key, MechanismParameters parameters) {
+        return new Verifying(
+                engines.mlDsa(), MuDigesters.external(SignContext.of(parameters, null)), keys.publicKey(key));
     }
 
     private final class Signing implements Signer {
-        private final Message message;
+        private final Digester message;
         private final MlDsaKeys.Private key;
         private final boolean deterministic;
 
-        Signing(Message message, MlDsaKeys.Private key, boolean deterministic) {
+        Signing(Digester message, MlDsaKeys.Private key, boolean deterministic) {
             this.message = message;
             this.key = key;
             this.deterministic = deterministic;
@@ -111,7 +109,7 @@ final class MlDsaFamily implements MechanismFamily {
 
         @Override
         public byte[] sign() {
-            byte[] mu = message.finish();
+            byte[] mu = message.digest();
             int length = MlDsaEngine.RANDOM_LENGTH;
             byte[] random = deterministic ? new byte[length] : engines.randomBytes(length);
             try {
@@ -129,7 +127,7 @@ final class MlDsaFamily implements MechanismFamily {
         }
     }
 
-    private record Verifying(MlDsaEngine engine, Message message, MlDsaKeys.Public key) implements Verifier {
+    private record Verifying(MlDsaEngine engine, Digester message, MlDsaKeys.Public key) implements Verifier {
         @Override
         public void update(byte[] data, int offset, int length) {
             message.update(data, offset, length);
@@ -137,7 +135,7 @@ final class MlDsaFamily implements MechanismFamily {
 
         @Override
         public void verify(byte[] signature) {
-            byte[] mu = message.finish();
+            byte[] mu = message.digest();
             if (signature.length != key.set().signatureLength) {
                 throw Fault.SIGNATURE_LEN_RANGE.because(
                         "invalid signature length for this key: " + signature.length + " bytes");

@@ -35,7 +35,7 @@ record Trial(Mechanism mechanism, MechanismParameters parameters) {
     }
 
     byte[] digest(byte[] data) {
-        Digester digester = Objects.requireNonNull(mechanism.digester()).open();
+        Digester digester = Objects.requireNonNull(mechanism.digester()).open(parameters);
         digester.update(data, 0, data.length);
         return digester.digest();
     }

@@ -9,6 +9,7 @@ import net.jqwik.api.Combinators;
 import org.ferrohsm.core.mechanism.parameter.EcdhAesWrapParameters;
 import org.ferrohsm.core.mechanism.parameter.HashSignContextParameters;
 import org.ferrohsm.core.mechanism.parameter.MechanismParameters;
+import org.ferrohsm.core.mechanism.parameter.MuParameters;
 import org.ferrohsm.core.mechanism.parameter.OaepParameters;
 import org.ferrohsm.core.mechanism.parameter.RsaAesWrapParameters;
 import org.ferrohsm.core.mechanism.parameter.SignContextParameters;
@@ -26,6 +27,7 @@ final class AsymmetricKinds {
                         .as((bits, hash, mask, label) ->
                                 new RsaAesWrapParameters(bits, new OaepParameters(hash, mask, 1, label))),
                 Combinators.combine(aesBits, kdfs, bytes).as(EcdhAesWrapParameters::new),
+                Combinators.combine(bytes, bytes).as((hash, context) -> new MuParameters(0, hash, context, null)),
                 Combinators.combine(hedges, bytes).as(SignContextParameters::new),
                 Combinators.combine(hedges, bytes, hashes).as(HashSignContextParameters::new));
     }

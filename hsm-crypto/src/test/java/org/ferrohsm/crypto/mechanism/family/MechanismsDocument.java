@@ -76,6 +76,19 @@ final class MechanismsDocument {
         lines.add(
                 "From 768 bits, `CKM_DH_PKCS_PARAMETER_GEN` returns the published group of that size (RFC 2409, 3526 or 7919).");
         lines.add("");
+        lines.add("## External mu");
+        lines.add("");
+        lines.add(
+                "CKM_ML_DSA_EXTERNAL_MU_GEN (0x403b) and CKM_ML_DSA_EXTERNAL_MU (0x403c) follow the draft after PKCS#11 3.2,"
+                        + " and have the numbers that its committee has allocated.");
+        lines.add(
+                "The first is a digest of 64 bytes, with the parameter `CK_MU_GEN_PARAMS {CK_OBJECT_HANDLE hKey; CK_BYTE_PTR pTR;"
+                        + " CK_ULONG ulTRLen; CK_BYTE_PTR pctx; CK_ULONG ulctxLen;}`.");
+        lines.add(
+                "Give either half of the key pair in `hKey`, or the public key's SHAKE256 hash of 64 bytes in `pTR`.");
+        lines.add("The second signs or verifies that digest, and takes no context. Its signature is one of CKM_ML_DSA,"
+                + " but a key or a policy that lists mechanisms must list it too.");
+        lines.add("");
         lines.add("## Mechanisms without a number of the specification");
         lines.add("");
         lines.add("SHAKE, KMAC and composite KEMs are in the draft after PKCS#11 3.2, which has not given"

@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 import javax.crypto.Cipher;
 import javax.crypto.spec.SecretKeySpec;
 import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.core.mechanism.parameter.NoParameters;
 import org.ferrohsm.crypto.engine.EngineSource;
 import org.ferrohsm.crypto.engine.Engines;
 import org.ferrohsm.crypto.engine.FipsModule;
@@ -90,7 +91,7 @@ class ModuleVectorTest {
     @Test
     void a_refusal_in_approved_mode_is_a_fault_on_a_thread_that_did_not_start_the_module() {
         MODULE.provider();
-        Mechanism.DigesterFactory unapproved = () -> EngineCall.orFault(Fault.FUNCTION_FAILED, "failed", () -> {
+        Mechanism.DigesterFactory unapproved = parameters -> EngineCall.orFault(Fault.FUNCTION_FAILED, "failed", () -> {
             Engines inside = ENGINES.moduleOnly();
             inside.cipher("AES/GCM/NoPadding")
                     .init(Cipher.ENCRYPT_MODE, new SecretKeySpec(new byte[16], "AES"), new SecureRandom());
@@ -99,7 +100,8 @@ class ModuleVectorTest {
         Mechanism.DigesterFactory guarded =
                 new ModuleGuard(MODULE, ENGINES.errorState()).around(Mechanism.DigesterFactory.class, unapproved);
         CompletableFuture.runAsync(
-                        () -> assertFault(Fault.MECHANISM_INVALID, guarded::open), work -> new Thread(work).start())
+                        () -> assertFault(Fault.MECHANISM_INVALID, () -> guarded.open(NoParameters.INSTANCE)),
+                        work -> new Thread(work).start())
                 .join();
         assertEquals(Optional.empty(), ENGINES.errorState().reason());
     }

@@ -9,6 +9,7 @@ import java.util.TreeMap;
 import org.ferrohsm.core.attribute.Template;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.mechanism.parameter.MechanismParameters;
+import org.ferrohsm.core.mechanism.parameter.NoParameters;
 import org.ferrohsm.core.secret.SecretBytes;
 import org.ferrohsm.crypto.engine.Engines;
 import org.ferrohsm.crypto.mechanism.Digester;
@@ -41,7 +42,7 @@ final class Rows {
 
     static byte[] digest(long type, byte[] data) {
         Digester digester =
-                Objects.requireNonNull(TABLE.require(type).digester()).open();
+                Objects.requireNonNull(TABLE.require(type).digester()).open(NoParameters.INSTANCE);
         digester.update(data, 0, data.length);
         return digester.digest();
     }

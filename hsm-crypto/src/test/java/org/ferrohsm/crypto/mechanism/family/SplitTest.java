@@ -63,7 +63,7 @@ class SplitTest {
         byte[] data = fields.bytes("data");
         switch (vector.one.operation()) {
             case "digest" -> {
-                Digester digester = VectorRunner.has(mechanism.digester()).open();
+                Digester digester = VectorRunner.has(mechanism.digester()).open(fields.parameters());
                 inParts(data, cuts, digester::update);
                 assertArrayEquals(fields.bytes("output"), digester.digest());
             }

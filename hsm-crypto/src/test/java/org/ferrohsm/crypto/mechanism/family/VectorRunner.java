@@ -126,7 +126,7 @@ final class VectorRunner {
 
     private void digest(VectorFields fields) {
         byte[] data = fields.bytes("data");
-        Digester digester = has(mechanism.digester()).open();
+        Digester digester = has(mechanism.digester()).open(fields.parameters());
         digester.update(data, 0, data.length);
         byte[] digest = digester.digest();
         assertEquals(digester.length(), digest.length);
