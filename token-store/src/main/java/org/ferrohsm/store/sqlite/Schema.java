@@ -4,12 +4,22 @@ package org.ferrohsm.store.sqlite;
 
 import java.util.List;
 
-/** The tables. A change of them is a new version with a step from the one before. */
+/** The tables. A change that needs other statements is a new version with a step from the one before. */
 final class Schema {
     /** {@code FHSM}: marks the file as ours. */
     static final int APPLICATION_ID = 0x4648534D;
 
     static final int VERSION = 1;
+
+    /** With a rowid, so that the index which finds a row has no values in it. See {@link EntryTable} for older stores. */
+    static final String ENTRY = """
+            CREATE TABLE entry (
+              scope BLOB NOT NULL CHECK (length(scope) = 16),
+              name TEXT NOT NULL,
+              value BLOB NOT NULL,
+              UNIQUE (scope, name)
+            ) STRICT
+            """;
 
     /**
      * Objects and audit records are found by integer keys; positions grow and are never used again. The index columns are
@@ -25,14 +35,7 @@ final class Schema {
             ) STRICT
             """,
             "INSERT INTO state (one, revision, bell) VALUES (1, 0, NULL)",
-            """
-            CREATE TABLE entry (
-              scope BLOB NOT NULL CHECK (length(scope) = 16),
-              name TEXT NOT NULL,
-              value BLOB NOT NULL,
-              PRIMARY KEY (scope, name)
-            ) STRICT, WITHOUT ROWID
-            """,
+            ENTRY,
             """
             CREATE TABLE token (
               number INTEGER PRIMARY KEY AUTOINCREMENT,

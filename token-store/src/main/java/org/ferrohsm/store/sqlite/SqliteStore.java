@@ -96,6 +96,7 @@ public final class SqliteStore implements TokenStore {
                 writer = database.openWriter();
                 bell = tower.find(writer).orElseThrow(() -> lostAgain(database));
             }
+            EntryTable.rebuildIfQuick(database, writer);
             return new SqliteStore(database, bell, writer);
         } catch (RuntimeException e) {
             writer.close();
@@ -103,10 +104,11 @@ public final class SqliteStore implements TokenStore {
         }
     }
 
-    /** Creates the store if there is none. SQLite stores have had only one format. */
+    /** Creates the store if there is none, and rebuilds an old {@link EntryTable} of any size. SQLite stores have had only one format. */
     public static Migration migrate(Path file) {
         int before = Files.exists(file) ? Schema.VERSION : 0;
         open(file).close();
+        EntryTable.rebuild(Database.at(file));
         return new Migration(before, Schema.VERSION);
     }
 
