@@ -55,11 +55,11 @@ final class PastRoots {
      */
     static long[] sizes(ProofScan scan, Period period, List<CheckpointFile> anchors) {
         AnchorComparison.Known log =
-                new AnchorComparison.Known(Checkpoints.origin(scan.log()), scan.keys(), size -> null);
+                new AnchorComparison.Known(Checkpoints.origin(scan.log()), scan.keys(), scan.first(), size -> null);
         NoteVerifier verifier = new NoteVerifier(new Engines());
         LongStream.Builder all = LongStream.builder();
         for (CheckpointFile anchor : anchors) {
-            AnchorComparison notes = new AnchorComparison(anchor::next, verifier);
+            AnchorComparison notes = new AnchorComparison(anchor, verifier);
             for (var kept = notes.next(Long.MAX_VALUE, log); kept != null; kept = notes.next(Long.MAX_VALUE, log)) {
                 all.add(kept.size());
             }

@@ -60,6 +60,7 @@ public final class Pinning {
     private final Period.Part first;
     private final Period.Part last;
     private final NavigableMap<Long, Period.Part> bySeq = new TreeMap<>();
+    private final List<AnchorComparison> compared = new ArrayList<>();
     private final Coverage coverage = new Coverage();
     private final List<String> reservations = new ArrayList<>();
 
@@ -102,6 +103,16 @@ public final class Pinning {
         }
         List<Coverage.Gap> gaps = coverage.gaps(days());
         gaps.forEach(gap -> reservations.add(gap.sentence()));
+        AnchorComparison.withoutClosedPart(compared)
+                .tailSet(first.tally().from(), false)
+                .forEach(
+                        size -> reservations.add(
+                                "The anchor's checkpoints before record " + size
+                                        + " are in a closed file that was not read, so the log could have been rewritten there. Put it beside the anchor."));
+        AnchorComparison.withoutSuccessor(compared)
+                .headSet(last.seq() + 1)
+                .forEach(size -> reservations.add("The anchor was closed at record " + size
+                        + ", and the file that continues it was not read. Give that with --anchor too."));
         if (!unproved.isEmpty()) {
             reservations.add(
                     "The anchor has checkpoints " + of(unproved) + " that the file has no proof for, so the log could"
@@ -122,8 +133,9 @@ public final class Pinning {
 
     private void compare(CheckpointFile anchor) {
         String origin = file.checkpoint().origin();
-        AnchorComparison.Known log = new AnchorComparison.Known(origin, keys, this::rootAt);
+        AnchorComparison.Known log = new AnchorComparison.Known(origin, keys, 0, this::rootAt);
         AnchorComparison notes = new AnchorComparison(anchor, verifier).trustingMatches();
+        compared.add(notes);
         // Anybody with the log's keys can sign any date, but a checkpoint has not arrived before those in front of it.
         Instant reached = Instant.EPOCH;
         Kept longest = null;

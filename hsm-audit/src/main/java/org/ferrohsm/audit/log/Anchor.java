@@ -5,6 +5,7 @@ package org.ferrohsm.audit.log;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import org.ferrohsm.audit.tlog.AnchorPointer;
 import org.ferrohsm.audit.tlog.Checkpoint;
 import org.ferrohsm.audit.tlog.SignedNote;
 
@@ -44,6 +45,22 @@ public interface Anchor {
     /** Whether it keeps only a checkpoint that continues those that it has, so that each delivery is a comparison. */
     default boolean checksConsistency() {
         return false;
+    }
+
+    /**
+     * Sets the checkpoints of archived records apart, so that readers can leave them out. It may be repeated, and is called like
+     * {@link #keep}. Nothing happens for an anchor whose readers can skip them anyway.
+     *
+     * @throws AnchorException if it stays as it was
+     */
+    default void closeBefore(Boundary boundary) throws AnchorException, InterruptedException {}
+
+    /** The end of the archived records. */
+    interface Boundary {
+        Checkpoint checkpoint();
+
+        /** That checkpoint with a pointer, both signed by the log's keys. */
+        SignedNote note(AnchorPointer pointer);
     }
 
     /** A checkpoint to be kept, and what an anchor may need to know about its log. */

@@ -29,6 +29,9 @@ final class AnchorSender {
     private static final Duration SEND_LIMIT = Duration.ofSeconds(60);
 
     private static final Duration READ_LIMIT = Duration.ofSeconds(3);
+    /** Closing a file copies all that it has gathered, perhaps in years. */
+    private static final Duration CLOSE_LIMIT = Duration.ofMinutes(30);
+
     private static final long RETRY_MILLIS = 15_000;
 
     /** How often an anchor is compared while there is nothing to send. */
@@ -83,6 +86,23 @@ final class AnchorSender {
     CompletableFuture<Optional<String>> start() {
         nextComparison = nanos() + COMPARE_EVERY.toNanos();
         return start(this::compareAndSend);
+    }
+
+    /** Closes the anchor after the current round. Only one that has a later checkpoint is, so that its successor is never empty. */
+    CompletableFuture<Optional<String>> startClosing(Anchor.Boundary boundary) {
+        return start(() -> {
+            if (store.read(spool::state).kept().size() <= boundary.checkpoint().size()) {
+                return Optional.of("it does not have the newest checkpoint");
+            }
+            try {
+                return calls.call(CLOSE_LIMIT, () -> {
+                    anchor.closeBefore(boundary);
+                    return Optional.empty();
+                });
+            } catch (AnchorException e) {
+                return Optional.of(String.valueOf(e.getMessage()));
+            }
+        });
     }
 
     /** A round for a program that is ending, which has no time to fetch the anchor's checkpoints first. */

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.ferrohsm.audit.record.AuditAction;
 import org.ferrohsm.audit.record.AuditRecord;
+import org.ferrohsm.audit.tlog.AnchorPointer;
 import org.ferrohsm.audit.tlog.Checkpoint;
 import org.ferrohsm.audit.tlog.Frontier;
 import org.ferrohsm.audit.tlog.NoteException;
@@ -107,6 +108,41 @@ record AnchoredTree(TokenStore store, AuditLog log, AuditSettings settings, Engi
             throw new AnchorException("it needs record " + size + ", which is not in the store", null);
         }
         return tree;
+    }
+
+    /**
+     * Where the archived records end; empty if there are none. The store's own entries say so only together with a LOG_PRUNE record
+     * in the chain, because whoever can write to the store can change them.
+     */
+    Optional<Anchor.Boundary> boundary() {
+        LogRoots roots = LogRoots.read(store, log, settings);
+        Optional<AuditRecord> start = store.read(tx -> Segments.record(tx, roots.first()));
+        Optional<Frontier> archived = start.flatMap(Segments::treeBefore);
+        if (archived.isEmpty() || !isPruned(roots)) {
+            return Optional.empty();
+        }
+        Checkpoint end = new Checkpoint(origin(), roots.first(), archived.get().root());
+        // The time of the checkpoint that it repeats.
+        long seconds = start.orElseThrow().wallMillis() / 1000;
+        return store.read(tx -> CheckpointKeys.load(tx, log.head(tx).log(), settings.key(), engines))
+                .map(keys -> new SigningBoundary(end, keys, seconds));
+    }
+
+    private boolean isPruned(LogRoots roots) {
+        return roots.at(roots.first() + 1).isPresent()
+                && rows(roots.first())
+                        .flatMap(row -> AuditRecord.of(row).stream())
+                        .filter(record -> record.event().is(AuditAction.LOG_PRUNE)
+                                && record.event().number(Segments.BEFORE).orElse(0) == roots.first())
+                        .anyMatch(record -> roots.at(record.seq() + 1).isPresent());
+    }
+
+    private record SigningBoundary(Checkpoint checkpoint, CheckpointKeys keys, long seconds)
+            implements Anchor.Boundary {
+        @Override
+        public SignedNote note(AnchorPointer pointer) {
+            return keys.sign(checkpoint, pointer, seconds);
+        }
     }
 
     private Iterator<byte[]> leaves(long from) {

@@ -207,6 +207,21 @@ public final class Anchoring implements Checkpoints.Listener, AutoCloseable {
         return all;
     }
 
+    /** Sets each anchor's checkpoints of archived records apart, and returns a sentence for each in which they stay. */
+    List<String> closeArchived() {
+        Optional<Anchor.Boundary> boundary = senders.isEmpty() ? Optional.empty() : tree.boundary();
+        return boundary.stream()
+                .flatMap(end -> senders.stream()
+                        .flatMap(sender -> sender
+                                .startClosing(end)
+                                .join()
+                                .map(why -> "The anchor " + sender.spool().name()
+                                        + " keeps the checkpoints of the archived records among the others: " + why
+                                        + ".")
+                                .stream()))
+                .toList();
+    }
+
     /** Gives healthy anchors a moment for the last checkpoint. Whatever is left stays in the spools. */
     @Override
     public void close() {

@@ -14,6 +14,7 @@ import java.util.UUID;
 import org.ferrohsm.audit.cbor.RecordFields;
 import org.ferrohsm.audit.record.AuditAction;
 import org.ferrohsm.audit.record.AuditEvent;
+import org.ferrohsm.audit.tlog.AnchorPointer;
 import org.ferrohsm.audit.tlog.Checkpoint;
 import org.ferrohsm.audit.tlog.NoteAlgorithm;
 import org.ferrohsm.audit.tlog.NoteKey;
@@ -76,6 +77,13 @@ public final class CheckpointKeys {
         return new SignedNote(
                 checkpoint.text(),
                 signers.stream().map(signer -> signer.sign(checkpoint, seconds)).toList());
+    }
+
+    SignedNote sign(Checkpoint checkpoint, AnchorPointer pointer, long seconds) {
+        return sign(checkpoint.size(), checkpoint.root(), seconds)
+                .with(signers.stream()
+                        .map(signer -> pointer.sign(signer, checkpoint, seconds))
+                        .toList());
     }
 
     /** A record that names the public keys. */

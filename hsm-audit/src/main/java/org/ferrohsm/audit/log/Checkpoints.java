@@ -48,7 +48,7 @@ public final class Checkpoints {
     /** So many records may follow a checkpoint before the next is due. */
     static final long MAX_RECORDS = 4096;
 
-    /** So long may a record wait for its checkpoint. */
+    /** So long may a record wait for its checkpoint, unless the caller says otherwise, and the end of a day in any case. */
     static final long MAX_MILLIS = 60_000;
 
     private static final int PAGE = 512;
@@ -116,17 +116,23 @@ public final class Checkpoints {
      * too: until an anchor has its tally, it can be rewritten.
      */
     public boolean isDue() {
+        return isDue(MAX_MILLIS);
+    }
+
+    /** The same with another interval. */
+    public boolean isDue(long millis) {
         return read(tx -> {
             AuditHead head = log.head(tx);
             TreeState state = TreeState.load(tx, head.log(), settings.key());
             long today = Tally.day(settings.clock().millis());
-            if (head.count() <= state.size()
-                    && state.tally().filter(open -> open.day() < today).isEmpty()) {
+            boolean dayEnded = state.tally().filter(open -> open.day() < today).isPresent();
+            if (head.count() <= state.size() && !dayEnded) {
                 return false;
             }
             long since = state.size() == 0 ? firstMillis(tx) : state.madeMillis();
             return head.count() - state.size() >= MAX_RECORDS
-                    || Math.abs(settings.clock().millis() - since) >= MAX_MILLIS;
+                    || Math.abs(settings.clock().millis() - since)
+                            >= (dayEnded ? Math.min(millis, MAX_MILLIS) : millis);
         });
     }
 

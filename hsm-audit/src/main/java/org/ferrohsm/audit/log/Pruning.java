@@ -9,6 +9,7 @@ import java.io.OutputStreamWriter;
 import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.ferrohsm.audit.record.Actor;
@@ -103,8 +104,19 @@ public final class Pruning {
         void record(UnaryOperator<AuditEvent.Builder> about, Consumer<StoreWriter> change);
     }
 
-    /** The same for a caller that also has approvals to spend in that transaction. */
-    public void prune(Archive archive, Recorder recorder) {
+    /** The same for a caller that also has approvals to spend in that transaction. Returns what {@link #closeAnchors} does. */
+    public List<String> prune(Archive archive, Recorder recorder) {
+        delete(archive, recorder);
+        return closeAnchors();
+    }
+
+    /** Closes each anchor at the end of the archived records, and returns a sentence for each that stays as it was. */
+    public List<String> closeAnchors() {
+        return anchoring.closeArchived();
+    }
+
+    /** Prunes, but leaves the anchors as they are. */
+    public void delete(Archive archive, Recorder recorder) {
         anchoring.requireAnchored(archive.end);
         try {
             recorder.record(

@@ -5,10 +5,15 @@ package org.ferrohsm.audit.verify;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
 import org.ferrohsm.audit.tally.Tally;
+import org.ferrohsm.audit.tlog.AnchorPointer;
 import org.ferrohsm.audit.tlog.Checkpoint;
 import org.ferrohsm.audit.tlog.NoteException;
 import org.ferrohsm.audit.tlog.NoteKey;
@@ -40,31 +45,36 @@ public final class AnchorComparison {
      * What a reader knows of the log.
      *
      * @param origin its name in checkpoints; null to take those of any log
+     * @param first the checkpoints of fewer records are of no use to the reader
      * @param roots gives the root of the first so many records, or null
      */
-    public record Known(@Nullable String origin, List<NoteKey> keys, LongFunction<byte @Nullable []> roots) {}
+    public record Known(
+            @Nullable String origin, List<NoteKey> keys, long first, LongFunction<byte @Nullable []> roots) {}
 
-    private final Supplier<@Nullable SignedNote> notes;
+    private final Function<Known, @Nullable SignedNote> notes;
+    private final NavigableSet<Long> ends = new TreeSet<>();
+    private final NavigableSet<Long> begins = new TreeSet<>();
     private final NoteVerifier verifier;
     private final AuditInputs.AnchorListener listener;
     private boolean trustsMatches;
     private @Nullable Checkpoint waiting;
     private Optional<Instant> signed = Optional.empty();
+    private boolean hasGenuine;
     private boolean exhausted;
     private long ignored;
     private String whyIgnored = "";
     private @Nullable String whyForged;
 
     public AnchorComparison(Supplier<@Nullable SignedNote> notes, NoteVerifier verifier) {
-        this(notes, verifier, new AuditInputs.AnchorListener() {});
+        this(log -> notes.get(), verifier, new AuditInputs.AnchorListener() {});
     }
 
     public AnchorComparison(CheckpointFile anchor, NoteVerifier verifier) {
-        this(anchor::next, verifier, anchor.listener());
+        this(log -> anchor.next(log, verifier), verifier, anchor.listener());
     }
 
     private AnchorComparison(
-            Supplier<@Nullable SignedNote> notes, NoteVerifier verifier, AuditInputs.AnchorListener listener) {
+            Function<Known, @Nullable SignedNote> notes, NoteVerifier verifier, AuditInputs.AnchorListener listener) {
         this.listener = listener;
         this.notes = notes;
         this.verifier = verifier;
@@ -79,7 +89,7 @@ public final class AnchorComparison {
     /** The next genuine checkpoint; null at the end, or while it has over {@code most} records. */
     public @Nullable Kept next(long most, Known log) {
         while (waiting == null && !exhausted) {
-            SignedNote note = notes.get();
+            SignedNote note = notes.apply(log);
             exhausted = note == null;
             if (note == null) {
                 listener.ended();
@@ -107,13 +117,23 @@ public final class AnchorComparison {
         try {
             Checkpoint claimed = Checkpoint.parse(note.text());
             if (log.origin == null || claimed.origin().equals(log.origin)) {
+                // One genuine checkpoint shows that the log has not got other keys.
+                if (claimed.size() < log.first && hasGenuine) {
+                    listener.archived(claimed);
+                    return claimed;
+                }
                 Optional<Instant> time = note.claimedTime(log.keys);
                 boolean isSameDay = time.isPresent() && day(time).equals(day(signed));
                 if (!trustsMatches || !isSameDay || verdict(claimed, log) != Verdict.MATCHES) {
                     note.verify(verifier, log.keys);
                 }
                 signed = time;
+                hasGenuine = true;
                 listener.found(note, claimed);
+                if (claimed.size() >= log.first) {
+                    AnchorPointer.of(note, verifier, log.keys)
+                            .ifPresent(pointer -> follow(pointer, claimed.size(), log));
+                }
                 return claimed;
             }
             whyIgnored = "it belongs to another log. A restore begins a new one: send its first checkpoint with"
@@ -124,6 +144,35 @@ public final class AnchorComparison {
         }
         ignored++;
         return null;
+    }
+
+    private void follow(AnchorPointer pointer, long size, Known log) {
+        if (pointer.side() == AnchorPointer.Side.ENDS) {
+            ends.add(size);
+        } else {
+            begins.add(size);
+            listener.begins(size, size == log.first);
+        }
+    }
+
+    /** The sizes at which a part that has been read was closed, and whose successor none of the anchors has. */
+    public static NavigableSet<Long> withoutSuccessor(List<AnchorComparison> anchors) {
+        return unmatched(anchors, anchor -> anchor.ends, anchor -> anchor.begins);
+    }
+
+    /** The sizes at which a part that has been read begins, and whose closed part none of the anchors has. */
+    public static NavigableSet<Long> withoutClosedPart(List<AnchorComparison> anchors) {
+        return unmatched(anchors, anchor -> anchor.begins, anchor -> anchor.ends);
+    }
+
+    private static NavigableSet<Long> unmatched(
+            List<AnchorComparison> anchors,
+            Function<AnchorComparison, Set<Long>> one,
+            Function<AnchorComparison, Set<Long>> other) {
+        NavigableSet<Long> sizes = new TreeSet<>();
+        anchors.forEach(anchor -> sizes.addAll(one.apply(anchor)));
+        anchors.forEach(anchor -> sizes.removeAll(other.apply(anchor)));
+        return sizes;
     }
 
     private static Optional<Long> day(Optional<Instant> time) {

@@ -33,9 +33,20 @@ public record AuditInputs(@Nullable Input key, List<NoteKey> checkpointKeys, Lis
      * @param isConfigured for an anchor that nobody has named, and that need not have a checkpoint of this log
      * @param forked the origins whose checkpoints the anchor has in no single order
      * @param listener for an anchor
+     * @param parts for an anchor that has been closed; they are read in place of {@code bytes}
      */
     public record Input(
-            String name, InputStream bytes, boolean isConfigured, Set<String> forked, AnchorListener listener) {
+            String name,
+            InputStream bytes,
+            boolean isConfigured,
+            Set<String> forked,
+            AnchorListener listener,
+            @Nullable Parts parts) {
+        public Input(
+                String name, InputStream bytes, boolean isConfigured, Set<String> forked, AnchorListener listener) {
+            this(name, bytes, isConfigured, forked, listener, null);
+        }
+
         public Input(String name, InputStream bytes, boolean isConfigured, Set<String> forked) {
             this(name, bytes, isConfigured, forked, new AnchorListener() {});
         }
@@ -45,10 +56,23 @@ public record AuditInputs(@Nullable Input key, List<NoteKey> checkpointKeys, Lis
         }
     }
 
+    /** An anchor in several parts. Which of them are needed is known only once the log is being read. */
+    @FunctionalInterface
+    public interface Parts {
+        /** The parts that can have a checkpoint of records which the reader has, as one. Only its bytes and forks count. */
+        Input open(AnchorComparison.Known log, NoteVerifier verifier) throws IOException;
+    }
+
     /** Is told what a comparison finds in an anchor. */
     public interface AnchorListener {
         /** For each genuine checkpoint of the log. */
         default void found(SignedNote note, Checkpoint checkpoint) {}
+
+        /** For each checkpoint of records that the reader does not have. Its signatures may be unchecked. */
+        default void archived(Checkpoint checkpoint) {}
+
+        /** A genuine pointer says that the checkpoints of fewer than {@code size} records are in a closed part. */
+        default void begins(long size, boolean areArchived) {}
 
         /** The anchor has been read to its end. */
         default void ended() {}

@@ -107,12 +107,21 @@ final class CheckpointCheck {
         if (log != null && origin == null) {
             origin = CheckpointKeys.origin(log);
         }
-        return new Known(origin, keys, size -> size == frontier.size() ? frontier.root() : null);
+        return new Known(origin, keys, first, size -> size == frontier.size() ? frontier.root() : null);
     }
 
     /** Reports the checkpoints that are left after the last record, and evidence that proved nothing. */
     void checkEnd(@Nullable UUID log) {
         sources.forEach(source -> source.checkEnd(known(log)));
+        AnchorComparison.withoutSuccessor(
+                        anchors.stream().map(source -> source.comparison).toList())
+                .headSet(frontier.size())
+                .forEach(
+                        size -> findings.add(
+                                new Finding(
+                                        Damage.CHECKPOINT_MISSING,
+                                        size,
+                                        "an anchor was closed here, and the file that continues it was not read: give that with --anchor too")));
         if (sources.stream().allMatch(Source::isSilent) && !evidence.keys().isEmpty()) {
             findings.add(new Finding(
                     Damage.CHECKPOINT_MISSING,

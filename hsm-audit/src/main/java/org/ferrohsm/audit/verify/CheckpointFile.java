@@ -8,6 +8,8 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.Set;
+import org.ferrohsm.audit.tlog.NoteVerifier;
 import org.ferrohsm.audit.tlog.SignedNote;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
@@ -17,8 +19,10 @@ import org.jspecify.annotations.Nullable;
 /** The checkpoints that an auditor got from an anchor. Reading throws {@link UncheckedIOException}. */
 public final class CheckpointFile implements AutoCloseable {
     private final AuditInputs.Input input;
-    private final TextLines lines;
-    private final NoteScanner notes;
+    private Set<String> forked;
+    private TextLines lines;
+    private NoteScanner notes;
+    private AuditInputs.@Nullable Parts unopened;
     private @Nullable SignedNote first;
 
     /**
@@ -38,12 +42,14 @@ public final class CheckpointFile implements AutoCloseable {
     CheckpointFile(AuditInputs.Input input) throws IOException {
         String name = input.name();
         this.input = input;
+        this.forked = input.forked();
+        this.unopened = input.parts();
         this.lines = TextLines.openDamaged(name, input.bytes(), SignedNote.MAX_LENGTH);
         this.notes = new NoteScanner(lines);
         boolean opened = false;
         try {
             this.first = notes.next();
-            if (first == null && !input.isConfigured()) {
+            if (first == null && !input.isConfigured() && unopened == null) {
                 throw Fault.ARGUMENTS_BAD.because(
                         name + (notes.skipped() == 0 ? " is empty" : " has no checkpoint")
                                 + ", so it proves nothing: fetch it from the anchor again"
@@ -71,16 +77,26 @@ public final class CheckpointFile implements AutoCloseable {
 
     /** Why the order of a log's checkpoints is not known, if it is not. */
     public Optional<String> fork(String origin) {
-        return input.forked().contains(origin)
+        return forked.contains(origin)
                 ? Optional.of(
                         "two branches of " + name()
                                 + " have different checkpoints of this log: an older copy was put back, or two copies are in use")
                 : Optional.empty();
     }
 
-    /** The next one, null at the end. */
-    public @Nullable SignedNote next() {
+    /** The next one, null at the end. Closed parts that have only checkpoints of archived records are left out. */
+    @Nullable
+    SignedNote next(AnchorComparison.Known log, NoteVerifier verifier) {
         try {
+            if (unopened != null) {
+                AuditInputs.Input needed = unopened.open(log, verifier);
+                unopened = null;
+                lines.close();
+                lines = TextLines.openDamaged(input.name(), needed.bytes(), SignedNote.MAX_LENGTH);
+                notes = new NoteScanner(lines);
+                forked = needed.forked();
+                first = null;
+            }
             SignedNote note = first == null ? notes.next() : first;
             first = null;
             return note;

@@ -5,13 +5,14 @@ package org.ferrohsm.core.anchor;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.SequenceInputStream;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
@@ -25,15 +26,12 @@ import org.ferrohsm.audit.verify.AuditInputs;
 import org.ferrohsm.audit.verify.AuditInputs.Input;
 import org.ferrohsm.core.admin.AuditOperations.AnchorPlace;
 import org.ferrohsm.core.fault.Fault;
-import org.ferrohsm.core.http.Endpoint;
 import org.ferrohsm.core.http.Proxies;
 import org.ferrohsm.platform.PrivateFiles;
 import org.jspecify.annotations.Nullable;
 
 /** Opens all evidence at hand: the anchors that were given, as files or git repositories, and those that are configured. */
 public final class AnchorCopies {
-    private static final Duration FETCH_LIMIT = Duration.ofSeconds(60);
-
     /** A configured anchor that was not compared: reading it has {@code failed}, or its kind is never read. */
     public record Unread(String name, String why, boolean failed) {
         public String sentence() {
@@ -156,7 +154,7 @@ public final class AnchorCopies {
             Path whole = wholeAnchor(path);
             try {
                 if (Files.isDirectory(whole)) {
-                    git(path.toString(), whole, source(whole), false);
+                    git(path.toString(), GitCopy.of(whole, scratch(), proxies), source(whole), false);
                 } else {
                     file(path.toString(), path, false);
                 }
@@ -184,7 +182,10 @@ public final class AnchorCopies {
                         Path tree = Path.of(place.path());
                         git(
                                 place.name(),
-                                place.remote().isEmpty() ? tree : fetch(place),
+                                place.remote().isEmpty()
+                                        ? GitCopy.of(tree, scratch(), proxies)
+                                        : GitCopy.ofServer(
+                                                tree, GitAnchor.endpoint(place.remote()), scratch(), proxies),
                                 place(tree) + " "
                                         + GitAnchor.endpoint(place.remote()).url(),
                                 true);
@@ -213,7 +214,23 @@ public final class AnchorCopies {
             InputStream in = Files.newInputStream(file);
             open.push(in);
             long length = Files.isRegularFile(file) ? Files.size(file) : Long.MAX_VALUE;
-            inputs.add(new Input(name, new FirstBytes(in, length), isConfigured, Set.of(), listener));
+            InputStream own = new FirstBytes(in, length);
+            FileParts parts = new FileParts(Files.isRegularFile(file) ? file.toRealPath() : file);
+            if (!parts.hasClosed()) {
+                inputs.add(new Input(name, own, isConfigured, Set.of(), listener));
+                return;
+            }
+            inputs.add(new Input(
+                    name, InputStream.nullInputStream(), isConfigured, Set.of(), listener, (log, verifier) -> {
+                        List<InputStream> all = new ArrayList<>();
+                        for (Path closed : parts.closedAfter(String.valueOf(log.origin()), log.first())) {
+                            InputStream part = Files.newInputStream(closed);
+                            open.push(part);
+                            all.add(part);
+                        }
+                        all.add(own);
+                        return new Input(name, new SequenceInputStream(Collections.enumeration(all)));
+                    }));
         }
 
         /** A clone is known by where it came from, because the next one may be in another folder. */
@@ -222,34 +239,35 @@ public final class AnchorCopies {
             return url.equals("origin") ? place(clone) : GitAnchor.endpoint(url).url();
         }
 
-        private void git(String name, Path repository, String place, boolean isConfigured)
+        private void git(String name, GitCopy copy, String place, boolean isConfigured)
                 throws IOException, InterruptedException, AnchorException {
-            Git git = new Git(repository, null, proxies);
-            Path scratch = scratch();
-            Path list = scratch.resolve("list");
-            Set<String> forked = GitHistory.list(git, scratch, list);
-            InputStream in = new GitNotes(git, list);
-            open.push(in);
-            inputs.add(new Input(name, in, isConfigured, forked, watch(name, place, false)));
+            if (!copy.hasParts()) {
+                Input all = opened(copy.readAll(name));
+                inputs.add(new Input(name, all.bytes(), isConfigured, all.forked(), watch(name, place, false)));
+                return;
+            }
+            inputs.add(new Input(
+                    name,
+                    InputStream.nullInputStream(),
+                    isConfigured,
+                    Set.of(),
+                    watch(name, place, false),
+                    (log, verifier) -> {
+                        try {
+                            return opened(copy.readNeeded(name, log, verifier));
+                        } catch (AnchorException | InterruptedException e) {
+                            if (!isConfigured) {
+                                throw new IOException(why(e), e);
+                            }
+                            unread.add(new Unread(name, why(e), true));
+                            return new Input(name, InputStream.nullInputStream());
+                        }
+                    }));
         }
 
-        /** The working tree is put back together with the store, so only the server counts. */
-        private Path fetch(AnchorPlace place) throws IOException, InterruptedException, AnchorException {
-            Endpoint remote = GitAnchor.endpoint(place.remote());
-            Git git = new Git(Path.of(place.path()), remote, proxies);
-            String url = GitAnchor.lastLine(git.run("ls-remote", "--get-url", "--", remote.url()));
-            Path clone = scratch().resolve("clone");
-            git.run(
-                    FETCH_LIMIT,
-                    "clone",
-                    "--quiet",
-                    "--mirror",
-                    "--reference-if-able",
-                    ".",
-                    "--",
-                    url,
-                    clone.toString());
-            return clone;
+        private Input opened(Input input) {
+            open.push(input.bytes());
+            return input;
         }
 
         private Path scratch() throws IOException {

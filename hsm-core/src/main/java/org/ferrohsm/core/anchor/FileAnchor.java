@@ -22,7 +22,7 @@ import org.ferrohsm.audit.tlog.SignedNote;
 import org.ferrohsm.platform.Durable;
 
 /**
- * A file that only grows: notes one after the other, an empty line between them. It proves something where this machine can
+ * A file to which notes are appended, with an empty line between them. It proves something where this machine can
  * append to it and do no more (another machine's volume, {@code chattr +a}).
  */
 final class FileAnchor implements Anchor {
@@ -41,11 +41,7 @@ final class FileAnchor implements Anchor {
 
     @Override
     public void keep(Statement statement) throws AnchorException, InterruptedException {
-        // An append-only file needs O_APPEND, which Java does not combine with reading. Closing either channel ends the
-        // lock.
-        try (FileChannel out = FileChannel.open(file, CREATE, StandardOpenOption.APPEND);
-                FileChannel in = FileChannel.open(file, READ)) {
-            AnchorFiles.lock(out);
+        locked((in, out) -> {
             if (!statement.isCoveredBy(
                     AnchorFiles.recent(in, statement.checkpoint().origin()))) {
                 String separator = endsWithNewline(in) ? "" : "\n\n";
@@ -53,8 +49,45 @@ final class FileAnchor implements Anchor {
                         .write((separator + statement.note().format() + "\n").getBytes(UTF_8));
             }
             Durable.sync(file);
+        });
+    }
+
+    @Override
+    public void closeBefore(Boundary boundary) throws AnchorException, InterruptedException {
+        try {
+            FileChannel.open(file, StandardOpenOption.WRITE).close();
+        } catch (IOException e) {
+            throw new AnchorException(file + " is append-only, and a new file in its place would not be", e);
+        }
+        locked((in, out) -> new FileParts(file.toRealPath()).close(in, boundary));
+    }
+
+    private interface Work {
+        void run(FileChannel in, FileChannel out) throws IOException, AnchorException;
+    }
+
+    private void locked(Work work) throws AnchorException, InterruptedException {
+        try {
+            while (!tryLocked(work)) {
+                // It was closed, and another file has its name.
+            }
         } catch (IOException e) {
             throw AnchorFiles.cannotWrite(file, e);
+        }
+    }
+
+    private boolean tryLocked(Work work) throws IOException, AnchorException, InterruptedException {
+        Object before = Files.exists(file) ? Durable.identity(file) : null;
+        // An append-only file needs O_APPEND, which Java does not combine with reading. Closing either channel ends the
+        // lock.
+        try (FileChannel out = FileChannel.open(file, CREATE, StandardOpenOption.APPEND);
+                FileChannel in = FileChannel.open(file, READ)) {
+            AnchorFiles.lock(out);
+            boolean isInPlace = Durable.identity(file).equals(before);
+            if (isInPlace) {
+                work.run(in, out);
+            }
+            return isInPlace;
         }
     }
 

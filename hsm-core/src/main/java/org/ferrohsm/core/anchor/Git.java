@@ -41,6 +41,7 @@ final class Git {
             "core.useReplaceRefs=false",
             "diff.relative=false");
     private static final Duration NO_LIMIT = Duration.ofMillis(Long.MAX_VALUE);
+    private static final Duration LISTING_LIMIT = Duration.ofSeconds(60);
     private static final int MAX_OUTPUT = 4096;
     private static final int SECONDS_TO_END = 5;
 
@@ -78,6 +79,21 @@ final class Git {
             builder.redirectInput(input.toFile());
         }
         run(builder, ProcessBuilder::redirectError, NO_LIMIT, arguments[0]);
+    }
+
+    /** For a result that is longer than {@link #run} returns. */
+    List<String> lines(String... arguments) throws IOException, InterruptedException, AnchorException {
+        Path result = PrivateFiles.createTempFile("ferrohsm-git");
+        try {
+            run(
+                    builder(arguments).redirectOutput(result.toFile()),
+                    ProcessBuilder::redirectError,
+                    LISTING_LIMIT,
+                    arguments[0]);
+            return Files.readAllLines(result, StandardCharsets.ISO_8859_1);
+        } finally {
+            Files.deleteIfExists(result);
+        }
     }
 
     /** The caller reads the result, and ends the process. */

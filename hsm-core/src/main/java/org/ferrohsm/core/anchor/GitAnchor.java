@@ -72,7 +72,7 @@ final class GitAnchor implements Anchor {
             if (remote != null) {
                 GitRemote server = new GitRemote(git, remote.url());
                 if (server.hasBranch()) {
-                    server.fetch();
+                    server.fetch(origin);
                     notes.addAll(server.notes(fileOf(origin), origin));
                 }
             }
@@ -80,6 +80,32 @@ final class GitAnchor implements Anchor {
         } catch (IOException e) {
             throw AnchorFiles.cannotWrite(repository, e);
         }
+    }
+
+    @Override
+    public void closeBefore(Boundary boundary) throws AnchorException, InterruptedException {
+        String origin = boundary.checkpoint().origin();
+        GitParts parts = new GitParts(git);
+        try (FileChannel turn = openLock()) {
+            AnchorFiles.lock(turn);
+            if (parts.tags(remote == null ? "." : remote.url()).stream()
+                    .anyMatch(tag -> tag.origin().equals(origin)
+                            && tag.size() == boundary.checkpoint().size())) {
+                return;
+            }
+            if (remote == null) {
+                parts.close("HEAD", fileOf(origin), boundary);
+            } else {
+                new GitRemote(git, remote.url()).fetch(origin);
+                git.run("push", "--quiet", "--", remote.url(), parts.close("FETCH_HEAD", fileOf(origin), boundary));
+            }
+        } catch (IOException e) {
+            throw AnchorFiles.cannotWrite(repository, e);
+        }
+    }
+
+    static String subject(Checkpoint checkpoint) {
+        return "Checkpoint of " + checkpoint.size() + " records";
     }
 
     /** git does not wait for its own locks, so processes take turns by this one. */
@@ -101,14 +127,14 @@ final class GitAnchor implements Anchor {
         }
         git.run("add", "--force", "--", file);
         if (git.run("status", "--porcelain", "--", file).contains(file)) {
-            git.run("commit", "--quiet", "-m", "Checkpoint of " + checkpoint.size() + " records", "--", file);
+            git.run("commit", "--quiet", "-m", subject(checkpoint), "--", file);
         }
     }
 
     private void publish(Statement statement, GitRemote server)
             throws IOException, InterruptedException, AnchorException {
         String origin = statement.checkpoint().origin();
-        server.squashBacklog();
+        server.squashBacklog(origin);
         for (int pushes = 1; ; pushes++) {
             try {
                 server.push();
@@ -118,7 +144,7 @@ final class GitAnchor implements Anchor {
                     throw e;
                 }
             }
-            server.fetch();
+            server.fetch(origin);
             // Another node of this store may have pushed, but a diverged copy of it must not share its history.
             statement.requireMatch(server.notes(fileOf(origin), origin));
             server.catchUp();

@@ -38,16 +38,21 @@ final class GitHistory {
     /**
      * Writes a line for each version to {@code list}, with its blob and its log's origin.
      *
+     * @param range the newest commits, and with {@code ^} those whose history is left out
      * @return the origins whose versions are not in one line of history, so that their order is not known
      */
-    static Set<String> list(Git git, Path scratch, Path list)
+    static Set<String> list(Git git, List<String> range, Path scratch, Path list)
             throws IOException, InterruptedException, AnchorException {
-        if (git.run("rev-parse", "--is-shallow-repository").endsWith("true")) {
-            throw new AnchorException("it is a shallow clone: run `git fetch --unshallow` in it", null);
-        }
         Path commits = scratch.resolve("commits");
         Path changes = scratch.resolve("changes");
-        git.filter(null, commits, "rev-list", "--all", "--parents", "--topo-order", "--reverse");
+        git.filter(
+                Files.write(scratch.resolve("range"), range),
+                commits,
+                "rev-list",
+                "--stdin",
+                "--parents",
+                "--topo-order",
+                "--reverse");
         // For a merge, -c lists the files that differ from all parents.
         git.filter(commits, changes, "diff-tree", "--stdin", "--always", "--root", "-r", "-c", "--raw", "--no-renames");
         GitHistory history = new GitHistory();
@@ -55,6 +60,10 @@ final class GitHistory {
             history.walk(commits, changes, out);
         }
         return history.forked;
+    }
+
+    static boolean isShallow(Git git) throws IOException, InterruptedException, AnchorException {
+        return git.run("rev-parse", "--is-shallow-repository").endsWith("true");
     }
 
     private void walk(Path commitFile, Path changeFile, Writer out) throws IOException {

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Scanner;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -52,8 +53,29 @@ final class GitRemote {
         return git.run("ls-remote", "--", url, branch).contains("\t" + branch);
     }
 
-    void fetch() throws IOException, InterruptedException, AnchorException {
-        git.run("fetch", "--quiet", "--", url, branch);
+    /** A working tree that is new to the server leaves out the closed parts, which can be years of commits. */
+    void fetch(String origin) throws IOException, InterruptedException, AnchorException {
+        List<GitParts.Tag> closed = isNew() ? new GitParts(git).tags(url) : List.of();
+        if (closed.isEmpty()) {
+            git.run("fetch", "--quiet", "--", url, branch);
+            return;
+        }
+        Optional<GitParts.Tag> own =
+                closed.stream().filter(tag -> tag.origin().equals(origin)).findFirst();
+        git.run(
+                "fetch",
+                "--quiet",
+                own.map(tag -> "--shallow-exclude=" + tag.ref()).orElse("--depth=1"),
+                "--",
+                url,
+                branch);
+        // The tag's own commit shows a reader that nothing is missing after it.
+        git.run("fetch", "--quiet", "--deepen=1", "--", url, branch);
+    }
+
+    private boolean isNew() throws IOException, InterruptedException, AnchorException {
+        return !git.run("for-each-ref", "--count=1", PUSHED, "refs/remotes").contains("refs/")
+                && !GitHistory.isShallow(git);
     }
 
     /** What a log's file held at the last fetch. */
@@ -74,11 +96,11 @@ final class GitRemote {
      * Pushed now, the commits that the server has missed would look timely, and hide the outage from an auditor. They become one,
      * unless somebody else made or refers to one of them, or the server is new to this history.
      */
-    void squashBacklog() throws IOException, InterruptedException, AnchorException {
+    void squashBacklog(String origin) throws IOException, InterruptedException, AnchorException {
         if (countCommits("--not", "--exclude=" + branch, "--glob=refs/*") < 2 || !hasBranch()) {
             return;
         }
-        fetch();
+        fetch(origin);
         long missed = countCommits("--not", "FETCH_HEAD");
         if (missed < 2 || missed == countCommits() || !mayRewrite()) {
             return;

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -39,6 +40,9 @@ public final class SeenCheckpoints {
     private static final String ALONE = ".alone";
 
     private static final String AMONG_OTHERS = ".checkpoint";
+
+    /** The checkpoint has moved to a closed part that was not read. It stays as evidence for a check with the archives. */
+    private static final String ARCHIVED = ".archived";
 
     /**
      * What a run has found.
@@ -76,7 +80,7 @@ public final class SeenCheckpoints {
         List<Reading> read = readings.stream().filter(each -> each.hasEnded).toList();
         List<String> lost = new ArrayList<>();
         for (Reading reading : read) {
-            reading.own(earlier).filter(reading::lacks).ifPresent(seen -> lost.add(sentence(reading.name, seen)));
+            reading.own(earlier).filter(reading::lacks).ifPresent(seen -> lost.add(reading.whyLost(seen)));
         }
         earlier.stream()
                 .max(Comparator.comparingLong(seen -> seen.checkpoint.size()))
@@ -155,6 +159,8 @@ public final class SeenCheckpoints {
         private @Nullable SignedNote largest;
         private long size;
         private long count;
+        private long begins;
+        private long archivedBefore;
         private boolean hasEnded;
 
         Reading(String name, String id, boolean isGiven) {
@@ -170,6 +176,17 @@ public final class SeenCheckpoints {
                 largest = note;
                 size = checkpoint.size();
             }
+            archived(checkpoint);
+        }
+
+        @Override
+        public void begins(long at, boolean areArchived) {
+            begins = Math.max(begins, at);
+            archivedBefore = areArchived ? at : archivedBefore;
+        }
+
+        @Override
+        public void archived(Checkpoint checkpoint) {
             for (Seen seen : seen(checkpoint.origin())) {
                 if (seen.checkpoint.size() == checkpoint.size()
                         && seen.checkpoint.text().equals(checkpoint.text())) {
@@ -191,7 +208,21 @@ public final class SeenCheckpoints {
 
         boolean lacks(Seen seen) {
             boolean replaces = isAlone() && seen.file.toString().endsWith(ALONE) && size > seen.checkpoint.size();
-            return !stillThere.contains(seen.file) && !replaces;
+            boolean isInClosedPart = seen.checkpoint.size() < begins
+                    && readings.stream().anyMatch(other -> other.stillThere.contains(seen.file));
+            return !stillThere.contains(seen.file) && !replaces && !isInClosedPart && !isArchived(seen);
+        }
+
+        private boolean isArchived(Seen seen) {
+            return seen.checkpoint.size() < archivedBefore;
+        }
+
+        String whyLost(Seen seen) {
+            return seen.checkpoint.size() < begins
+                    ? "The anchor " + name + " was closed after the checkpoint of " + seen.checkpoint.size()
+                            + " records that an earlier run saw, and no file that was read has it, so it could hide a rollback."
+                            + " Put the closed file beside the anchor. The evidence is " + seen.file + "."
+                    : sentence(name, seen);
         }
 
         private boolean isAlone() {
@@ -207,6 +238,12 @@ public final class SeenCheckpoints {
             Path file = folderOf(origin).resolve(id + (isAlone() ? ALONE : AMONG_OTHERS));
             try {
                 PrivateFiles.createFolders(folderOf(origin));
+                if (own.filter(this::isArchived).isPresent()) {
+                    Files.copy(
+                            own.get().file,
+                            file.resolveSibling(id + "-" + own.get().checkpoint.size() + ARCHIVED),
+                            StandardCopyOption.REPLACE_EXISTING);
+                }
                 Durable.replace(file, largest.format().getBytes(UTF_8));
                 if (own.isPresent() && !own.get().file.equals(file)) {
                     Files.deleteIfExists(own.get().file);

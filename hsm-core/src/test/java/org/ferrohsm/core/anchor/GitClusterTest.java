@@ -134,7 +134,13 @@ class GitClusterTest {
     /** As an auditor reads them. */
     private List<String> published() throws Exception {
         Path list = folder.resolve("list");
-        assertEquals(Set.of(), GitHistory.list(new Git(server, null, Proxies.NONE), folder, list));
+        assertEquals(
+                Set.of(),
+                GitHistory.list(
+                        new Git(server, null, Proxies.NONE),
+                        List.of(git(server, "rev-list", "--no-walk", "--all")),
+                        folder,
+                        list));
         List<String> found = new ArrayList<>();
         for (String line : Files.readAllLines(list)) {
             found.add(git(server, "cat-file", "blob", line.split(" ", -1)[0]));
