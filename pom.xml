@@ -89,6 +89,7 @@
     <bouncycastle.version>1.87</bouncycastle.version>
     <grpc.version>1.85.1</grpc.version>
     <jackson.version>2.23.0</jackson.version>
+    <japicmp.version>0.27.0</japicmp.version>
     <jackson-annotations.version>2.21</jackson-annotations.version>
     <jetty.version>12.1.15</jetty.version>
     <jmh.version>1.37</jmh.version>
@@ -384,6 +385,12 @@
         <groupId>com.tngtech.archunit</groupId>
         <artifactId>archunit</artifactId>
         <version>${archunit.version}</version>
+        <scope>test</scope>
+      </dependency>
+      <dependency>
+        <groupId>com.github.siom79.japicmp</groupId>
+        <artifactId>japicmp</artifactId>
+        <version>${japicmp.version}</version>
         <scope>test</scope>
       </dependency>
       <dependency>

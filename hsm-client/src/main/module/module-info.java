@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: The FerroHSM authors
 // SPDX-License-Identifier: Apache-2.0
-/** Internal: only for FerroHSM's own modules. */
+/** PKCS#11 calls and administration, for a token in the process, in a daemon or on another machine. */
 module org.ferrohsm.client {
     requires transitive org.ferrohsm.wire;
     requires jdk.net;

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: The FerroHSM authors
 // SPDX-License-Identifier: Apache-2.0
-/** Internal: only for FerroHSM's own modules. */
+/** The arguments, results and faults of calls to a token. */
 module org.ferrohsm.values {
     // Only for core.http, which a client of the daemon never loads.
     requires static transitive java.net.http;

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: The FerroHSM authors
 // SPDX-License-Identifier: Apache-2.0
-/** Internal: only for FerroHSM's own modules. */
+/** The messages between the daemon and its clients. */
 module org.ferrohsm.wire {
     requires transitive org.ferrohsm.values;
 
