@@ -1,10 +1,11 @@
 #!/usr/bin/env python3
 # SPDX-FileCopyrightText: The FerroHSM authors
 # SPDX-License-Identifier: Apache-2.0
-"""Measures the default mode, a private daemon, against SoftHSM2, and prints Markdown tables."""
+"""Measures the default mode, a private daemon, and the machine's daemon against SoftHSM2, and prints Markdown tables."""
 import argparse
 import os
 import re
+import shutil
 import socket
 import ssl
 import statistics
@@ -13,17 +14,18 @@ import sys
 import tempfile
 import time
 from collections.abc import Callable, Iterator
-from contextlib import ExitStack, contextmanager
+from contextlib import AbstractContextManager, ExitStack, contextmanager
 from pathlib import Path
 
 SOURCES = Path(__file__).resolve().parent / "src/main"
 PIN = "benchmark-1234"
 TIMEOUT_SECONDS = 300
-WARM_UP_SECONDS = 1.0
+WARM_UP_SECONDS = 2.0
 TURN_SECONDS = 0.05
 TURNS = 15
 RUNS = 31
 REPEATS = 2000
+NOBODY = 65534
 OPERATIONS = {
     "sign_rsa2048": "sign RSA-2048", "sign_p256": "sign P-256", "hmac_sha256_1k": "HMAC-SHA256, 1 KiB",
     "cbcpad_1k": "AES-256-CBC-PAD, 1 KiB", "gcm_1k": "AES-256-GCM, 1 KiB", "gcm_16k": "AES-256-GCM, 16 KiB",
@@ -71,13 +73,16 @@ class Module:
         return done.stdout
 
     @contextmanager
-    def started(self, *command: str) -> Iterator["subprocess.Popen[str]"]:
+    def started(self, *command: str, user: int | None = None) -> Iterator["subprocess.Popen[str]"]:
         pipe = subprocess.PIPE
-        with subprocess.Popen(command, cwd=self.home, env=self.environment, stdin=pipe, stdout=pipe, text=True) as process:
+        with subprocess.Popen(command, cwd=self.home, env=self.environment, stdin=pipe, stdout=pipe, text=True, user=user) as process:
             try:
                 yield process
             finally:
                 process.terminate()
+
+    def bench(self, p11bench: Path) -> AbstractContextManager["subprocess.Popen[str]"]:
+        return self.started(str(p11bench), "-i", f"{self.library}:bench:{PIN}")
 
     def stop(self) -> None:
         if self.is_ours:
@@ -86,8 +91,48 @@ class Module:
     def memory(self) -> str:
         """The resident memory of its private daemon."""
         process = re.search(r"Process (\d+)", self.run(str(self.command), "daemon", "--status"))
-        resident = re.search(r"VmRSS:\s+(\d+)", Path(f"/proc/{process[1]}/status").read_text()) if process else None
-        return f"{int(resident[1]) // 1024} MiB" if resident else "unknown"
+        return resident_memory(process[1]) if process else "unknown"
+
+
+class Served(Module):
+    """The same behind the machine's daemon. Run by root, the benchmark is a program of another account, to which the limits apply."""
+
+    def __init__(self, name: str, library: Path, folder: Path) -> None:
+        super().__init__(name, library, folder, f"daemon.allow = {NOBODY}\n")
+        self.daemon: subprocess.Popen[bytes] | None = None
+
+    def prepare(self) -> None:
+        super().prepare()
+        address = self.home / "daemon.sock"
+        self.environment |= {"FERROHSM_MODE": "daemon", "FERROHSM_SOCKET": str(address)}
+        self.daemon = subprocess.Popen([self.command, "daemon"], env=self.environment, stderr=subprocess.DEVNULL)
+        deadline = time.monotonic() + TIMEOUT_SECONDS
+        while not address.exists():
+            if self.daemon.poll() is not None or time.monotonic() > deadline:
+                sys.exit("the machine's daemon does not start")
+            time.sleep(0.05)
+
+    def bench(self, p11bench: Path) -> AbstractContextManager["subprocess.Popen[str]"]:
+        # The other account keeps this one's group, and may not be able to read the build's folder.
+        library = shutil.copy(self.library, self.home)
+        for folder in self.home, self.home.parent:
+            folder.chmod(0o710)
+        return self.started(str(p11bench), "-i", f"{library}:bench:{PIN}", user=NOBODY if os.geteuid() == 0 else None)
+
+    def stop(self) -> None:
+        if self.daemon is None:
+            super().stop()
+        else:
+            self.daemon.terminate()
+            self.daemon.wait(TIMEOUT_SECONDS)
+
+    def memory(self) -> str:
+        return resident_memory(str(self.daemon.pid)) if self.daemon else "unknown"
+
+
+def resident_memory(process: str) -> str:
+    resident = re.search(r"VmRSS:\s+(\d+)", Path(f"/proc/{process}/status").read_text())
+    return f"{int(resident[1]) // 1024} MiB" if resident else "unknown"
 
 
 def row(*cells: str) -> None:
@@ -102,7 +147,8 @@ def heading(*cells: str) -> None:
 
 def ratios(name: str, turns: list[list[float]]) -> None:
     """Each turn has a rate for every module, SoftHSM2's last."""
-    row(name, *(f"{statistics.median(turn[i] / turn[-1] for turn in turns):.2f}" for i in range(len(turns[0]) - 1)))
+    *ours, theirs = (f"{statistics.median(rates):,.0f}/s" for rates in zip(*turns, strict=True))
+    row(name, *(f"{statistics.median(turn[i] / turn[-1] for turn in turns):.2f} ({each})" for i, each in enumerate(ours)), theirs)
 
 
 def rate(bench: "subprocess.Popen[str]", operation: str, seconds: float) -> float:
@@ -117,19 +163,21 @@ def runs_per_second(module: Module, command: list[str]) -> float:
     return 1 / (time.perf_counter() - start)
 
 
-def operations(modules: list[Module], p11bench: Path, wanted: list[str]) -> None:
-    heading("times SoftHSM2's speed", *(module.name for module in modules[:-1]))
+def operations(modules: list[Module], p11bench: Path, wanted: list[str], with_programs: bool) -> None:
+    heading("times SoftHSM2's speed", *(module.name for module in modules))
     with ExitStack() as stack:
-        benches = [stack.enter_context(module.started(str(p11bench), "-i", f"{module.library}:bench:{PIN}")) for module in modules]
+        benches = [stack.enter_context(module.bench(p11bench)) for module in modules]
         for operation in wanted:
             for bench in benches:
                 rate(bench, operation, WARM_UP_SECONDS)
             ratios(OPERATIONS[operation], [[rate(bench, operation, TURN_SECONDS) for bench in benches] for _ in range(TURNS)])
+        if not with_programs:
+            return
         logins = [[*module.login, "-O"] for module in modules]
         ratios("a later `pkcs11-tool --login -O`", [list(map(runs_per_second, modules, logins)) for _ in range(RUNS)])
         helps = [[str(module.command) if module.is_ours else "softhsm2-util", "--help"] for module in modules]
         ratios("`--help`", [list(map(runs_per_second, modules, helps)) for _ in range(TURNS)])
-        row("the daemon's memory after these", *(module.memory() for module in modules[:-1]))
+        row("the daemon's memory after these", *(module.memory() for module in modules[:-1]), "")
 
 
 def trips(module: Module, work: Callable[[], object]) -> int:
@@ -193,17 +241,19 @@ def main() -> None:
     parser.add_argument("softhsm", type=Path, help="libsofthsm2.so")
     parser.add_argument("--before", type=Path, metavar="DIST", help="another build, to measure in the same run")
     parser.add_argument("--busy", action="store_true", help="run a busy loop on each core meanwhile")
-    parser.add_argument("--only", choices=["speed", "trips"])
+    parser.add_argument("--only", choices=["operations", "speed", "trips"])
     parser.add_argument("--operation", action="append", choices=OPERATIONS)
     options = parser.parse_args()
     with tempfile.TemporaryDirectory() as name, ExitStack() as stack:
         folder = Path(name)
 
-        def module(title: str, library: Path, settings: str = "") -> Module:
-            made = Module(title, library.resolve(), folder, settings)
+        def prepared(made: Module) -> Module:
             stack.callback(made.stop)
             made.prepare()
             return made
+
+        def module(title: str, library: Path, settings: str = "") -> Module:
+            return prepared(Module(title, library.resolve(), folder, settings))
 
         def compiled(source: str, *flags: str) -> Path:
             subprocess.run(["cc", "-O2", *flags, str(SOURCES / "c" / f"{source}.c"), "-o", str(folder / source), "-ldl"], check=True)
@@ -213,13 +263,14 @@ def main() -> None:
         socket_only = module("without shared memory", library, "daemon.shared-memory = false\n")
         before = [module("before", options.before / "lib" / library.name)] if options.before else []
         if options.only != "trips":
-            modules = [module("default", library), socket_only, *before, module("SoftHSM2", options.softhsm)]
+            served = prepared(Served("the machine's daemon", library.resolve(), folder))
+            modules = [module("default", library), served, socket_only, *before, module("SoftHSM2", options.softhsm)]
             p11bench = compiled("p11bench", "-pthread", "-I/usr/include/p11-kit-1")
             with ExitStack() as loops:
                 for _ in os.sched_getaffinity(0) if options.busy else ():
                     loops.enter_context(socket_only.started("sh", "-c", "while :; do :; done"))
-                operations(modules, p11bench, options.operation or list(OPERATIONS))
-        if options.only != "speed":
+                operations(modules, p11bench, options.operation or list(OPERATIONS), options.only != "operations")
+        if options.only in (None, "trips"):
             round_trips([socket_only, *before], compiled("roundtrips", "-shared", "-fPIC"))
 
 

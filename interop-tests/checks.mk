@@ -346,6 +346,10 @@ bench-core.about = the default: the library, the provider and the core. WHAT can
 bench-core.packages = build test bench
 bench-core.run = benchmarks/run.sh $(filter-out core,$(WHAT))
 
+bench-symmetric.about = HMAC, CBC and GCM through a private daemon and the machine's, against SoftHSM2
+bench-symmetric.packages = bench
+bench-symmetric.run = benchmarks/run.sh default --only operations $(patsubst %,--operation %,hmac_sha256_1k cbcpad_1k gcm_1k gcm_16k)
+
 bench-builds.about = the embedded library against that of the earlier dist in FROM
 bench-builds.packages = bench
 bench-builds.run = benchmarks/run.sh builds "$(or $(FROM),$(error FROM must name the dist folder of the earlier build))" dist
@@ -390,6 +394,10 @@ bench-service.alias = service-bench
 bench-kmip.about = Get and Locate against PyKMIP's server, and Locate among 1,000 and MANY (100,000) keys, in rounds of SECONDS (2)
 bench-kmip.packages = cluster lint-python
 bench-kmip.run = interop-tests/kmip/run.sh bench.py $(or $(SECONDS),2) $(MANY)
+
+bench-commits.about = fsyncs and rates of KMIP Gets and counted signatures with 1 and 16 clients, in rounds of SECONDS (1)
+bench-commits.packages = cluster lint-python
+bench-commits.run = interop-tests/kmip/run.sh bench_commits.py $(SECONDS)
 
 bench-sdk.about = each SDK against a plain HTTP client, and its memory while it encrypts 1 GiB
 bench-sdk.run = sdk/benchmark.sh
