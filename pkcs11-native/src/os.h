@@ -81,6 +81,9 @@ void os_condition_wait(pthread_cond_t *condition, pthread_mutex_t *lock, uint64_
 /* The bounds of this thread's stack. They stay as they are if the system does not tell. */
 void os_stack(uintptr_t *lowest, uintptr_t *highest);
 
+/* Runs `body` on a thread that nobody joins, and that gets none of the program's signals. */
+bool os_start_thread(void *(*body)(void *), void *argument);
+
 /* Zeros that forked children share with this process, or NULL. They are never freed. */
 void *os_shared_memory(size_t size);
 

@@ -92,6 +92,16 @@ void os_stack(uintptr_t *lowest, uintptr_t *highest)
     GetCurrentThreadStackLimits(lowest, highest);
 }
 
+bool os_start_thread(void *(*body)(void *), void *argument)
+{
+    pthread_t thread;
+    if (pthread_create(&thread, NULL, body, argument) != 0) {
+        return false;
+    }
+    pthread_detach(thread);
+    return true;
+}
+
 void *os_shared_memory(size_t size)
 {
     return calloc(1, size);

@@ -67,7 +67,7 @@ static bool check(struct nodes *nodes, const struct place *place, const char *se
 static bool check_all(struct nodes *nodes, const char *settings)
 {
     char problem[PROBLEM_SIZE] = "";
-    struct addresses *addresses = nodes_list(nodes, problem);
+    struct addresses *addresses = nodes_list(nodes, NEVER, problem);
     bool all_ready = problem[0] == '\0';
     if (!all_ready) {
         puts(problem);

@@ -56,6 +56,7 @@ struct lookup {
     struct nodes *nodes;
     struct node_name names[MOST_NODES];
     size_t name_count;
+    uint64_t until;
     /* Of the file's path: a node can refuse one token's credential and serve another. */
     struct fingerprint file;
     struct addresses *found;
@@ -92,14 +93,37 @@ static void add_known(struct lookup *lookup, const struct node_name *node)
     pthread_mutex_unlock(&lookup->nodes->lock);
 }
 
-static void resolve(struct lookup *lookup, const struct node_name *node)
+static struct query *exchange_late(struct nodes *nodes, size_t index, struct query *query)
 {
-    const struct addrinfo hints = {.ai_socktype = SOCK_STREAM, .ai_flags = AI_NUMERICSERV};
-    struct addrinfo *list;
-    int error = getaddrinfo(node->host, node->port, &hints, &list);
+    pthread_mutex_lock(&nodes->lock);
+    struct query *before = nodes->late[index];
+    nodes->late[index] = query;
+    pthread_mutex_unlock(&nodes->lock);
+    return before;
+}
+
+static struct query *begin_query(struct lookup *lookup, size_t index)
+{
+    struct query *late = exchange_late(lookup->nodes, index, NULL);
+    if (late != NULL && query_is_for(late, &lookup->names[index])) {
+        return late;
+    }
+    query_drop(late);
+    return query_begin(&lookup->names[index], lookup->until != NEVER);
+}
+
+static void do_without(struct lookup *lookup, const struct node_name *node, const char *why)
+{
+    snprintf(lookup->problem, PROBLEM_SIZE, "the name %s has no address: %s", node->host, why);
+    add_known(lookup, node);
+}
+
+static void add_result(struct lookup *lookup, const struct node_name *node, const struct query *query)
+{
+    const struct addrinfo *list;
+    int error = query_result(query, &list);
     if (error != 0) {
-        snprintf(lookup->problem, PROBLEM_SIZE, "the name %s has no address: %s", node->host, gai_strerror(error));
-        add_known(lookup, node);
+        do_without(lookup, node, gai_strerror(error));
         return;
     }
     for (const struct addrinfo *each = list; each != NULL; each = each->ai_next) {
@@ -110,15 +134,32 @@ static void resolve(struct lookup *lookup, const struct node_name *node)
             add(lookup, node, &address);
         }
     }
-    freeaddrinfo(list);
 }
 
 static void resolve_all(void *argument)
 {
     struct lookup *lookup = argument;
+    struct query *queries[MOST_NODES] = {0};
     for (size_t i = 0; i < lookup->name_count; i++) {
-        resolve(lookup, &lookup->names[i]);
+        queries[i] = begin_query(lookup, i);
     }
+    for (size_t i = 0; i < lookup->name_count; i++) {
+        if (queries[i] == NULL) {
+            do_without(lookup, &lookup->names[i], "there is no memory or no thread to look it up");
+        } else if (query_await(queries[i], lookup->until)) {
+            add_result(lookup, &lookup->names[i], queries[i]);
+            query_drop(queries[i]);
+        } else {
+            do_without(lookup, &lookup->names[i], "the name server is too slow for remote.call-timeout");
+            query_drop(exchange_late(lookup->nodes, i, queries[i]));
+        }
+    }
+}
+
+static uint64_t halfway_to(uint64_t limit)
+{
+    uint64_t now = bell_time();
+    return limit == NEVER || limit <= now ? limit : now + (limit - now) / 2;
 }
 
 static int rank_of(const struct place *place)
@@ -149,14 +190,14 @@ static void put_in_order(struct addresses *addresses)
     }
 }
 
-struct addresses *nodes_list(struct nodes *nodes, char problem[PROBLEM_SIZE])
+struct addresses *nodes_list(struct nodes *nodes, uint64_t limit, char problem[PROBLEM_SIZE])
 {
     struct lookup *lookup = malloc(sizeof *lookup);
     struct addresses *found = calloc(1, sizeof *found);
     bool resolved = false;
     if (lookup != NULL && found != NULL) {
         pthread_mutex_lock(&nodes->lock);
-        *lookup = (struct lookup){.nodes = nodes, .name_count = nodes->source.file->node_count, .found = found, .problem = problem};
+        *lookup = (struct lookup){.nodes = nodes, .name_count = nodes->source.file->node_count, .until = halfway_to(limit), .found = found, .problem = problem};
         memcpy(lookup->names, nodes->source.file->nodes, sizeof lookup->names);
         fingerprint_begin(&lookup->file);
         fingerprint_add_text(&lookup->file, nodes->source.path);

@@ -9,6 +9,7 @@
 
 #include "channel.h"
 #include "family.h"
+#include "query.h"
 #include "source.h"
 
 #define MOST_ADDRESSES 128
@@ -34,6 +35,8 @@ struct nodes {
     pthread_mutex_t lock;
     struct source source;
     struct addresses known;
+    /* For each name, a lookup that was too slow. The next search waits for the same one. */
+    struct query *late[MOST_NODES];
 };
 
 /* As source_open and source_refresh. */
@@ -48,9 +51,10 @@ bool nodes_have_all_failed(struct nodes *nodes);
 
 /*
  * Resolves the names. Preferred addresses come before standbys, those that have failed come last, and otherwise the order is random. The caller
- * frees the result, which is NULL if memory is short. `problem` says why a name has no address.
+ * frees the result, which is NULL if memory is short. `problem` says why a name has no address. It takes at most half of the time until
+ * `limit`, which leaves the rest for the addresses that are known.
  */
-struct addresses *nodes_list(struct nodes *nodes, char problem[PROBLEM_SIZE]);
+struct addresses *nodes_list(struct nodes *nodes, uint64_t limit, char problem[PROBLEM_SIZE]);
 
 /* Fills in what the file says about that place. */
 void nodes_describe(struct nodes *nodes, const struct place *place, struct destination *destination);

@@ -136,7 +136,7 @@ static bool goes_on(const struct search *search, const struct round *round)
 /* CKR_DEVICE_ERROR if another round could help. */
 static CK_RV go_round(struct search *search, struct round *round)
 {
-    struct addresses *addresses = nodes_list(search->pool->nodes, round->problems);
+    struct addresses *addresses = nodes_list(search->pool->nodes, search->limit, round->problems);
     bool all_resolved = round->problems[0] == '\0';
     size_t count = addresses == NULL ? 0 : addresses->count;
     for (size_t i = 0; i < 2 * count && goes_on(search, round); i++) {
@@ -204,7 +204,7 @@ static bool is_ready(struct pool *pool, const struct place *place, uint64_t limi
 bool search_finds_preferred(struct pool *pool, uint64_t limit)
 {
     char problem[PROBLEM_SIZE];
-    struct addresses *addresses = nodes_list(pool->nodes, problem);
+    struct addresses *addresses = nodes_list(pool->nodes, limit, problem);
     /* One address at a time, so that no call waits for more. */
     const struct place *first = addresses == NULL || addresses->count == 0 ? NULL : addresses->places;
     bool found = first != NULL && !first->node.standby && first->health == HEALTHY && is_ready(pool, first, limit);

@@ -297,6 +297,21 @@ class NetworkClientIT {
         assertFalse(Files.exists(machine.store()));
     }
 
+    @Test
+    void a_name_server_that_never_answers_does_not_outlast_the_call_timeout() throws IOException {
+        String source = Product.PROJECT.resolve("interop-tests/src/test/c/resolver.c").toString();
+        machine.run("cc", "-D_GNU_SOURCE", "-shared", "-fPIC", source, "-o", "resolver.so", "-ldl").succeeded();
+        machine.with("LD_PRELOAD", machine.file("resolver.so").toString());
+
+        machine.configure("remote.call-timeout = 4");
+        edit("nodes = 127.0.0.1:(\\d+).*", "name = 127.0.0.1\nnodes = silent.test:1, answered.test:$1");
+        machine.pkcs11Tool("-L").succeeded();
+
+        machine.configure("remote.call-timeout = 1");
+        edit("nodes = .*", "nodes = silent.test:1");
+        machine.pkcs11Tool("-L").failed().says("the name server is too slow");
+    }
+
     private void edit(String pattern, String replacement) throws IOException {
         Files.writeString(file, Files.readString(file).replaceFirst(pattern, replacement));
     }
