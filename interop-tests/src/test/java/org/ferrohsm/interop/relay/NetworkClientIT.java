@@ -299,8 +299,10 @@ class NetworkClientIT {
 
     @Test
     void a_name_server_that_never_answers_does_not_outlast_the_call_timeout() throws IOException {
-        String source = Product.PROJECT.resolve("interop-tests/src/test/c/resolver.c").toString();
-        machine.run("cc", "-D_GNU_SOURCE", "-shared", "-fPIC", source, "-o", "resolver.so", "-ldl").succeeded();
+        String source =
+                Product.PROJECT.resolve("interop-tests/src/test/c/resolver.c").toString();
+        machine.run("cc", "-D_GNU_SOURCE", "-shared", "-fPIC", source, "-o", "resolver.so", "-ldl")
+                .succeeded();
         machine.with("LD_PRELOAD", machine.file("resolver.so").toString());
 
         machine.configure("remote.call-timeout = 4");

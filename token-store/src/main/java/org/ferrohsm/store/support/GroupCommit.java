@@ -3,6 +3,7 @@
 package org.ferrohsm.store.support;
 
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -16,6 +17,12 @@ import org.jspecify.annotations.Nullable;
 public final class GroupCommit {
     /** PostgreSQL slows all sessions down once a transaction has more than 64 savepoints, and a failed writer can need two. */
     private static final int MAX_WRITERS = 30;
+
+    /** More would save little, and each can cost a {@link #GAP_NANOS}. */
+    private static final int MOST_AWAITED = 8;
+
+    private static final long GAP_NANOS = 1_000_000;
+    private static final long PAUSE_NANOS = 100_000;
 
     /** A transaction that holds the store's lock. Writers use it in turn. */
     public interface Transaction {
@@ -45,6 +52,8 @@ public final class GroupCommit {
 
     /** Guarded by {@link #turn}. */
     private @Nullable Group open;
+
+    private int lastWriters;
 
     /**
      * @param begin is called by one thread at a time, after the last transaction has finished
@@ -83,6 +92,7 @@ public final class GroupCommit {
         try {
             Group group = open;
             if (group == null) {
+                gather();
                 group = new Group(begin.get());
                 open = group;
             }
@@ -91,6 +101,21 @@ public final class GroupCommit {
         } catch (RuntimeException | Error e) {
             turn.release();
             throw e;
+        }
+    }
+
+    /**
+     * Waits for as many writers as shared the last commit, while they keep coming. They were answered together and come back together, and
+     * the first would otherwise commit alone. The store's lock is not held yet.
+     */
+    private void gather() {
+        int others = Math.min(lastWriters, MOST_AWAITED) - 1;
+        int seen = turn.getQueueLength();
+        for (long waited = 0; seen < others && waited < GAP_NANOS; ) {
+            LockSupport.parkNanos(PAUSE_NANOS);
+            int queued = turn.getQueueLength();
+            waited = queued > seen ? 0 : waited + PAUSE_NANOS;
+            seen = Math.max(seen, queued);
         }
     }
 
@@ -116,6 +141,7 @@ public final class GroupCommit {
 
     private void finish(Group group) {
         open = null;
+        lastWriters = group.writers;
         group.outcome.completeBy(group.transaction::finish);
     }
 }
