@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
@@ -84,5 +85,41 @@ class AuditPruneTest extends CliTest {
         String said = operator.succeeds("audit", "verify", "--anchor", file("away/notes"))
                 .out();
         assertTrue(said.contains("away/notes agrees") && said.contains("1 not compared without the archives"), said);
+    }
+
+    @Test
+    void archives_in_a_place_are_found_and_verified_by_its_name() throws IOException {
+        assertEquals(ExitCode.USAGE.code(), operator.runs("audit", "prune").code());
+        Files.writeString(operator.configuration(), "backup.to = " + file("place"), StandardOpenOption.APPEND);
+        operator.hasToken("demo");
+        operator.makesKey("aes:128", "k");
+        Path first = Path.of(
+                operator.succeeds("audit", "prune", "--json").json().get("file").asText());
+        operator.succeeds("audit", "prune");
+
+        String said = operator.succeeds("maintain").out();
+        assertTrue(said.contains("Every place has every archive, 2 in all."), said);
+        assertEquals(
+                0,
+                operator.succeeds("audit", "verify", "--archive", file("place"), "--json")
+                        .json()
+                        .get("first")
+                        .asLong());
+        assertEquals(
+                1,
+                operator.records("--file=" + first.getParent(), "--operation", "KEY_GENERATE")
+                        .size());
+        assertEquals(
+                2,
+                operator.succeeds("backup", "verify", file("place"), "--json")
+                        .json()
+                        .get("archives")
+                        .size());
+
+        Files.writeString(first, Files.readString(first).replaceFirst("record 1 .*\n", ""));
+        assertEquals(
+                ExitCode.DAMAGED.code(),
+                operator.runs("backup", "verify", file("place")).code());
+        assertEquals(ExitCode.PROBLEMS.code(), operator.runs("maintain").code());
     }
 }

@@ -12,6 +12,7 @@ import org.ferrohsm.audit.verify.AuditEvidence;
 import org.ferrohsm.audit.verify.Damage;
 import org.ferrohsm.audit.verify.ProofService;
 import org.ferrohsm.cli.command.Invocation;
+import org.ferrohsm.cli.command.LogFiles;
 import org.ferrohsm.cli.command.OpenLog;
 import org.ferrohsm.cli.command.OutputFile;
 import org.ferrohsm.cli.command.TextFile;
@@ -47,6 +48,7 @@ public final class AuditProve implements Callable<Integer> {
     @Option(
             names = "--file",
             paramLabel = "FILE",
+            parameterConsumer = LogFiles.class,
             description = "read files that `audit export` wrote instead of the store; oldest segment first")
     List<Path> files = new ArrayList<>();
 

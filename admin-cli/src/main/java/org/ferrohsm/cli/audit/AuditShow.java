@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.ferrohsm.audit.record.AuditRecord;
 import org.ferrohsm.cli.command.Invocation;
+import org.ferrohsm.cli.command.LogFiles;
 import org.ferrohsm.cli.command.OpenLog;
 import org.ferrohsm.cli.command.Verb;
 import org.ferrohsm.cli.output.CliException;
@@ -66,6 +67,7 @@ public final class AuditShow extends Verb {
     @Option(
             names = "--file",
             paramLabel = "FILE",
+            parameterConsumer = LogFiles.class,
             description = "read archives or exports instead of the store; oldest first")
     List<Path> files = new ArrayList<>();
 

@@ -15,6 +15,7 @@ import org.ferrohsm.audit.verify.AuditEvidence;
 import org.ferrohsm.audit.verify.VerifyReport;
 import org.ferrohsm.cli.command.ConfiguredAnchors;
 import org.ferrohsm.cli.command.Invocation;
+import org.ferrohsm.cli.command.LogFiles;
 import org.ferrohsm.cli.command.OpenLog;
 import org.ferrohsm.cli.command.ProgressBar;
 import org.ferrohsm.cli.output.CliException;
@@ -46,13 +47,16 @@ public final class AuditVerify implements Callable<Integer> {
     @Option(
             names = "--file",
             paramLabel = "FILE",
+            parameterConsumer = LogFiles.class,
             description = "verify files that `audit export` wrote instead of the store; oldest segment first")
     List<Path> files = new ArrayList<>();
 
     @Option(
             names = "--archive",
             paramLabel = "FILE",
-            description = "also verify the records that `audit prune` moved to this file; oldest archive first")
+            parameterConsumer = LogFiles.class,
+            description =
+                    "also verify the records that `audit prune` moved to this file, or to this folder of archives; oldest first")
     List<Path> archives = new ArrayList<>();
 
     @Option(

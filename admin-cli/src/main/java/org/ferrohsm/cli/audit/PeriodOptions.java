@@ -21,6 +21,7 @@ import org.ferrohsm.audit.verify.CheckpointFile;
 import org.ferrohsm.cli.command.ConfiguredAnchors;
 import org.ferrohsm.cli.command.Hsm;
 import org.ferrohsm.cli.command.Invocation;
+import org.ferrohsm.cli.command.LogFiles;
 import org.ferrohsm.cli.input.TimeText;
 import org.ferrohsm.cli.output.CliException;
 import org.ferrohsm.cli.output.ExitCode;
@@ -55,12 +56,15 @@ final class PeriodOptions {
     @Option(
             names = "--archive",
             paramLabel = "FILE",
-            description = "also read the records that `audit prune` moved to this file; oldest archive first")
+            parameterConsumer = LogFiles.class,
+            description =
+                    "also read the records that `audit prune` moved to this file, or to this folder of archives; oldest first")
     List<Path> archives = new ArrayList<>();
 
     @Option(
             names = "--file",
             paramLabel = "FILE",
+            parameterConsumer = LogFiles.class,
             description = "read files that `audit export` wrote instead of the store; oldest segment first")
     List<Path> files = new ArrayList<>();
 

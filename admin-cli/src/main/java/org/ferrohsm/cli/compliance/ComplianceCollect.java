@@ -18,6 +18,7 @@ import org.ferrohsm.audit.verify.AuditEvidence;
 import org.ferrohsm.cli.command.ConfiguredAnchors;
 import org.ferrohsm.cli.command.Hsm;
 import org.ferrohsm.cli.command.Invocation;
+import org.ferrohsm.cli.command.LogFiles;
 import org.ferrohsm.cli.command.NewFile;
 import org.ferrohsm.cli.command.ProgressBar;
 import org.ferrohsm.cli.command.Verb;
@@ -74,7 +75,9 @@ public final class ComplianceCollect extends Verb {
     @Option(
             names = "--archive",
             paramLabel = "FILE",
-            description = "also read the records that `audit prune` moved to this file; oldest archive first")
+            parameterConsumer = LogFiles.class,
+            description =
+                    "also read the records that `audit prune` moved to this file, or to this folder of archives; oldest first")
     List<Path> archives = new ArrayList<>();
 
     @Option(

@@ -35,8 +35,8 @@ import picocli.CommandLine.Option;
         description = {
             "checks that a backup or a place is intact and can be restored here; needs no store",
             "A place is restored to a scratch store in the temporary folder, and every row is compared with the log."
-                    + " Nothing is sent or changed.",
-            "Exits with 13 if no seal opens it. With --secret, only those secrets are tried, and all must be right."
+                    + " The log's archives in it are verified too. Nothing is sent or changed.",
+            "Exits with 13 if no seal opens it, or an archive is damaged. With --secret, only those secrets are tried, and all must be right."
         })
 public final class BackupVerify extends Verb {
     @Mixin
@@ -89,12 +89,14 @@ public final class BackupVerify extends Verb {
             lines.add("Its origin was not checked: " + unsigned);
         }
         Map<String, Object> fields = BackupText.fields(tried);
-        fields.put("ok", true);
+        boolean areArchivesOk =
+                ArchiveText.addVerified(place, chain.manifest().record().log(), signers, lines, fields);
+        fields.put("ok", areArchivesOk);
         fields.put("signed", unsigned == null);
         fields.put("opened", true);
         BackupText.addAccounts(tried.restored().accounts(), lines, fields);
         invocation.output().statement(lines, fields);
-        return ExitCode.OK;
+        return areArchivesOk ? ExitCode.OK : ExitCode.DAMAGED;
     }
 
     private List<NoteKey> signers() {

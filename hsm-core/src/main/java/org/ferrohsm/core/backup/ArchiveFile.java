@@ -2,13 +2,19 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.backup;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.ferrohsm.core.backup.place.Place;
 import org.ferrohsm.core.backup.place.PlaceException;
 
@@ -24,28 +30,68 @@ public record ArchiveFile(UUID log, long first, long end) {
     private static final Pattern NAME =
             Pattern.compile(FOLDER + "([0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12})/([0-9]{14})-([0-9]{14})\\.audit");
 
+    private static final Pattern FILE = Pattern.compile("([0-9]{14})-[0-9]{14}\\.audit");
+
     /** The archives that a place lists, by log, and the oldest first. */
     public static List<ArchiveFile> in(Place place) throws PlaceException {
-        return place.list(FOLDER).stream()
-                .map(item -> NAME.matcher(item.name()))
-                .filter(Matcher::matches)
-                .map(name -> new ArchiveFile(
-                        UUID.fromString(name.group(1)),
-                        Long.parseLong(name.group(2)),
-                        Long.parseLong(name.group(3)) + 1))
-                .toList();
+        return longest(
+                place.list(FOLDER).stream()
+                        .map(item -> NAME.matcher(item.name()))
+                        .filter(Matcher::matches)
+                        .map(name -> new ArchiveFile(
+                                UUID.fromString(name.group(1)),
+                                Long.parseLong(name.group(2)),
+                                Long.parseLong(name.group(3)) + 1)),
+                file -> file.log + " " + file.first);
     }
 
-    /**
-     * The archives of one log that end by record {@code before}, the oldest first. An attempt that was interrupted leaves a file whose
-     * records the next one has too, so of those that begin with the same record only the longest counts.
-     */
-    public static List<ArchiveFile> of(Place place, UUID log, long before) throws PlaceException {
-        Map<Long, ArchiveFile> byFirst = new TreeMap<>();
-        in(place).stream()
-                .filter(file -> file.log.equals(log) && file.end <= before)
-                .forEach(file -> byFirst.put(file.first, file));
-        return List.copyOf(byFirst.values());
+    /** The same in series without a gap. The records between two series of a log were pruned to a file elsewhere. */
+    public static List<List<ArchiveFile>> runs(Place place) throws PlaceException {
+        List<List<ArchiveFile>> runs = new ArrayList<>();
+        ArchiveFile last = null;
+        for (ArchiveFile file : in(place)) {
+            if (last == null || !last.log.equals(file.log) || last.end != file.first) {
+                runs.add(new ArrayList<>());
+            }
+            runs.get(runs.size() - 1).add(file);
+            last = file;
+        }
+        return runs;
+    }
+
+    /** The archives in the folder of one log, or in a place that has those of only one; the oldest first. */
+    public static List<Path> inFolder(Path folder) throws IOException {
+        List<Path> logs = Files.isDirectory(folder.resolve(FOLDER))
+                ? children(folder.resolve(FOLDER)).stream()
+                        .filter(Files::isDirectory)
+                        .toList()
+                : List.of(folder);
+        if (logs.size() > 1) {
+            throw new IOException("it has the archives of several logs, so name one of " + logs);
+        }
+        List<Path> files = longest(
+                (logs.isEmpty() ? logs : children(logs.get(0)))
+                        .stream()
+                                .filter(file -> FILE.matcher(String.valueOf(file.getFileName()))
+                                        .matches()),
+                file -> FILE.matcher(String.valueOf(file.getFileName())).replaceFirst("$1"));
+        if (files.isEmpty()) {
+            throw new IOException("it is a folder, and has no archive of `ferrohsm maintain`");
+        }
+        return files;
+    }
+
+    private static List<Path> children(Path folder) throws IOException {
+        try (Stream<Path> children = Files.list(folder)) {
+            return children.sorted().toList();
+        }
+    }
+
+    /** An attempt that was interrupted leaves a file whose records the next one has too. Of those that begin alike, the last counts. */
+    private static <T> List<T> longest(Stream<T> sorted, Function<T, String> beginning) {
+        Map<String, T> last = new LinkedHashMap<>();
+        sorted.forEachOrdered(file -> last.put(beginning.apply(file), file));
+        return List.copyOf(last.values());
     }
 
     public String name() {

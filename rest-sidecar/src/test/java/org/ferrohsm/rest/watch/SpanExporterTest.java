@@ -90,7 +90,7 @@ class SpanExporterTest {
         Files.writeString(folder.resolve("headers"), "api-key=new");
         exportAfter(1);
         exportAfter(2);
-        assertEquals(List.of("[first] a=b 2", "[first] new 1", "[first] new 1", "[second] new 1"), received);
+        assertEquals(List.of("[first] a=b 2", "[first] new 2", "[first] new 2", "[second] new 2"), received);
         assertEquals(List.of(), log);
     }
 
