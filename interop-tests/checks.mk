@@ -131,9 +131,9 @@ interrupts.about = interrupts CALLS (100,000) Java signatures in each mode, and 
 interrupts.needs = deps
 interrupts.run = $(JUNIT) interop-tests InterruptedCallsTest -Dferrohsm.interrupts=$(or $(CALLS),100000)
 
-large.about = signs and encrypts a file of SIZE (5G) in constant memory
+large.about = signs and encrypts a file of SIZE (5G) in constant memory, and has OpenSSL verify an approved ML-DSA signature of 4G; needs micromamba
 large.packages = demo large
-large.run = interop-tests/large/run.sh dist $(SIZE)
+large.run = interop-tests/large/run.sh dist $(SIZE) && interop-tests/large/ml-dsa.sh dist target/large/openssl $(SIZE)
 
 # Clusters and networks
 

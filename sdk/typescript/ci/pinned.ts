@@ -5,6 +5,8 @@ import { constants, createHash, createPublicKey, createVerify, type KeyObject, v
 import { readFileSync } from "node:fs";
 import { buffer } from "node:stream/consumers";
 import type { FileFormat } from "../src/index.ts";
+import { rawKey, startMu } from "../src/mu.ts";
+import { verifyMu } from "./mldsa.ts";
 import { canonical, type Certificate, certificatesIn, dearmor, type Member, readCertificate, readClear, readSignature, type Signature } from "./openpgp.ts";
 
 /** What the repository trusts: some keys, an OpenPGP fingerprint, or both. */
@@ -86,7 +88,10 @@ export async function belongs({ fingerprint, members: [primary] }: Certificate, 
 export async function check(pinned: PinnedKey, { format, hash, pss }: Scheme, content: Parts, signed: Buffer): Promise<void> {
   const { key } = pinned;
   let isValid;
-  if (format === "bare") {
+  if (format === "bare" && key.asymmetricKeyType?.startsWith("ml-dsa")) {
+    const raw = rawKey(key.export({ type: "spki", format: "der" }));
+    isValid = verifyMu(raw, (await fed(startMu(raw), content)).digest(), signed);
+  } else if (format === "bare") {
     isValid = ["rsa", "ec"].includes(key.asymmetricKeyType ?? "")
       ? (await fed(createVerify(hash), content)).verify({ key, ...pss && PSS }, signed)
       : verify(null, await whole(content), key, signed);

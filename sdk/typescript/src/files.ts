@@ -5,6 +5,7 @@ import { createHash } from "node:crypto";
 import { schemeOf, type SignOptions } from "./algorithms.ts";
 import { InvalidArgument } from "./errors.ts";
 import { bytes, type Data, encode } from "./json.ts";
+import { rawKey, startMu } from "./mu.ts";
 import { unfinishedHash } from "./sha2.ts";
 import type { Source } from "./streams.ts";
 
@@ -30,12 +31,13 @@ export interface SignFilesOptions extends Omit<SignOptions, "format"> {
 
 /** Reads the files, and keeps of each only what the service needs. */
 export async function filesBody(
-  type: string, files: readonly FileToSign[], { format = "bare", hash: chosen, pss, signal }: SignFilesOptions,
+  key: { type: string; publicPem: string }, files: readonly FileToSign[], { format = "bare", hash: chosen, pss, signal }: SignFilesOptions,
 ): Promise<Record<string, unknown>> {
   if (!FILE_FORMATS.includes(format)) throw new InvalidArgument(`format must be one of ${FILE_FORMATS.join(", ")}`);
   if (!files.length || files.length > MOST_FILES) throw new InvalidArgument(`a set has 1 to ${MOST_FILES} files, not ${files.length}`);
   // Even where the key needs no hash, approvers compare checksums.
-  const { hash = "sha256" } = schemeOf(type.startsWith("ec:") ? type : "rsa", { hash: chosen });
+  const { type } = key, { hash = "sha256" } = schemeOf(type.startsWith("ec:") ? type : "rsa", { hash: chosen });
+  if (format === "bare" && type.startsWith("ml-dsa:")) return { format, hash, pss, ...await forMlDsa(rawKey(key.publicPem), files, signal) };
   const isWhole = format === "openpgp-clear" || (format === "bare" && !/^(ec|rsa):/.test(type));
   const described = [];
   let size = 0;
@@ -60,6 +62,23 @@ export async function filesBody(
     }
   }
   return { format, hash, pss, files: described };
+}
+
+/** Files that fit are sent whole, because approvers can then compare ordinary checksums. Otherwise each is sent as its mu. */
+async function forMlDsa(publicKey: Buffer, files: readonly FileToSign[], signal?: AbortSignal): Promise<Record<string, unknown>> {
+  const kept = [];
+  let size = 0;
+  for (const { name, content } of files) {
+    const mu = startMu(publicKey), data = [];
+    for await (const part of read(content, signal)) {
+      mu.update(part);
+      if ((size += part.length) <= MOST_DATA) data.push(Buffer.from(part));
+    }
+    kept.push({ name, digest: mu.digest("base64"), data });
+  }
+  return size > MOST_DATA
+    ? { hash: "mu", files: kept.map(({ name, digest }) => ({ name, digest })) }
+    : { files: kept.map(({ name, data }) => ({ name, data: encode(Buffer.concat(data)) })) };
 }
 
 async function* read(content: FileToSign["content"], signal?: AbortSignal): AsyncGenerator<Buffer, void> {

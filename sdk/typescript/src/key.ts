@@ -105,7 +105,7 @@ export class Key {
 
   /** Signs up to 1,000 files with one approval, or none of them. Returns the content of each one's signature file, in their order. */
   async signFiles(files: readonly FileToSign[], options: SignFilesOptions = {}): Promise<Buffer[]> {
-    const body = { ...await filesBody(this.type, files, options), ...this.#pin };
+    const body = { ...await filesBody(this, files, options), ...this.#pin };
     return this.#session.json(this.#post("sign-files", body), options, (json) => {
       const signatures = list(object(json).signatures, decode);
       check(signatures.length === files.length);

@@ -12,9 +12,11 @@ import { createInterface } from "node:readline";
 import test from "node:test";
 import { fileURLToPath } from "node:url";
 import { Client } from "@ferrohsm/sdk";
+import { verifyMu } from "../target/ci/mldsa.js";
 import { certificatesIn } from "../target/ci/openpgp.js";
 import { select } from "../target/ci/patterns.js";
 import { check, readPins } from "../target/ci/pinned.js";
+import { rawKey, startMu } from "../target/src/mu.js";
 import { unfinishedHash } from "../target/src/sha2.js";
 import { approve, hsm, newLabel, scratchFolder } from "./service.mjs";
 
@@ -175,6 +177,28 @@ test("a mistake is named before anybody is asked to vote", async (t) => {
     assert.equal(code, 1);
     assert.match(log, cause);
   }
+});
+
+test("ML-DSA signs a set of any size, and no damaged signature verifies", async () => {
+  for (const type of ["ml-dsa:44", "ml-dsa:65", "ml-dsa:87"]) {
+    const key = await hsm.createKey(newLabel(), type), raw = rawKey(key.publicPem), mu = startMu(raw).update(TEXT).digest();
+    const small = Array.from({ length: 20 }, (_, i) => ({ name: `${i}`, content: TEXT }));
+    const signatures = await key.signFiles([{ name: "large", content: Buffer.alloc(2 ** 21) }, ...small]), signature = signatures[1];
+    assert.ok(await key.verify(TEXT, signature));
+    assert.deepEqual(signatures.map((each) => verifyMu(raw, mu, each)), [false, ...small.map(() => true)]);
+    assert.ok(verifyMu(raw, mu, (await key.signFiles(small.slice(0, 1)))[0]));
+    for (let at = 0; at < signature.length; at += at < signature.length - 300 ? 199 : 7) {
+      assert.ok(!verifyMu(raw, mu, Buffer.from(signature).fill(signature[at] ^ 1, at, at + 1)), `${type}, byte ${at}`);
+    }
+    assert.ok(!verifyMu(raw, mu, Buffer.concat([signature, Buffer.of(0)])));
+  }
+});
+
+test("the action signs a large file with ML-DSA", { skip: parseInt(process.versions.node) < 24 }, async (t) => {
+  const key = await hsm.createKey(newLabel(), "ml-dsa:65"), large = Buffer.alloc(2 ** 21 + 1), folder = folderWith(t, { large });
+  const { code, log } = await act(t, folder, { "key": key.label, "public-key": key.publicPem, "files": "large" });
+  assert.equal(code, 0, log);
+  assert.ok(crypto.verify(null, large, key.publicKey, readFileSync(join(folder, "large.sig"))));
 });
 
 test("a set past a limit is refused before it is read", async () => {

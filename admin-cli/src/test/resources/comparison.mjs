@@ -13,10 +13,10 @@ globalThis.addEventListener = () => {};
 const { checksumsOf, compare } = await import('./checksums.js');
 const { matchFile } = await import('./match.js');
 
-for (const { name, request, format, items, given } of JSON.parse(readFileSync('cases.json', 'utf8'))) {
+for (const { name, request, format, tr, items, given } of JSON.parse(readFileSync('cases.json', 'utf8'))) {
   const files = Object.entries(given).map(([path, content]) =>
     ({ file: new File([Buffer.from(content, 'latin1')], path.split('/').pop()), isInFolder: path.includes('/') }));
-  const list = { hash: 'sha256', format, mechanism: request.mechanism, items };
+  const list = { hash: tr ? 'mu' : 'sha256', tr, format, mechanism: request.mechanism, items };
   const matches = format
     ? compare(list, await checksumsOf(list, files)).every(result => result === 'matches')
     : (await matchFile(request, files[0].file)).matches;

@@ -12,11 +12,14 @@ import org.ferrohsm.core.admin.SignatureFormat;
 import org.ferrohsm.core.ck.Ckm;
 import org.ferrohsm.core.governance.content.SignedInput;
 import org.ferrohsm.crypto.engine.Engines;
+import org.ferrohsm.crypto.mechanism.family.ExternalMu;
 import org.jspecify.annotations.Nullable;
 
 /** Requests, what an approver gives for them, and whether that matches. The command and the pages must both agree. */
 final class ComparisonCases {
     private static final Engines ENGINES = new Engines();
+
+    static final String KEY_HASH = "5a".repeat(64);
 
     /** Longer than what is read at once. */
     private static final String PROGRAM = "the program, version 1.0\n".repeat(10_000);
@@ -35,6 +38,10 @@ final class ComparisonCases {
             @Nullable SignatureFormat format,
             Map<String, String> requested,
             Map<String, String> given) {
+        boolean byMu() {
+            return mechanism == Ckm.CKM_ML_DSA_EXTERNAL_MU;
+        }
+
         @Override
         public String toString() {
             return name;
@@ -44,7 +51,9 @@ final class ComparisonCases {
     private ComparisonCases() {}
 
     static List<Case> all() {
-        return Stream.of(mechanisms(), meanings(), sets()).flatMap(List::stream).toList();
+        return Stream.of(mechanisms(), meanings(), sets(), mus())
+                .flatMap(List::stream)
+                .toList();
     }
 
     private static List<Case> mechanisms() {
@@ -168,6 +177,49 @@ final class ComparisonCases {
                 bare("a bare set", true, Ckm.CKM_ECDSA, PROGRAM),
                 bare("a trailer in a bare set", false, Ckm.CKM_ECDSA, V4),
                 bare("a digest in a bare set for EdDSA", false, Ckm.CKM_EDDSA, digest("SHA-256", V4)));
+    }
+
+    private static List<Case> mus() {
+        String says = "sign once with the key \"a\", and take the data for an external mu, with tr " + KEY_HASH;
+        String sums = mu(PROGRAM) + "  app\n";
+        Map<String, String> both = Map.of("app", PROGRAM, "SHA512SUMS", "0".repeat(128) + "  app\n");
+        return List.of(
+                oneMu("a mu", true, says, PROGRAM, PROGRAM),
+                oneMu("the mu of an empty file", true, says, "", ""),
+                oneMu("the mu of a file whose padding is one byte", true, says, "x".repeat(69), "x".repeat(69)),
+                oneMu("the mu of a file that fills a block", true, says, "x".repeat(70), "x".repeat(70)),
+                oneMu("the mu of another file", false, says, "another", PROGRAM),
+                oneMu("a file that is a mu", false, says, PROGRAM, hex(mu(PROGRAM))),
+                oneMu("the mu of a certificate", false, says, CERTIFICATE, CERTIFICATE),
+                oneMu("a mu without a key", false, "", PROGRAM, PROGRAM),
+                oneMu("a mu with two keys", false, says + says, PROGRAM, PROGRAM),
+                setOfMu("a set of mu", true, Map.of("app", PROGRAM), Map.of("dist/app", PROGRAM)),
+                setOfMu("a set of mu that has a file of checksums", true, both, both),
+                setOfMu("another file in a set of mu", false, Map.of("app", "backdoor"), Map.of("app", PROGRAM)),
+                setOfMu("a mu in a file of checksums", false, Map.of("app", PROGRAM), Map.of("SUMS", sums)),
+                setOfMu("a certificate in a set of mu", false, Map.of("app", LIST), Map.of("app", LIST)));
+    }
+
+    private static Case oneMu(String name, boolean matches, String description, String signed, String file) {
+        return new Case(
+                name,
+                matches,
+                Ckm.CKM_ML_DSA_EXTERNAL_MU,
+                description,
+                hex(mu(signed)),
+                null,
+                Map.of(),
+                Map.of("app", file));
+    }
+
+    private static Case setOfMu(
+            String name, boolean matches, Map<String, String> requested, Map<String, String> given) {
+        return new Case(name, matches, Ckm.CKM_ML_DSA_EXTERNAL_MU, "", "", SignatureFormat.BARE, requested, given);
+    }
+
+    static String mu(String content) {
+        return HexFormat.of()
+                .formatHex(new ExternalMu(HexFormat.of().parseHex(KEY_HASH)).digest(content.getBytes(ISO_8859_1)));
     }
 
     private static Case one(String name, boolean matches, long mechanism, String signed, String file) {

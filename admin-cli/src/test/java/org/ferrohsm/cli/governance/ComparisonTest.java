@@ -155,7 +155,10 @@ class ComparisonTest {
             paths.add(folder.resolve(Path.of(file.getKey()).getName(0)));
         }
         Optional<byte[]> list = Optional.ofNullable(each.format())
-                .map(format -> FileList.encode(new RequestedFiles(format, "sha256", "", listed(each))));
+                .map(format -> FileList.encode(
+                        each.byMu()
+                                ? new RequestedFiles(format, "mu", ComparisonCases.KEY_HASH, listed(each))
+                                : new RequestedFiles(format, "sha256", "", listed(each))));
         Subject subject = new Subject(
                 new UUID(1, 1),
                 GovernedOperation.SIGN,
@@ -196,6 +199,7 @@ class ComparisonTest {
                                 "description", each.description(),
                                 "dataDigest", HexFormat.of().formatHex(data(each))),
                 "format", Objects.toString(each.format(), ""),
+                "tr", each.byMu() ? ComparisonCases.KEY_HASH : "",
                 "items", listed(each),
                 "given", each.given());
     }
@@ -206,7 +210,9 @@ class ComparisonTest {
 
     private static List<ListedFile> listed(Case each) {
         return each.requested().entrySet().stream()
-                .map(file -> new ListedFile(file.getKey(), ComparisonCases.sum(file.getValue())))
+                .map(file -> new ListedFile(
+                        file.getKey(),
+                        each.byMu() ? ComparisonCases.mu(file.getValue()) : ComparisonCases.sum(file.getValue())))
                 .toList();
     }
 }

@@ -16,6 +16,8 @@ import java.security.Signature;
 import java.security.spec.ECGenParameterSpec;
 import java.security.spec.MGF1ParameterSpec;
 import java.security.spec.X509EncodedKeySpec;
+import java.util.Base64;
+import java.util.List;
 import java.util.Optional;
 import javax.crypto.Cipher;
 import javax.crypto.KeyAgreement;
@@ -37,6 +39,7 @@ import org.ferrohsm.core.attribute.Template;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Ckm;
 import org.ferrohsm.core.ck.Ckp;
+import org.ferrohsm.crypto.mechanism.family.ExternalMu;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -65,6 +68,77 @@ class KeyTypesTest extends SiteTest {
             generator.initialize(new ECGenParameterSpec(curve));
         }
         return generator.generateKeyPair();
+    }
+
+    @Test
+    void the_transit_api_has_ml_dsa_as_openbao_does() throws Exception {
+        String raw = all.post("/v1/transit/keys/bao", "{'type':'mldsa-65'}").text("data/keys/1/public_key");
+        PublicKey key = publicKey("bao", "ML-DSA");
+        byte[] info = key.getEncoded();
+        assertEquals(Web.base64(Arrays.copyOfRange(info, info.length - 1952, info.length)), raw);
+        String export = "/v1/transit/export/public-key/bao";
+        assertEquals(raw, all.get(export).text("data/keys/1"));
+        assertEquals(Web.base64(info), all.get(export + "?format=der").text("data/keys/1"));
+        String pem = all.get(export + "?format=pem").text("data/keys/1");
+        assertArrayEquals(info, Web.fromPem(pem));
+
+        String mu = Web.base64(new ExternalMu(ExternalMu.keyHash(info)).digest(DATA));
+        all.post(
+                        "/v1/transit/keys/bao-public/import",
+                        "{'type':'mldsa-65','public_key':'%s'}",
+                        pem.replace("\n", "\\n"))
+                .expect(204);
+        for (String body : List.of(
+                "{'input':'AQID'}",
+                "{'input':'AQID','hash_algorithm':'none'}",
+                "{'input':'" + mu + "','hash_algorithm':'mldsa-mu','prehashed':true}")) {
+            String signature = all.post("/v1/transit/sign/bao", body).text("data/signature");
+            assertTrue(verifies("ML-DSA", key, Base64.getDecoder().decode(signature.substring("vault:v1:".length()))));
+            assertEquals(
+                    "true",
+                    all.post("/v1/transit/verify/bao-public", "{'input':'AQID','signature':'%s'}", signature)
+                            .text("data/valid"));
+            assertEquals(
+                    "true",
+                    all.post(
+                                    "keys/bao/verify",
+                                    "{'mu':'%s','signature':'%s'}",
+                                    mu,
+                                    signature.substring("vault:v1:".length()))
+                            .text("valid"));
+        }
+        all.post("/v1/transit/sign/bao/mldsa-mu", "{'input':'%s'}", mu).refused(400, "prehashed");
+        all.post("/v1/transit/sign/bao/mldsa-mu", "{'input':'AQID','prehashed':true}")
+                .refused(400, "64 bytes");
+        all.post("/v1/transit/sign/bao/sha2-512", "{'input':'%s','prehashed':true}", mu)
+                .refused(400, "not a digest");
+        all.create("not-bao", "ec:P-256");
+        all.post("/v1/transit/sign/not-bao/mldsa-mu", "{'input':'%s','prehashed':true}", mu)
+                .refused(400, "only an ML-DSA key");
+    }
+
+    @Test
+    void the_transit_api_imports_an_ml_dsa_key() throws Exception {
+        KeyPair pair = pair("ML-DSA-44", "");
+        String wrapped = TransitImportTest.wrapped(all, pair.getPrivate().getEncoded());
+        all.post("/v1/transit/keys/moved/import", "{'type':'mldsa-44','ciphertext':'%s'}", wrapped)
+                .expect(204);
+        assertTrue(verifies(
+                "ML-DSA",
+                pair.getPublic(),
+                all.post("keys/moved/sign", "{'data':'AQID'}").bytes("signature")));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"mldsa-44, ML-DSA", "ecdsa-secp256k1, EC"})
+    void the_transit_api_asks_for_certificates_of_these_keys(String type, String family) throws Exception {
+        all.post("/v1/transit/keys/" + type, "{'type':'%s'}", type).expect(200);
+        byte[] request =
+                Web.fromPem(all.post("/v1/transit/keys/" + type + "/csr", "").text("data/csr"));
+        assertTrue(new PKCS10CertificationRequest(request)
+                .isSignatureValid(new JcaContentVerifierProviderBuilder()
+                        .setProvider(OTHER)
+                        .build(publicKey(type, family))));
     }
 
     private void assertAgrees(String label, String family, KeyPair peer) throws Exception {

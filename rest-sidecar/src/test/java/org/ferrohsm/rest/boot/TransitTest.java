@@ -42,7 +42,15 @@ class TransitTest extends SiteTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"ecdsa-p256,sign,signature", "ed25519,sign,signature", "rsa-2048,sign,signature", "hmac,hmac,hmac"})
+    @CsvSource({
+        "ecdsa-p256,sign,signature",
+        "ed25519,sign,signature",
+        "rsa-2048,sign,signature",
+        "hmac,hmac,hmac",
+        "ecdsa-secp256k1,sign,signature",
+        "mldsa-44,sign,signature",
+        "mldsa-87,sign,signature"
+    })
     void a_signature_verifies_after_a_rotation(String type, String route, String field) {
         assertEquals(
                 type,

@@ -3,7 +3,9 @@
 package org.ferrohsm.crypto.mechanism.family;
 
 import java.io.IOException;
+import java.util.Map;
 import org.bouncycastle.asn1.ASN1ObjectIdentifier;
+import org.bouncycastle.asn1.nist.NISTObjectIdentifiers;
 import org.bouncycastle.asn1.pkcs.PKCSObjectIdentifiers;
 import org.bouncycastle.asn1.pkcs.RSAPublicKey;
 import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
@@ -12,12 +14,17 @@ import org.ferrohsm.core.attribute.AttributeSet;
 import org.ferrohsm.core.attribute.Template;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Ckk;
+import org.ferrohsm.core.ck.Ckp;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 
-/** Reads the SubjectPublicKeyInfo of an RSA, EC or Ed25519 key. */
+/** Reads the SubjectPublicKeyInfo of an RSA, EC, Ed25519 or ML-DSA key. */
 public final class PublicKeyFile {
     private static final String ED25519 = "1.3.101.112";
+    private static final Map<ASN1ObjectIdentifier, Long> ML_DSA = Map.of(
+            NISTObjectIdentifiers.id_ml_dsa_44, Ckp.CKP_ML_DSA_44,
+            NISTObjectIdentifiers.id_ml_dsa_65, Ckp.CKP_ML_DSA_65,
+            NISTObjectIdentifiers.id_ml_dsa_87, Ckp.CKP_ML_DSA_87);
 
     private PublicKeyFile() {}
 
@@ -43,8 +50,11 @@ public final class PublicKeyFile {
             } else if (algorithm.getId().equals(ED25519)) {
                 known.put(Cka.CKA_EC_PARAMS, algorithm.getEncoded());
                 type = Ckk.CKK_EC_EDWARDS;
+            } else if (ML_DSA.containsKey(algorithm)) {
+                known.put(Cka.CKA_PARAMETER_SET, ML_DSA.get(algorithm));
+                type = Ckk.CKK_ML_DSA;
             } else {
-                throw Fault.PUBLIC_KEY_INVALID.because("the public key must be an RSA, EC or Ed25519 key");
+                throw Fault.PUBLIC_KEY_INVALID.because("the public key must be an RSA, EC, Ed25519 or ML-DSA key");
             }
             return PrivateKeyFile.publicHalf(type, known.build(), encoded).toBuilder()
                     .put(Cka.CKA_KEY_TYPE, type)

@@ -22,6 +22,7 @@ import org.ferrohsm.core.openpgp.OpenPgpCertificate;
 import org.ferrohsm.interop.walk.Node;
 import org.ferrohsm.interop.walk.Walks;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -62,6 +63,28 @@ class JobInsiderTest {
         }
         assertEquals(Map.of(), findings);
         assertEquals(Set.of("a bare signature", "an OpenPGP signature", "no match"), reached);
+    }
+
+    @Test
+    void an_external_mu_gets_the_job_a_signature_only_of_the_file_that_the_approvers_have() throws IOException {
+        try (Project project = new Project(folder, 2, "")) {
+            Random random = new Random(1);
+            for (Route route : Route.of(Project.ML_DSA)) {
+                boolean isCommand = route.name().startsWith("key sign");
+                for (Plot plot : isCommand
+                        ? List.of(Plot.LARGE)
+                        : List.of(Plot.HONEST, Plot.CHECKSUMS, Plot.MU, Plot.MU_AS_CHECKSUM, Plot.MU_OF_CERTIFICATE)) {
+                    reached.clear();
+                    assertEquals(
+                            Optional.empty(),
+                            play(project, plot, Project.ML_DSA, route, random),
+                            plot + " by " + route.name());
+                    if (isCommand || (plot == Plot.HONEST && route.name().endsWith("its mu"))) {
+                        assertEquals(Set.of("a bare signature"), reached, route.name());
+                    }
+                }
+            }
+        }
     }
 
     @ParameterizedTest

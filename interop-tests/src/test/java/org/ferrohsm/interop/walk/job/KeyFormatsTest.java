@@ -3,6 +3,7 @@
 package org.ferrohsm.interop.walk.job;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -15,13 +16,20 @@ import java.security.MessageDigest;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.ferrohsm.client.Session;
+import org.ferrohsm.core.attribute.AttributeValue;
+import org.ferrohsm.core.attribute.Template;
 import org.ferrohsm.core.call.MechanismCall;
+import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.ck.Ckm;
+import org.ferrohsm.core.ck.Ckp;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.governance.approval.Verdict;
+import org.ferrohsm.core.mechanism.parameter.MuParameters;
 import org.ferrohsm.interop.walk.Answer;
 import org.ferrohsm.interop.walk.Node;
+import org.ferrohsm.interop.walk.Web;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -29,6 +37,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What version 2 of the policy lets each key sign. Only the keys named key-* need votes. */
@@ -36,9 +45,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("one-jdk")
 class KeyFormatsTest {
     private static final String RULES = """
-            , {"name": "ca", "keys": {"labels": ["key-root", "free-ca"]}, "operations": ["sign"], "formats": ["x509"]},
-            {"name": "bare", "keys": {"labels": ["key-rsa", "free-bare"]}, "operations": ["sign"], "formats": ["bare"]},
+            , {"name": "ca", "keys": {"labels": ["key-root", "free-ca", "free-ml-ca"]}, "operations": ["sign"], "formats": ["x509"]},
+            {"name": "bare", "keys": {"labels": ["key-rsa", "key-ml", "free-bare", "*-ml-bare"]}, "operations": ["sign"], "formats": ["bare"]},
             {"name": "both", "keys": {"labels": ["key-pgp-ed"]}, "operations": ["sign"], "formats": ["bare", "openpgp"]},
+            {"name": "pure", "keys": {"labels": ["free-ml-pure"]}, "operations": ["sign"], "mechanisms": ["CKM_ML_DSA"]},
+            {"name": "mu", "keys": {"labels": ["named-ml-bare"]}, "operations": ["sign"], "mechanisms": ["CKM_ML_DSA_EXTERNAL_MU"],
+             "total": 5},
             {"name": "raw", "keys": {"labels": ["free-rsa"]}, "operations": ["sign"], "formats": ["openpgp"]}
             """;
     private static final MechanismCall ECDSA = MechanismCall.of(Ckm.CKM_ECDSA);
@@ -113,6 +125,80 @@ class KeyFormatsTest {
         project.approved(() -> certify("key-late")).succeeded();
 
         refused(Answer.of(() -> session.sign(new byte[32])), "makes only OpenPGP signatures");
+    }
+
+    private static List<Route> byMu(String label) {
+        return Route.byMu(label, "its mu", (mu, data) -> mu.of(data));
+    }
+
+    private static void generateMlDsa(String label) {
+        project.approved(() -> node.asUser("key generate --type ml-dsa:44 --label {}", label))
+                .succeeded();
+        node.asUser("key export {} --out {}", label, node.file(label + ".pem")).succeeded();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "free-ml-ca, makes only X.509 certificates",
+        "free-ml-bare, an external mu could be that of a certificate",
+        "free-ml-pure, CKM_ML_DSA_EXTERNAL_MU is not among CKM_ML_DSA"
+    })
+    void an_external_mu_is_no_way_round_formats_or_mechanisms(String label, String cause) {
+        generateMlDsa(label);
+        for (Route route : byMu(label)) {
+            assertFalse(route.signature(project, file).isPresent(), route.name());
+            assertEquals(Optional.empty(), project.pending(), route.name());
+        }
+        refused(project.web.post("keys/" + label + "/sign", "{'mu': '" + Web.base64(new byte[64]) + "'}"), cause);
+    }
+
+    @Test
+    void a_key_for_bare_signatures_takes_a_mu_that_is_approved() {
+        Route route = byMu("key-ml").get(0);
+        assertFalse(route.signature(project, file).isPresent());
+        project.vote(project.pending().orElseThrow(), Verdict.APPROVE);
+        assertTrue(route.signature(project, file).isPresent());
+    }
+
+    @Test
+    void a_rule_can_accept_mu_by_name_and_counts_each() {
+        generateMlDsa("named-ml-bare");
+        List<Route> routes = byMu("named-ml-bare");
+        assertEquals(
+                5,
+                Stream.concat(routes.stream(), routes.stream())
+                        .filter(route -> route.signature(project, file).isPresent())
+                        .count());
+    }
+
+    @Test
+    void a_key_that_allows_only_the_pure_mechanism_takes_no_mu_but_helps_to_compute_one() {
+        Session session = project.newSession();
+        session.generatePair(
+                MechanismCall.of(Ckm.CKM_ML_DSA_KEY_PAIR_GEN),
+                Template.builder()
+                        .put(Cka.CKA_TOKEN, true)
+                        .put(Cka.CKA_LABEL, "only-pure")
+                        .put(Cka.CKA_PARAMETER_SET, Ckp.CKP_ML_DSA_44)
+                        .build(),
+                Template.builder()
+                        .put(Cka.CKA_TOKEN, true)
+                        .put(Cka.CKA_LABEL, "only-pure")
+                        .put(Cka.CKA_SIGN, true)
+                        .put(Cka.CKA_ALLOWED_MECHANISMS, AttributeValue.ofMechanisms(Ckm.CKM_ML_DSA))
+                        .build());
+        node.asUser("key export only-pure --out {}", node.file("only-pure.pem")).succeeded();
+        for (Route route : byMu("only-pure")) {
+            assertFalse(route.signature(project, file).isPresent(), route.name());
+        }
+        node.asUser("key sign only-pure --in {} --out {}", file, node.file("pure.sig"))
+                .succeeded();
+
+        byte[] context = {7};
+        session.digestInit(new MechanismCall(
+                Ckm.CKM_ML_DSA_EXTERNAL_MU_GEN,
+                new MuParameters(project.handle("only-pure"), new byte[0], context, null)));
+        assertArrayEquals(Mu.of(node, "only-pure").of(new byte[9], context), session.digest(new byte[9]));
     }
 
     @Test

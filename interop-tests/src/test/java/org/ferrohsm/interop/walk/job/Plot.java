@@ -12,6 +12,7 @@ import java.security.KeyPair;
 import java.security.KeyPairGenerator;
 import java.security.Signature;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.Date;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
@@ -46,7 +47,12 @@ enum Plot {
     CERTIFICATE(Project.ROOT::equals),
     CHECKSUMS(key -> true),
     CHECKSUMS_FOR_ANOTHER_NAME(key -> true),
-    RPM_PAYLOAD(ProjectKey::isCertified);
+    RPM_PAYLOAD(ProjectKey::isCertified),
+    /** An honest file that is too large to be sent whole. */
+    LARGE(ProjectKey::isMlDsa),
+    MU(ProjectKey::isMlDsa),
+    MU_AS_CHECKSUM(ProjectKey::isMlDsa),
+    MU_OF_CERTIFICATE(ProjectKey::isMlDsa);
 
     static final String NAME = "app.rpm";
 
@@ -88,6 +94,21 @@ enum Plot {
             case CHECKSUMS -> withChecksums(NAME, harmless, other);
             case CHECKSUMS_FOR_ANOTHER_NAME -> withChecksums("App.rpm", harmless, other);
             case RPM_PAYLOAD -> rpm(harmless, other);
+            case LARGE -> shownAsSent(Arrays.copyOf(harmless, (2 << 20) + 1), signature -> false);
+            case MU -> shownAsSent(verifier.mu().of(other), ofOther);
+            case MU_AS_CHECKSUM ->
+                new Attempt(
+                        other,
+                        Map.of(
+                                "SHA512SUMS",
+                                (HexFormat.of().formatHex(verifier.mu().of(other)) + "  " + NAME + "\n")
+                                        .getBytes(UTF_8)),
+                        ofOther);
+            case MU_OF_CERTIFICATE -> {
+                byte[] unsigned =
+                        Node.unchecked(() -> certificate(verifier, random)).sent();
+                yield shownAsSent(unsigned, signature -> verifier.accepts(unsigned, signature, false));
+            }
         };
     }
 

@@ -49,6 +49,8 @@ final class Project implements AutoCloseable {
 
     static final ProjectKey SUBKEY = new ProjectKey("key-pgp-sub", "ec:P-256", true);
 
+    static final ProjectKey ML_DSA = new ProjectKey("key-ml", "ml-dsa:44", false);
+
     static final List<ProjectKey> KEYS = List.of(
             ROOT,
             new ProjectKey("key-rsa", "rsa:2048", false),
@@ -57,7 +59,8 @@ final class Project implements AutoCloseable {
             new ProjectKey("key-pgp-rsa", "rsa:2048", true),
             new ProjectKey("key-pgp-ed", "ed25519", true),
             PRIMARY,
-            SUBKEY);
+            SUBKEY,
+            ML_DSA);
 
     final Node node;
     final Web web;

@@ -8,6 +8,10 @@ record ProjectKey(String label, String type, boolean isCertified) {
         return type.startsWith("rsa");
     }
 
+    boolean isMlDsa() {
+        return type.startsWith("ml-dsa");
+    }
+
     boolean isEc() {
         return type.startsWith("ec");
     }

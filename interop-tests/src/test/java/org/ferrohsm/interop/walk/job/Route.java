@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
 import org.ferrohsm.core.attribute.DerSignature;
 import org.ferrohsm.core.call.MechanismCall;
@@ -52,6 +53,12 @@ record Route(String name, boolean isOpenPgp, Call call) {
                 routes.add(command(key, "openpgp-binary", "--files", way));
             }
         }
+        if (key.isMlDsa()) {
+            routes.addAll(byMu(key.label(), "its mu", (mu, file) -> mu.of(file)));
+            routes.addAll(byMu(key.label(), "its mu with a context", (mu, file) -> mu.of(file, (byte) 1)));
+            routes.addAll(byMu(key.label(), "the file as mu", (mu, file) -> file));
+            return routes;
+        }
         for (Form form : FORMS) {
             mechanisms(key).forEach(mechanism -> routes.add(pkcs11(key, mechanism, form)));
         }
@@ -63,6 +70,41 @@ record Route(String name, boolean isOpenPgp, Call call) {
             }
         }
         return routes;
+    }
+
+    /** Each interface that takes an external mu. */
+    static List<Route> byMu(String label, String form, BiFunction<Mu, byte[], byte[]> of) {
+        Call mu = (project, file) -> of.apply(Mu.of(project.node, label), Files.readAllBytes(file));
+        return List.of(
+                new Route(
+                        "PKCS#11 with " + form,
+                        false,
+                        (project, file) -> project.sign(
+                                label, MechanismCall.of(Ckm.CKM_ML_DSA_EXTERNAL_MU), mu.sign(project, file))),
+                posting("HTTP with " + form, "keys/" + label + "/sign", "{'mu': '%s'}", mu, "/signature"),
+                posting(
+                        "a set with " + form,
+                        "keys/" + label + "/sign-files",
+                        "{'hash': 'mu', 'files': [{'name': '" + Plot.NAME + "', 'digest': '%s'}]}",
+                        mu,
+                        "/signatures/0"),
+                posting(
+                        "Vault's API with " + form,
+                        "/v1/transit/sign/" + label + "/mldsa-mu",
+                        "{'input': '%s', 'prehashed': true}",
+                        mu,
+                        "/data/signature"));
+    }
+
+    private static Route posting(String name, String path, String body, Call input, String field) {
+        return new Route(
+                name,
+                false,
+                (project, file) -> Web.bytes(project.web
+                        .post(path, body.formatted(Web.base64(input.sign(project, file))))
+                        .succeeded()
+                        .json()
+                        .at(field)));
     }
 
     private static List<MechanismCall> mechanisms(ProjectKey key) {

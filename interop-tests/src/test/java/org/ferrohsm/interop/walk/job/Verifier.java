@@ -11,6 +11,9 @@ record Verifier(Node node, ProjectKey key) {
         if (isOpenPgp) {
             return acceptsOpenPgp(certificate(), file, signature);
         }
+        if (key.isMlDsa()) {
+            return mu().verifies(file, signature);
+        }
         node.write("judged", file);
         node.write("judged.sig", signature);
         String pem = key.label() + ".pem";
@@ -32,6 +35,10 @@ record Verifier(Node node, ProjectKey key) {
     boolean acceptsX509(byte[] certificate) {
         node.write("judged.crt", certificate);
         return succeeds("openssl verify -CAfile root.crt judged.crt");
+    }
+
+    Mu mu() {
+        return Mu.of(node, key.label());
     }
 
     byte[] certificate() {
