@@ -104,7 +104,8 @@ pq() {
     openssl=$root/target/openssl-4
     [ -x "$openssl/bin/openssl" ] || micromamba create --quiet --yes --prefix "$openssl" --override-channels -c conda-forge 'openssl=4'
     java_classes
-    "$JAVA_HOME/bin/java" -cp "$here/target/classes:$here/target/lib/*" org.ferrohsm.benchmarks.PostQuantum "$openssl/bin/openssl"
+    "$JAVA_HOME/bin/java" "-Dferrohsm.native.dir=$root/dist/lib/native" -cp "$here/target/classes:$here/target/lib/*" \
+        org.ferrohsm.benchmarks.PostQuantum "$openssl/bin/openssl"
 }
 
 jmh() {
@@ -218,6 +219,6 @@ case $what in
     search) search ;;
     many) many ;;
     backups) backups ;;
-    all) "$0" default && (modes) && (daemon) && (start) && (programs) && jmh && sign && (jca) && audit && many ;;
+    all) "$0" default && (modes) && (daemon) && (start) && (programs) && jmh && sign && (jca) && audit && many && pq ;;
     *) echo "benchmarks/run.sh: unknown part \"$what\": use default, p11, modes, daemon, start, programs, builds, jmh, sign, pq, jca, audit, disclosures, evidence, search, many or backups. \`make checks\` lists the other benchmarks" >&2; exit 2 ;;
 esac

@@ -92,7 +92,7 @@ HEADERS := $(wildcard src/*.h src/*/*.h src/*.inc tests/*.h fuzz/*.h ../pom.xml)
 FUZZ_SANITIZE := -fsanitize=fuzzer-no-link,address,undefined -fno-sanitize-recover=all -fno-omit-frame-pointer
 
 .PHONY: all windows windows-tests macos asan tsan fuzz test test-release test-asan test-32 help clean
-all: $(patsubst %,$(OUT)/libferrohsm-%.so,pkcs11 platform) $(TLS) $(ARGON2) $(SOFTHSM2) $(OUT)/ferrohsm-client-check $(OUT)/ferrohsm-private-daemon  ## the library, its TLS, and what Java needs to hash PINs and call the system
+all: $(patsubst %,$(OUT)/libferrohsm-%.so,pkcs11 platform) $(TLS) $(ARGON2) $(SOFTHSM2) $(OUT)/ferrohsm-client-check $(OUT)/ferrohsm-private-daemon pq  ## the library, its TLS, and what Java needs to hash PINs, use post-quantum keys and call the system
 	@$(if $(TLS),,echo "$(NO_TLS)" >&2)
 	@$(if $(ARGON2),,echo "$(NO_ARGON2)" >&2)
 	@$(if $(SOFTHSM2),,$(if $(OPENSSL_PACKAGE),echo "$(NO_SOFTHSM2)" >&2))
@@ -102,7 +102,7 @@ macos: $(OUT)/libferrohsm-pkcs11.dylib $(OUT)/libferrohsm-tls.properties  ## the
 asan: $(OUT)/asan/libferrohsm-pkcs11.so $(OUT)/asan/softhsm2/libsofthsm2.so $(OUT)/asan/softhsm2/softhsm2-util $(OUT)/asan/native/libferrohsm-tls.so  ## the library with ASan and UBSan, see README.md
 tsan: $(OUT)/tsan/libferrohsm-pkcs11.so $(OUT)/tsan/native/libferrohsm-tls.so  ## the library with TSan, for programs that are served by a daemon: a JVM is no sight for it
 fuzz: $(patsubst %,$(OUT)/clang/fuzz_%,$(FUZZ_TARGETS)) $(patsubst %,$(OUT)/clang32/fuzz_%,$(FUZZ_TARGETS_32))  ## the fuzzers, with clang's libFuzzer: see scripts/fuzz.sh
-test: test-release test-asan test-32  ## the tests, plain and with ASan and UBSan
+test: test-release test-asan test-32 test-pq  ## the tests, plain and with ASan and UBSan
 
 help:
 	@sed -n 's/^\([a-z-]*\):.*  ## /\1\t/p' $(MAKEFILE_LIST)
@@ -248,5 +248,7 @@ test-asan: $(OUT)/asan/libferrohsm-pkcs11.so $(OUT)/asan/embedded/embedded $(pat
 	JAVA_HOME=$(JAVA_HOME) TEST_JAVA_HOME=$(TEST_JAVA_HOME) PRELOAD=$(ASAN_RUNTIME) tests/embedded.sh $< $(OUT)/asan/embedded
 
 test-32: $(patsubst %,$(OUT)/asan32/test_%.ran,$(TESTS_32)) $(patsubst %,$(OUT)/asan32/fuzz_%.ran,$(FUZZ_TARGETS_32))  ## the tests with ASan, UBSan and a 32-bit CK_ULONG
+
+include pq/pq.mk
 
 .SECONDARY:

@@ -82,7 +82,8 @@ for program in client-check private-daemon; do
 done
 put 755 pkcs11-native/target/libferrohsm-platform.so "$dist/lib/native/libferrohsm-platform.so"
 # The build has said which of these it left out, and why.
-for file in 755:libferrohsm-argon2.so 755:libferrohsm-tls.so 644:libferrohsm-tls.properties; do
+for file in 755:libferrohsm-argon2.so 755:libferrohsm-tls.so 644:libferrohsm-tls.properties \
+    755:libferrohsm-pq.so 644:libferrohsm-pq.properties 644:libferrohsm-pq.licence; do
     [ ! -e "pkcs11-native/target/${file#*:}" ] || put "${file%:*}" "pkcs11-native/target/${file#*:}" "$dist/lib/native/${file#*:}"
 done
 for file in softhsm2/libsofthsm2.so softhsm2/softhsm2-util; do

@@ -15,6 +15,7 @@ version=$(sed -n 's|^  <version>\(.*\)</version>|\1|p' pom.xml | head -n 1)
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 
+[ -e "$dist/lib/native/libferrohsm-pq.so" ] || { echo "libferrohsm-pq.so was not built: install cargo, and run make clean release" >&2; exit 1; }
 rm -rf "$folder"
 mkdir -p "$folder"
 cp -r target/deb/*.deb target/deb/optional target/cross/packages/* "$folder/"

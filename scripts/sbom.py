@@ -4,7 +4,7 @@
 #
 """sbom.py BOM TREE: prints the CycloneDX SBOM of a release, from Maven's BOM and the tree that is shipped.
 
-Keeps the libraries that are really in the tree, adds its Java runtime and OpenSSL, and fails if a jar is not accounted for.
+Keeps the libraries that are really in the tree, adds its Java runtime, OpenSSL and AWS-LC, and fails if a jar is not accounted for.
 """
 import hashlib
 import json
@@ -50,6 +50,13 @@ if (properties := tree / "lib/native/libferrohsm-tls.properties").exists():
     purl = f"pkg:deb/{vendor}/openssl@{quote(version, safe='')}?arch=source" if "source" in tls else f"pkg:generic/openssl@{version}"
     bundled.append({"type": "library", "bom-ref": purl, "name": "openssl", "version": version, "purl": purl,
                     "description": f"OpenSSL {tls['openssl']}, linked into the PKCS#11 network client", "licenses": [{"license": {"id": "Apache-2.0"}}]})
+if (properties := tree / "lib/native/libferrohsm-pq.properties").exists():
+    versions = dict(line.split("=", 1) for line in properties.read_text(encoding="utf-8").splitlines())
+    for name, purl, part, licences in (("aws-lc", "pkg:github/aws/aws-lc@v", "ML-KEM, ML-DSA and hash functions", "Apache-2.0 AND ISC"),
+                                       ("openssl", "pkg:generic/openssl@", "SLH-DSA", "Apache-2.0")):
+        # The network client may have the same OpenSSL, and references must be unique.
+        bundled.append({"type": "library", "bom-ref": f"libferrohsm-pq:{name}", "name": name, "version": versions[name], "purl": purl + versions[name],
+                        "description": f"Only its {part}, linked into libferrohsm-pq.so", "licenses": [{"expression": licences}]})
 bom["components"] = ours + libraries + bundled
 
 product = bom["metadata"]["component"]["bom-ref"]

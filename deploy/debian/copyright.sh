@@ -54,6 +54,24 @@ License: MIT
 Comment: The other libraries there (SQLite JDBC, Jackson, Amazon Corretto Crypto Provider, JNR, Endive) are under the Apache License 2.0,
  SLF4J, jnr-x86asm, the libffi in libjffi and the SLIP-39 word list in hsm-core (by SatoshiLabs) under the license above; SQLite itself is in the public domain.
 
+Files: usr/lib/ferrohsm/lib/native/libferrohsm-pq.*
+Copyright: 2026 The FerroHSM authors
+ Amazon.com, Inc. or its affiliates
+ The mlkem-native and mldsa-native project authors
+ 1998-2026 The OpenSSL Project Authors
+ 1995-1998 Eric A. Young
+ 2014-2026 Google Inc.
+License: Apache-2.0 and ISC
+ On Debian systems the full text of the Apache License, version 2.0, is in /usr/share/common-licenses/Apache-2.0.
+ .
+ Permission to use, copy, modify, and/or distribute this software for any purpose with or without fee is hereby granted, provided
+ that the above copyright notice and this permission notice appear in all copies. THE SOFTWARE IS PROVIDED "AS IS" AND THE AUTHOR
+ DISCLAIMS ALL WARRANTIES WITH REGARD TO THIS SOFTWARE INCLUDING ALL IMPLIED WARRANTIES OF MERCHANTABILITY AND FITNESS. IN NO EVENT
+ SHALL THE AUTHOR BE LIABLE FOR ANY SPECIAL, DIRECT, INDIRECT, OR CONSEQUENTIAL DAMAGES OR ANY DAMAGES WHATSOEVER RESULTING FROM
+ LOSS OF USE, DATA OR PROFITS, WHETHER IN AN ACTION OF CONTRACT, NEGLIGENCE OR OTHER TORTIOUS ACTION, ARISING OUT OF OR IN
+ CONNECTION WITH THE USE OR PERFORMANCE OF THIS SOFTWARE.
+Comment: It contains parts of AWS-LC and OpenSSL. libferrohsm-pq.properties has their versions, and libferrohsm-pq.licence AWS-LC's notices.
+
 Files: usr/lib/ferrohsm/lib/java/asm-*.jar
 Copyright: 2000-2011 INRIA, France Telecom
 License: BSD-3-Clause

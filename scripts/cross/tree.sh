@@ -14,6 +14,7 @@ jars=$tree/lib/java
 
 # replace_libraries BUILD: takes those in $cross/native/BUILD
 replace_libraries() {
+    [ -e "$cross/native/$1/libferrohsm-pq.so" ] || { echo "libferrohsm-pq.so was not built for $1" >&2; exit 1; }
     for file in "$cross/native/$1"/*ferrohsm*; do
         place=$native
         for folder in "$tree/bin" "$tree/lib"; do

@@ -12,6 +12,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.io.Writer;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -211,6 +212,13 @@ class GeneralTest extends CliTest {
         });
         String text = operator.succeeds("doctor").out();
         assertTrue(text.contains("\"demo\", 1 objects intact"), text);
+    }
+
+    @Test
+    void the_doctor_names_the_post_quantum_engine() {
+        boolean built = Files.exists(Path.of(System.getProperty("ferrohsm.native.dir"), "libferrohsm-pq.so"));
+        String text = operator.succeeds("doctor").out();
+        assertTrue(text.contains("SLH-DSA by " + (built ? "libferrohsm-pq.so (AWS-LC " : "Bouncy Castle")), text);
     }
 
     @Test

@@ -21,7 +21,7 @@ import org.ferrohsm.core.ck.Ckp;
 
 /** Post-quantum operations in a session against {@code openssl speed}, in turns and by processor time. Prints a Markdown table. */
 final class PostQuantum {
-    private static final int TURNS = 3;
+    private static final int TURNS = 5;
     private static final long SECOND = 1_000_000_000;
     private static final int ROOM = 1 << 16;
     private static final byte[] DATA = new byte[32];
@@ -66,8 +66,13 @@ final class PostQuantum {
                 .build();
         Supplier<KeyPairHandles> generate =
                 () -> pair(Ckm.CKM_ML_KEM_KEY_PAIR_GEN, Ckp.CKP_ML_KEM_768, Cka.CKA_ENCAPSULATE);
-        long recipient = generate.get().publicKey();
+        KeyPairHandles recipient = generate.get();
         MechanismCall call = MechanismCall.of(Ckm.CKM_ML_KEM);
+        byte[] ciphertext = Objects.requireNonNull(token.hsm
+                .keys()
+                .encapsulate(token.session, call, recipient.publicKey(), secret, ROOM)
+                .ciphertext()
+                .bytes());
         return List.of(
                 new Operation("key pairs", 0, () -> {
                     KeyPairHandles made = generate.get();
@@ -79,8 +84,14 @@ final class PostQuantum {
                         1,
                         () -> destroy(token.hsm
                                 .keys()
-                                .encapsulate(token.session, call, recipient, secret, ROOM)
-                                .key())));
+                                .encapsulate(token.session, call, recipient.publicKey(), secret, ROOM)
+                                .key())),
+                new Operation(
+                        "decapsulations",
+                        2,
+                        () -> destroy(token.hsm
+                                .keys()
+                                .decapsulate(token.session, call, recipient.privateKey(), secret, ciphertext))));
     }
 
     private void destroy(long object) {
@@ -131,8 +142,11 @@ final class PostQuantum {
     private static double rate(Runnable operation, long nanos) {
         long begun = now();
         long done = 0;
-        for (; now() - begun < nanos; done++) {
-            operation.run();
+        // Reading this clock is a system call, which would count against the fast operations.
+        for (long batch = 1; now() - begun < nanos; done += batch, batch = 1 + done / 8) {
+            for (long i = 0; i < batch; i++) {
+                operation.run();
+            }
         }
         return (double) done * SECOND / (now() - begun);
     }

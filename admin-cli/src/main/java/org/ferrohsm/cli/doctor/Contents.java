@@ -58,6 +58,13 @@ public final class Contents {
 
     private static Finding engine(EngineStatus status) {
         String check = "engine";
+        if (status.source() == EngineSource.NATIVE_PQ) {
+            String engine = status.usable()
+                    ? "libferrohsm-pq.so (" + status.version() + ")"
+                    : "Bouncy Castle, which is slower than libferrohsm-pq.so. That did not load: " + status.detail();
+            boolean exists = status.usable() || Host.classifier().startsWith("linux");
+            return Finding.ok(check, "ML-KEM, ML-DSA and SLH-DSA by " + (exists ? engine : "Bouncy Castle"));
+        }
         if (status.usable()) {
             return Finding.ok(check, status.source() + " " + status.version());
         }

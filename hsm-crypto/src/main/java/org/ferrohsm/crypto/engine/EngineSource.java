@@ -17,7 +17,9 @@ public enum EngineSource {
     /** The JDK's ciphers and MACs. */
     SUN_JCE,
     /** Bouncy Castle. */
-    BOUNCY_CASTLE;
+    BOUNCY_CASTLE,
+    /** Our own library for ML-KEM, ML-DSA and SLH-DSA, which only an installation on Linux has. */
+    NATIVE_PQ;
 
     /** Native code first. */
     static final List<EngineSource> NATIVE_FIRST = List.of(ACCP, SUN_RSA_SIGN, SUN_EC, SUN_JCE, SUN, BOUNCY_CASTLE);

@@ -119,16 +119,17 @@ public final class Engines {
         return generators.open(algorithm);
     }
 
+    /** The native engine if it loads, and else Bouncy Castle's. The same holds for ML-KEM and SLH-DSA. */
     public MlDsaEngine mlDsa() {
-        return new BouncyCastleMlDsa();
+        return get(EngineSource.NATIVE_PQ) instanceof MlDsaEngine engine ? engine : new BouncyCastleMlDsa();
     }
 
     public MlKemEngine mlKem() {
-        return new BouncyCastleMlKem();
+        return get(EngineSource.NATIVE_PQ) instanceof MlKemEngine engine ? engine : new BouncyCastleMlKem();
     }
 
     public SlhDsaEngine slhDsa() {
-        return new BouncyCastleSlhDsa();
+        return get(EngineSource.NATIVE_PQ) instanceof SlhDsaEngine engine ? engine : new BouncyCastleSlhDsa();
     }
 
     /** Random numbers for keys and callers: thread-safe, never blocking. */

@@ -24,6 +24,7 @@ final class Providers {
             case SUN_EC -> installed("SunEC");
             case SUN_JCE -> installed("SunJCE");
             case BOUNCY_CASTLE -> BouncyCastleLoader.load();
+            case NATIVE_PQ -> NativeEngine.load();
         };
     }
 

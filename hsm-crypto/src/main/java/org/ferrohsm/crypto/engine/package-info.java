@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: The FerroHSM authors
 // SPDX-License-Identifier: Apache-2.0
 /**
- * Which JCA provider does the arithmetic.
+ * Which JCA provider, or which post-quantum engine, does the arithmetic.
  *
  * <p>Two things make the first operation of a process fast, and both are done where the product is laid out, not here.
  * ACCP's jar of the machine's own platform is the only one on the class path (both jars name their library alike, and

@@ -54,10 +54,12 @@ final class PqcKeyCodec implements KeyCodec {
     }
 
     private PqcParameterSet set(long number) {
-        return sets.stream()
-                .filter(set -> set.number() == number)
-                .findFirst()
-                .orElseThrow(() -> Fault.ATTRIBUTE_VALUE_INVALID.because("unknown parameter set " + number));
+        for (PqcParameterSet set : sets) {
+            if (set.number() == number) {
+                return set;
+            }
+        }
+        throw Fault.ATTRIBUTE_VALUE_INVALID.because("unknown parameter set " + number);
     }
 
     /** A new key pair of a seed, which it takes over. The private key keeps it if the set's keys have seeds. */

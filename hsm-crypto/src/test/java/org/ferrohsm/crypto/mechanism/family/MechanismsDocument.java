@@ -133,7 +133,8 @@ final class MechanismsDocument {
         lines.add("");
         lines.add("This table shows which provider is used for an algorithm; the first matching row"
                 + " decides. A provider that does");
-        lines.add("not load, or lacks the algorithm, is skipped.");
+        lines.add(
+                "not load, or lacks the algorithm, is skipped. ML-KEM, ML-DSA and SLH-DSA run in `libferrohsm-pq.so` if it loads, and else in Bouncy Castle.");
         lines.add("");
         lines.add("| service | algorithm | order | why |");
         lines.add("|---|---|---|---|");
@@ -170,6 +171,7 @@ final class MechanismsDocument {
             case ACCP -> "ACCP";
             case SUN, SUN_RSA_SIGN, SUN_EC, SUN_JCE -> "JDK";
             case BOUNCY_CASTLE -> "Bouncy Castle";
+            case NATIVE_PQ -> "libferrohsm-pq.so";
         };
     }
 
