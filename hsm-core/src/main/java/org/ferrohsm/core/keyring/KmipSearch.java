@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.keyring;
 
+import java.util.function.Predicate;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
@@ -41,19 +42,21 @@ final class KmipSearch {
     /** Keeps pages small among 100,000 keys. SQLite reads all of a large entry each time that a search passes it. */
     private static final int LEVELS = 4;
 
+    /** With this many candidates, and this fraction of the token's objects, opening all objects in one pass is faster. */
+    private static final int MANY = 64;
+
+    private static final int SCANNED_FRACTION = 8;
+
     private record Answer(ByteBuffer question, List<UUID> ids) {}
 
     private record Candidates(KmipView view, List<UUID> indexed, List<UUID> damaged) {
-        /** Leaves out those in the trash. */
         Stream<HsmObject> matching(Details details) {
             return indexed.stream()
                     .flatMap(id -> {
                         RunningCall.checkpoint();
                         return Stream.ofNullable(view.access().load(id));
                     })
-                    .filter(key -> view.owns(key)
-                            && !KmipView.isTrashed(key)
-                            && KmipDetails.includes(KmipDetails.of(key.attributes()), details));
+                    .filter(key -> has(view, key, details));
         }
 
         /** A damaged object could be a match, and loading it says what is wrong. */
@@ -99,10 +102,12 @@ final class KmipSearch {
 
     private List<UUID> matches(KmipView view, Query query) {
         Details details = query.details();
-        return (details.name().isPresent() ? namedOrLabelled(view, details).stream() : having(view, details))
-                .filter(key -> query.kind().isEmpty() || query.kind().equals(KmipView.kind(key)))
-                .filter(key -> query.state().isEmpty() || query.state().get() == view.state(key))
-                .map(HsmObject::id)
+        Predicate<HsmObject> isWanted = key -> (query.kind().isEmpty() || query.kind().equals(KmipView.kind(key)))
+                && (query.state().isEmpty() || query.state().get() == view.state(key));
+        Stream<UUID> ids = details.name().isPresent()
+                ? namedOrLabelled(view, details).stream().filter(isWanted).map(HsmObject::id)
+                : having(view, details, isWanted);
+        return ids
                 .sorted(Comparator.<UUID>comparingLong(
                                 id -> Identities.created(id).orElse(0L))
                         .thenComparing(id -> id))
@@ -141,13 +146,37 @@ final class KmipSearch {
     }
 
     /** The same without a name. They are opened one at a time, since all of them may not fit in memory. */
-    private Stream<HsmObject> having(KmipView view, Details details) {
+    private Stream<UUID> having(KmipView view, Details details, Predicate<HsmObject> isWanted) {
         List<Term> terms = terms(view.caller().client().name(), details);
         // The first is that of all the client's keys.
         List<Term> narrow = terms.size() == 1 ? terms : terms.subList(1, terms.size());
-        Candidates candidates = candidates(view, rarest(view.access(), narrow));
+        Term term = rarest(view.access(), narrow);
+        Optional<List<UUID>> scanned = isCommon(view.access(), term)
+                ? view.access().scan().findPrivate(key -> has(view, key, details) && isWanted.test(key))
+                : Optional.empty();
+        if (scanned.isPresent()) {
+            return scanned.get().stream();
+        }
+        Candidates candidates = candidates(view, term);
         candidates.requireNoDamage();
-        return candidates.matching(details);
+        return candidates.matching(details).filter(isWanted).map(HsmObject::id);
+    }
+
+    /** Whether it is the client's own key, is not in the trash, and has these details. */
+    private static boolean has(KmipView view, HsmObject key, Details details) {
+        return view.owns(key)
+                && !KmipView.isTrashed(key)
+                && KmipDetails.includes(KmipDetails.of(key.attributes()), details);
+    }
+
+    /** Counting the objects takes longer with each, so a rare term does without. */
+    private boolean isCommon(TokenAccess access, Term term) {
+        return hasAtLeast(access, term, MANY)
+                && hasAtLeast(access, term, (int) (access.store().read(tx -> tx.countObjects(access.token())) / SCANNED_FRACTION));
+    }
+
+    private boolean hasAtLeast(TokenAccess access, Term term, int keys) {
+        return index.findPrivate(access, List.of(term), keys).get(0).size() >= keys;
     }
 
     private Candidates candidates(KmipView view, Term term) {

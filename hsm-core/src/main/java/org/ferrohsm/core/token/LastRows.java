@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.token;
 
+import java.util.function.Consumer;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.UUID;
@@ -54,6 +55,21 @@ public final class LastRows {
         }
     }
 
+    /**
+     * Shows every row of a token, and checks them together, which costs a fraction of {@link #get} for each.
+     *
+     * @throws org.ferrohsm.core.fault.HsmException DEVICE_ERROR, after the last row, if they were not all the last ones
+     */
+    void forEach(UUID token, Consumer<ObjectRow> visitor) {
+        boolean isGoverned = slots.governance(token) != null;
+        store.read(tx -> {
+            if (isGoverned) {
+                requireLogged(tx, token);
+            }
+            return stateRoot.verify(tx, token, visitor);
+        });
+    }
+
     /** Whether a row is known as the last one of its object; false where nothing is known of single objects. */
     private boolean isLast(StoreReader tx, ObjectRow row) {
         Optional<Boolean> last = stateRoot.isLast(tx, row);
@@ -65,11 +81,15 @@ public final class LastRows {
             throw Fault.DEVICE_ERROR.because("object " + row.id() + " of token " + token
                     + " has been put back: it was changed or destroyed since; restore the store from a backup");
         }
+        requireLogged(tx, token);
+        return true;
+    }
+
+    private void requireLogged(StoreReader tx, UUID token) {
         if (!Arrays.equals(tail.of(tx, token).stateRoot(), stateRoot.current(tx, token))) {
             throw Fault.DEVICE_ERROR.because("the objects of token " + token
                     + " do not match the audit log: an earlier state has been put back; restore the store"
                     + " from a backup");
         }
-        return true;
     }
 }

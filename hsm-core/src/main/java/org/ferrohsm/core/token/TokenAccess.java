@@ -40,6 +40,7 @@ public final class TokenAccess implements AutoCloseable {
     private final Handles handles;
     private final ObjectCache cache;
     private final Search search;
+    private final ObjectScan scan;
     private final ProvidedObjects provided;
     private final SessionObjects sessionObjects = new SessionObjects();
     private final AtomicInteger sessions = new AtomicInteger();
@@ -73,6 +74,7 @@ public final class TokenAccess implements AutoCloseable {
         handles = new Handles(handleSource);
         cache = new ObjectCache(store, rows::get, sealer);
         search = new Search(store, sealer);
+        scan = new ObjectScan(this, rows, sealer);
         state = new LoginState(
                 actor,
                 confinement,
@@ -346,6 +348,10 @@ public final class TokenAccess implements AutoCloseable {
         if (removed) {
             handles.forget(object.id());
         }
+    }
+
+    public ObjectScan scan() {
+        return scan;
     }
 
     public ObjectWriter writer() {

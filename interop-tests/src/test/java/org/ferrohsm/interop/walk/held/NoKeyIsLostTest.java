@@ -249,6 +249,29 @@ class NoKeyIsLostTest {
     }
 
     @Test
+    void a_locate_of_many_keys_keeps_to_the_client_and_the_state_and_fails_for_a_changed_row() throws SQLException {
+        List<UUID> keys =
+                IntStream.range(0, 70).mapToObj(i -> server.register("")).toList();
+        String other = server.client("other", KeyServer.EVERY_RIGHT, "other/*");
+        server.kmip.register(other, Kind.SYMMETRIC_KEY, value(2), named("theirs"));
+        server.move(keys.get(7), State.ACTIVE);
+
+        assertEquals(keys, server.locate(named("")));
+        assertEquals(
+                new Located(List.of(keys.get(7)), 1),
+                server.kmip.locate(server.db, new Query(named(""), Optional.empty(), Optional.of(State.ACTIVE)), 0, 9));
+
+        try (Connection store = DriverManager.getConnection("jdbc:" + server.node.store());
+                Statement statement = store.createStatement()) {
+            assertEquals(1, statement.executeUpdate("UPDATE object SET version = 1 WHERE version > 1"));
+        }
+        server.register("");
+        assertEquals(
+                Fault.DEVICE_ERROR,
+                assertThrows(HsmException.class, () -> server.locate(named(""))).fault());
+    }
+
+    @Test
     void a_damaged_row_makes_locate_fail_instead_of_hiding_the_key() throws SQLException {
         UUID key = server.active("master");
         try (Connection store = DriverManager.getConnection("jdbc:" + server.node.store());
