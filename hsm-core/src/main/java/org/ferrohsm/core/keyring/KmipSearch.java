@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.keyring;
 
-import java.util.function.Predicate;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
@@ -13,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.ferrohsm.core.admin.KmipOperations.Details;
 import org.ferrohsm.core.admin.KmipOperations.Located;
@@ -102,13 +102,13 @@ final class KmipSearch {
 
     private List<UUID> matches(KmipView view, Query query) {
         Details details = query.details();
-        Predicate<HsmObject> isWanted = key -> (query.kind().isEmpty() || query.kind().equals(KmipView.kind(key)))
-                && (query.state().isEmpty() || query.state().get() == view.state(key));
+        Predicate<HsmObject> isWanted =
+                key -> (query.kind().isEmpty() || query.kind().equals(KmipView.kind(key)))
+                        && (query.state().isEmpty() || query.state().get() == view.state(key));
         Stream<UUID> ids = details.name().isPresent()
                 ? namedOrLabelled(view, details).stream().filter(isWanted).map(HsmObject::id)
                 : having(view, details, isWanted);
-        return ids
-                .sorted(Comparator.<UUID>comparingLong(
+        return ids.sorted(Comparator.<UUID>comparingLong(
                                 id -> Identities.created(id).orElse(0L))
                         .thenComparing(id -> id))
                 .toList();
@@ -172,7 +172,8 @@ final class KmipSearch {
     /** Counting the objects takes longer with each, so a rare term does without. */
     private boolean isCommon(TokenAccess access, Term term) {
         return hasAtLeast(access, term, MANY)
-                && hasAtLeast(access, term, (int) (access.store().read(tx -> tx.countObjects(access.token())) / SCANNED_FRACTION));
+                && hasAtLeast(access, term, (int)
+                        (access.store().read(tx -> tx.countObjects(access.token())) / SCANNED_FRACTION));
     }
 
     private boolean hasAtLeast(TokenAccess access, Term term, int keys) {

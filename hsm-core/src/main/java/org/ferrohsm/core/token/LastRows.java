@@ -2,10 +2,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.token;
 
-import java.util.function.Consumer;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Consumer;
 import org.ferrohsm.audit.log.AuditTail;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.store.api.ObjectRow;
