@@ -32,6 +32,7 @@ import org.ferrohsm.core.admin.ChangeOperations.Status;
 import org.ferrohsm.core.admin.ProtectionOperations.Report;
 import org.ferrohsm.core.apply.DeclaredToken;
 import org.ferrohsm.core.apply.Plan;
+import org.ferrohsm.core.boot.Machine;
 import org.ferrohsm.core.ck.Cku;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
@@ -124,8 +125,16 @@ public final class Apply extends Verb {
                 report.begin(target.declared.label());
                 if (dryRun) {
                     report.end(target.outcome, target.session.isEmpty(), List.of(), Report.NONE);
-                } else {
+                } else if (target.session.isPresent()) {
                     apply(hsm, input.declaration(), target, options, folder, report);
+                } else {
+                    Target created = create(hsm, target, report);
+                    try {
+                        apply(hsm, input.declaration(), created, options, folder, report);
+                    } catch (HsmException | CliException e) {
+                        takeBack(hsm, created, report);
+                        throw e;
+                    }
                 }
             }
         }
@@ -141,7 +150,8 @@ public final class Apply extends Verb {
                     input.all().stream().map(DeclaredToken::label).toList());
             declared.policy().ifPresent(hsm::checkPolicy);
             declared.checkModules();
-            Outcome planned = Plan.forNewToken(declared, options);
+            Outcome planned =
+                    Plan.forNewToken(declared, options, Machine.clock().instant());
             UnknownNames.inNewToken(invocation).check(declared);
             return new Target(declared, Optional.empty(), -1, planned);
         }
@@ -167,8 +177,13 @@ public final class Apply extends Verb {
     }
 
     private void apply(
-            Hsm hsm, Declaration declaration, Target found, Options options, ServiceFolder folder, ApplyReport report) {
-        Target target = found.session.isPresent() ? found : create(hsm, found, report);
+            Hsm hsm,
+            Declaration declaration,
+            Target target,
+            Options options,
+            ServiceFolder folder,
+            ApplyReport report) {
+
         Session session = target.session.orElseThrow();
         List<InvitedKey> keys = invite(hsm, session, target.outcome);
         BiFunction<Mode, Boolean, Outcome> call = (mode, anew) -> hsm.admin()
@@ -220,6 +235,25 @@ public final class Apply extends Verb {
             }
             return new Target(
                     target.declared, Optional.of(hsm.login(token, Cku.CKU_SO, officer)), token.slot(), target.outcome);
+        }
+    }
+
+    /** A token that this run has created would keep its label and its PINs, whatever the corrected file says. */
+    private void takeBack(Hsm hsm, Target target, ApplyReport report) {
+        if (!report.hasCreated()) {
+            return;
+        }
+        String token = "The new token " + target.declared.label();
+        try {
+            invocation.remark(
+                    hsm.admin()
+                                    .changes()
+                                    .removeEmptyToken(
+                                            target.session.orElseThrow().handle())
+                            ? token + " has been removed again."
+                            : token + " stays, because it is no longer empty.");
+        } catch (HsmException e) {
+            invocation.remark(token + " stays: " + e.getMessage() + ". `ferrohsm token delete` removes it.");
         }
     }
 

@@ -58,6 +58,11 @@ final class ApplyReport {
                 + (hasUserPin ? "" : " It has no user PIN; `ferrohsm token unlock` sets one.")));
     }
 
+    /** Whether this run has created the present token. */
+    boolean hasCreated() {
+        return isCreated;
+    }
+
     /** The token may be as the file says, and still not work on this machine. */
     void refusesClients(String problem) {
         refusal = Optional.of("Warning: " + problem + ": " + ServiceAccount.ADVICE + ".");

@@ -23,6 +23,8 @@ public final class TokenCommand implements Noun {
                 new TokenSetPin(run),
                 new TokenUnlock(run),
                 new TokenResetTries(run),
+                new TokenResetSoPin(run),
+                new TokenResetTime(run),
                 new TokenDelete(run));
     }
 }

@@ -25,12 +25,16 @@ public enum AuditAction {
     /** A token was removed with everything in it. */
     TOKEN_DESTROY,
     TOKEN_CHANGE,
+    /** A token's time, which a wrong clock had put ahead, was set back to the clock's. */
+    TIME_RESET,
     LOGIN,
     LOGOUT,
     PIN_INIT,
     PIN_SET,
     PIN_REMOVE,
     PIN_UNLOCK,
+    /** A user has set the SO PIN, with the approval of the policy's administration. */
+    SO_PIN_RESET,
 
     OBJECT_CREATE,
     OBJECT_COPY,

@@ -86,8 +86,15 @@ record Entry(long seq, byte[] encoded, long time, @Nullable UUID boot, byte[] pr
             "COSIGNER_FAULT",
             "EVIDENCE",
             "CLIENT_TRACE");
-    private static final Set<String> ANNOUNCED_CHANGES =
-            Set.of("POLICY_CHANGE", "PEOPLE_CHANGE", "CLIENT_CHANGE", "ISSUER_CHANGE", "CHANGE_APPLY", "RESTORE");
+    private static final Set<String> ANNOUNCED_CHANGES = Set.of(
+            "POLICY_CHANGE",
+            "PEOPLE_CHANGE",
+            "CLIENT_CHANGE",
+            "ISSUER_CHANGE",
+            "CHANGE_APPLY",
+            "RESTORE",
+            "SO_PIN_RESET",
+            "TIME_RESET");
     private static final List<String> PREFIXES = List.of("client:", "person:", "owner:");
 
     static Entry of(AuditRow row) {

@@ -50,6 +50,8 @@ final class Verbs {
             PIN_SET          changed      change      a PIN[ of {user}][ with the role {role}]
             PIN_REMOVE       removed      remove      a PIN[ of {user}]
             PIN_UNLOCK       reset        reset       the count of wrong PINs
+            SO_PIN_RESET     replaced     replace     the SO PIN without knowing it
+            TIME_RESET       set          set         the token's time back[ from {from}][ to {to}]
             MODULE_DECISION  asked        ask         a module of the policy[, whose answer was {answer}]
             POLICY_CHANGE    put          put         [version {version} of ]the policy in force
             PEOPLE_CHANGE    changed      change      the approvers[: {change}]
@@ -105,6 +107,7 @@ final class Verbs {
             Map.entry("trust", "trust {key}"),
             Map.entry("template", "give {key} a template"),
             Map.entry("prune", "prune the audit log"),
+            Map.entry("time", "set the token's time back"),
             Map.entry("pin", "change a PIN"),
             Map.entry("initialise", "initialise the token"),
             Map.entry("seal", "change the seals"));

@@ -22,6 +22,7 @@ import org.ferrohsm.core.admin.ClientOperations.Client;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.governance.Registry;
+import org.ferrohsm.core.governance.TimeReset;
 import org.ferrohsm.core.governance.people.Requesters;
 import org.ferrohsm.core.session.Application;
 import org.ferrohsm.core.session.Session;
@@ -47,6 +48,14 @@ final class ClientLogin {
 
         boolean hasExpired(Clock clock) {
             return Math.max(clock.millis(), notBefore) >= credential.expires();
+        }
+
+        /** Empty unless it has expired by the token's time alone. */
+        Optional<String> expiredEarly(Clock clock) {
+            long now = clock.millis();
+            return hasExpired(clock) && now < credential.expires()
+                    ? Optional.of("the credential counts as expired, because " + TimeReset.warning(notBefore - now))
+                    : Optional.empty();
         }
     }
 
@@ -80,6 +89,11 @@ final class ClientLogin {
     /** Empty once the credential has been revoked or has expired. */
     Optional<Grant> grant(Clock clock) {
         return grant.get().filter(present -> !present.hasExpired(clock));
+    }
+
+    /** See {@link Grant#expiredEarly}. */
+    Optional<String> expiredEarly(Clock clock) {
+        return grant.get().flatMap(present -> present.expiredEarly(clock));
     }
 
     boolean isOld(Clock clock) {

@@ -120,7 +120,11 @@ public final class ClientLogins {
         Optional<Grant> grant = Optional.empty();
         try {
             grant = login.grant(clock);
-            return work.apply(login, grant.orElseThrow(ClientLogins::invalid));
+            return work.apply(
+                    login,
+                    grant.orElseThrow(() -> login.expiredEarly(clock)
+                            .map(Fault.PIN_INCORRECT::because)
+                            .orElseGet(ClientLogins::invalid)));
         } finally {
             // The service cannot free this memory itself, and would be refused for ever.
             if (grant.isEmpty() || key.service.quota().exceedsMemory() || key.service.isClosed()) {
@@ -203,8 +207,9 @@ public final class ClientLogins {
                         .presenter()
                         .map(service.account()::equals)
                         .orElse(true)) {
+            Optional<String> early = grant.expiredEarly(clock);
             String why = grant.hasExpired(clock)
-                    ? "the credential has expired"
+                    ? early.orElse("the credential has expired")
                     : "the credential is for a service under another account";
             audit.refusals()
                     .record(event.failed(Fault.PIN_INCORRECT)
@@ -212,7 +217,7 @@ public final class ClientLogins {
                             .build());
             throw Fault.PIN_INCORRECT.because(why
                     + (grant.hasExpired(clock)
-                            ? ": create a new one with `ferrohsm client`"
+                            ? (early.isPresent() ? "" : ": create a new one with `ferrohsm client`")
                             : ": if the service has moved, run `ferrohsm client reissue` as root"));
         }
         audit.append(event.detail("role", Role.USER.name()).build());

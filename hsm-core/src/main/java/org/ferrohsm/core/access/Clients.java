@@ -26,6 +26,7 @@ import org.ferrohsm.core.admin.SignInFile;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.governance.Registry;
+import org.ferrohsm.core.governance.TimeReset;
 import org.ferrohsm.core.governance.people.Requesters;
 import org.ferrohsm.core.governance.policy.FetchRules;
 import org.ferrohsm.core.service.Gate;
@@ -39,7 +40,7 @@ import org.ferrohsm.core.token.TokenKeys;
 /** Adds and removes clients and credentials. Granting access needs approval under a policy; removing and revoking never wait. */
 public final class Clients {
     private static final int MAX_CLIENTS = 256;
-    private static final int MAX_DAYS = 366;
+    static final int MAX_DAYS = 366;
 
     private static final List<Right> EVIDENCE_RIGHTS = List.of(Right.RELEASE, Right.ENCRYPT);
 
@@ -207,11 +208,15 @@ public final class Clients {
                         + " does not have the right kmip: give it that with `ferrohsm client add --replace`");
             }
             long now = Math.max(rows.state().now(), clock.millis());
+            if (expires <= now && expires > clock.millis()) {
+                throw Fault.ARGUMENTS_BAD.because("the certificate counts as expired, because "
+                        + TimeReset.warning(rows.state().ahead()));
+            }
             if (expires <= now) {
                 throw Fault.ARGUMENTS_BAD.because("the certificate expired at " + end + ": replace it for the client "
                         + name + " (its SHA-256 is " + fingerprint + ")");
             }
-            requireUnenrolled(rows, fingerprint, now);
+            requireUnenrolled(rows, fingerprint, rows.state().byClock());
             String what = "create a KMIP credential for the certificate with the SHA-256 " + fingerprint
                     + ", valid until " + end + " through " + account + " for " + describe(row.client());
             Optional<Callers> identity = Optional.of(Callers.of(Identity.ofFingerprint(fingerprint)));

@@ -35,6 +35,9 @@ record CredentialChange(
                 .stored(description, needsApproval)
                 .orElseThrow()
                 .granting(grants(move, pins));
+        if (credential.info().kmipCertificate().isEmpty()) {
+            change = change.with(CredentialStarts.with(rows, client.name(), credential.expires()));
+        }
         if (identity.isPresent()) {
             change = change.with(claims.take(rows, List.of(identity.get()), client.name(), List.of(id)));
         }
@@ -50,10 +53,13 @@ record CredentialChange(
                 && !move.staysWith(rows, asker.name());
     }
 
-    /** With the new one, and without those that have expired. */
+    /** With the new one, and without those that have expired by the clock too: the others may yet be revived. */
     private List<Credential> credentials(long now) {
         List<Credential> all = Stream.concat(
-                        row.credentials().stream().filter(each -> each.expires() > now), Stream.of(credential))
+                        row.credentials().stream()
+                                .filter(each ->
+                                        each.expires() > now - rows.state().ahead()),
+                        Stream.of(credential))
                 .toList();
         if (all.size() > MAX_CREDENTIALS) {
             throw Fault.ARGUMENTS_BAD.because(

@@ -22,8 +22,8 @@ import org.ferrohsm.core.session.Session;
 public record Enrolments(Registry registry, Clock clock) {
     private static final int MAX_ENROLMENTS = 32;
 
-    /** A client's evidence, and the time by which to judge it. */
-    public record Enrolled(List<EnrolledEvidence> evidence, long now) {}
+    /** A client's evidence, the time by which to judge it, and how far that is ahead of the clock. */
+    public record Enrolled(List<EnrolledEvidence> evidence, long now, long ahead) {}
 
     /** A clock that was set back revives nothing. */
     public Enrolled of(UUID token, String client) {
@@ -32,7 +32,8 @@ public record Enrolments(Registry registry, Clock clock) {
                         rows -> ClientRow.find(rows, client)
                                 .map(row -> new Enrolled(
                                         row.evidence(),
-                                        Math.max(clock.millis(), rows.state().now()))))
+                                        Math.max(clock.millis(), rows.state().now()),
+                                        rows.state().ahead())))
                 .orElseThrow(() -> Clients.unknown(client));
     }
 

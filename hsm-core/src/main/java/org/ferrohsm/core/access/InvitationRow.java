@@ -56,7 +56,22 @@ record InvitationRow(
                 Stream.concat(other, Stream.of(key)).toList());
     }
 
+    /** A stored row that ends so many milliseconds earlier. */
+    static byte[] endingEarlier(byte[] stored, long millis) {
+        InvitationRow row = decode(stored);
+        long end = Math.max(0, row.expires - millis);
+        return new InvitationRow(row.person, row.secret, row.log, row.origin, end, row.needsKeyFile, row.keys).encode();
+    }
+
     void store(PersonRows.Editor editor) {
+        editor.put(
+                KIND + person,
+                encode(),
+                person,
+                keys.stream().map(ReceivedKey::bytes).toList());
+    }
+
+    private byte[] encode() {
         RecordFields fields = RowFields.begin();
         fields.put(2, person);
         fields.put(3, secret);
@@ -70,11 +85,7 @@ record InvitationRow(
             item.put(2, key.confirmed ? 1 : 0);
             return item;
         });
-        editor.put(
-                KIND + person,
-                CborWriter.encode(fields.dictionary()),
-                person,
-                keys.stream().map(ReceivedKey::bytes).toList());
+        return CborWriter.encode(fields.dictionary());
     }
 
     private static InvitationRow decode(byte[] row) {

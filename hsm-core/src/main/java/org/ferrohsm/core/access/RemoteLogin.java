@@ -193,7 +193,9 @@ final class RemoteLogin implements RemoteClient {
         }
         if (now.grant.hasExpired(parts.clock())) {
             Instant expiry = Instant.ofEpochMilli(now.grant.credential().expires());
-            return Fault.PIN_LOCKED.because(ended("expired at " + expiry.truncatedTo(ChronoUnit.SECONDS)));
+            return Fault.PIN_LOCKED.because(now.grant
+                    .expiredEarly(parts.clock())
+                    .orElseGet(() -> ended("expired at " + expiry.truncatedTo(ChronoUnit.SECONDS))));
         }
         return now.terms.rights().contains(Right.REMOTE) ? null : lacksRight(name);
     }

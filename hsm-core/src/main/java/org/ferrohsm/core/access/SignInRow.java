@@ -18,6 +18,8 @@ import org.ferrohsm.core.governance.PersonRows;
 
 /** The sign-ins of one approver's key, and the last challenges that it has answered. Both lists have the oldest first. */
 record SignInRow(byte[] key, List<Entry> entries, List<byte[]> answered) {
+    static final String KIND = "sign-in/";
+
     private static final int MAX_ENTRIES = 16;
     private static final int MAX_ANSWERED = 64;
 
@@ -28,18 +30,31 @@ record SignInRow(byte[] key, List<Entry> entries, List<byte[]> answered) {
     }
 
     static String nameOf(byte[] key) {
-        return "sign-in/" + HexFormat.of().formatHex(PersonRows.idOf(key));
+        return KIND + HexFormat.of().formatHex(PersonRows.idOf(key));
     }
 
     static SignInRow of(PersonRows.Rows rows, byte[] key) {
         return rows.get(nameOf(key))
-                .map(row -> RowFields.decode(
-                        row,
-                        fields -> new SignInRow(
-                                key,
-                                RowFields.list(fields, 2, entry -> new Entry(entry.anyBytes(1), entry.number(2))),
-                                RowFields.list(fields, 3, challenge -> challenge.anyBytes(1)))))
+                .map(row -> decode(key, row))
                 .orElseGet(() -> new SignInRow(key, List.of(), List.of()));
+    }
+
+    private static SignInRow decode(byte[] key, byte[] row) {
+        return RowFields.decode(
+                row,
+                fields -> new SignInRow(
+                        key,
+                        RowFields.list(fields, 2, entry -> new Entry(entry.anyBytes(1), entry.number(2))),
+                        RowFields.list(fields, 3, challenge -> challenge.anyBytes(1))));
+    }
+
+    /** A stored row whose sign-ins end so many milliseconds earlier. */
+    static byte[] endingEarlier(byte[] stored, long millis) {
+        SignInRow row = decode(new byte[0], stored);
+        List<Entry> entries = row.entries.stream()
+                .map(entry -> new Entry(entry.digest, Math.max(0, entry.expires - millis)))
+                .toList();
+        return new SignInRow(row.key, entries, row.answered).encode();
     }
 
     Optional<Entry> find(byte[] digest, long now) {
@@ -75,6 +90,11 @@ record SignInRow(byte[] key, List<Entry> entries, List<byte[]> answered) {
     }
 
     void store(PersonRows.Editor editor, String person, AuditEvent.Builder event) {
+        editor.put(nameOf(key), encode(), person, List.of(key));
+        editor.record(event);
+    }
+
+    private byte[] encode() {
         RecordFields fields = RowFields.begin();
         RowFields.putList(fields, 2, entries, entry -> {
             RecordFields item = holding(entry.digest);
@@ -82,8 +102,7 @@ record SignInRow(byte[] key, List<Entry> entries, List<byte[]> answered) {
             return item;
         });
         RowFields.putList(fields, 3, answered, SignInRow::holding);
-        editor.put(nameOf(key), CborWriter.encode(fields.dictionary()), person, List.of(key));
-        editor.record(event);
+        return CborWriter.encode(fields.dictionary());
     }
 
     private static RecordFields holding(byte[] bytes) {

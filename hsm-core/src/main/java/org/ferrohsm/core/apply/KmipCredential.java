@@ -49,6 +49,11 @@ final class KmipCredential {
         }
     }
 
+    /** When the certificate of a credential's item ends; empty for the other kinds. */
+    static Optional<Instant> end(String item, Fields fields) {
+        return isNamed(item) ? Optional.of(Instant.parse(fields.text("until"))) : Optional.empty();
+    }
+
     private static Fields until(Instant end) {
         return Fields.NONE.with("for", "kmip").with("until", end.toString());
     }

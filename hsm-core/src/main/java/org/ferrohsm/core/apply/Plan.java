@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.apply;
 
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -89,7 +90,12 @@ public final class Plan {
 
     /** What applying the file to a token that does not exist yet would do. */
     public static Outcome forNewToken(DeclaredToken file, Options options) {
-        Plan plan = new Plan(file, TokenState.nothing(), options);
+        return forNewToken(file, options, Instant.EPOCH);
+    }
+
+    /** The same without the certificates that have expired by {@code now}. */
+    public static Outcome forNewToken(DeclaredToken file, Options options, Instant now) {
+        Plan plan = new Plan(file, TokenState.nothing(now), options);
         return plan.outcome(plan.isComplete ? Status.PLANNED : Status.INCOMPLETE, Optional.empty());
     }
 
@@ -272,7 +278,26 @@ public final class Plan {
         }
     }
 
+    /** A certificate that has expired can have no credential, and must not hold up the rest of the file. */
+    private void skipExpired(String name, Instant end) {
+        String title = Kind.CREDENTIAL + " " + name;
+        if (held.get(Kind.CREDENTIAL, name).isPresent()) {
+            boolean goes = options.prune() || losesCredentials(KmipCredential.clientOf(name));
+            put(Kind.CREDENTIAL, name, goes ? Optional.empty() : held.get(Kind.CREDENTIAL, name));
+        }
+        if (held.seen.contains(title)) {
+            seen.add(title);
+        }
+        notes.add("Warning: the certificate of the " + title + " expired at " + end
+                + ", and is left out. Replace it in the file.");
+    }
+
     private void planCredential(String name, Declared declared, boolean canStay) {
+        Optional<Instant> expired = KmipCredential.end(name, declared.fields()).filter(end -> !end.isAfter(held.now));
+        if (expired.isPresent()) {
+            skipExpired(name, expired.get());
+            return;
+        }
         Optional<Fields> before = held.get(Kind.CREDENTIAL, name);
         Fields after = declared.fields().with("account", account(before));
         // Without an id, it stands for a new credential.

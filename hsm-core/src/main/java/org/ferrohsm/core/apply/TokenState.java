@@ -3,6 +3,7 @@
 package org.ferrohsm.core.apply;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.EnumMap;
@@ -51,22 +52,30 @@ final class TokenState {
     /** The labels that are taken, but not by a key in use, each with the reason. */
     final Map<String, String> obstacles = new HashMap<>();
 
+    /** What the clock shows. */
+    final Instant now;
+
     private final Map<Kind, SortedMap<String, Fields>> items = new EnumMap<>(Kind.class);
 
-    private TokenState(Optional<PolicyDocument> policy, People people, Set<String> seen) {
+    private TokenState(Optional<PolicyDocument> policy, People people, Set<String> seen, Instant now) {
+        this.now = now;
         this.policy = policy;
         this.people = people;
         this.seen = seen;
     }
 
     /** What a new token has. */
-    static TokenState nothing() {
-        return new TokenState(Optional.empty(), People.NOBODY, Set.of());
+    static TokenState nothing(Instant now) {
+        return new TokenState(Optional.empty(), People.NOBODY, Set.of(), now);
     }
 
     static TokenState of(Changes.State state, Collection<NamedKey> keys) {
         Optional<ActivePolicy> activePolicy = state.policy();
-        TokenState held = new TokenState(activePolicy.map(ActivePolicy::policy), state.people(), state.seen());
+        TokenState held = new TokenState(
+                activePolicy.map(ActivePolicy::policy),
+                state.people(),
+                state.seen(),
+                Instant.ofEpochMilli(state.rows().state().byClock()));
         activePolicy.ifPresent(policy -> held.all(Kind.POLICY).put("", GovernanceFields.ofPolicy(policy.text())));
         held.people.all().forEach(each -> held.all(Kind.APPROVER).put(each.name(), GovernanceFields.of(each)));
         keys.forEach(held::add);

@@ -24,11 +24,13 @@ import org.ferrohsm.core.access.SignIns;
 import org.ferrohsm.core.apply.ApplyService;
 import org.ferrohsm.core.apply.IdentityRow;
 import org.ferrohsm.core.apply.Reissue;
+import org.ferrohsm.core.apply.TimeResetService;
 import org.ferrohsm.core.governance.Changes;
 import org.ferrohsm.core.governance.Governance;
 import org.ferrohsm.core.governance.PersonRows;
 import org.ferrohsm.core.governance.Registry;
 import org.ferrohsm.core.governance.RowUpdates;
+import org.ferrohsm.core.governance.TimeReset;
 import org.ferrohsm.core.governance.ledger.GovernanceTime;
 import org.ferrohsm.core.issuer.IssuerDirectory;
 import org.ferrohsm.core.issuer.Issuers;
@@ -87,6 +89,7 @@ public record ClientServices(
         ApplyService apply,
         FileForms forms,
         Reissue reissue,
+        TimeResetService time,
         JwtSigner signer,
         JwtVerifier verifier,
         LogViews log,
@@ -177,6 +180,7 @@ public record ClientServices(
                         random)),
                 new FileForms(registry, clients, claims),
                 new Reissue(registry, random),
+                new TimeResetService(new TimeReset(governance), named, runtime.sessions(), random),
                 new JwtSigner(issuers, directory, issuerKeys, random, clock),
                 new JwtVerifier(directory, issuerKeys, runtime.auditLog(), engines, clock),
                 new LogViews(

@@ -23,7 +23,7 @@ import org.ferrohsm.core.token.TokenDescription;
 public record FindingList(HsmRuntime runtime) {
     private static final List<Consumer<Examination>> OF_STORE = List.of(SpaceFindings::of, MaintenanceFindings::of);
 
-    private static final List<BiConsumer<Examination, TokenDescription>> OF_TOKEN = List.of();
+    private static final List<BiConsumer<Examination, TokenDescription>> OF_TOKEN = List.of(ClockFindings::of);
 
     /** For a process on this machine. */
     public List<Finding> examine(Caller caller, Optional<Session> session) {

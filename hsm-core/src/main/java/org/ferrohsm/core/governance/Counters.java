@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.ferrohsm.audit.cbor.CborWriter;
 import org.ferrohsm.audit.cbor.RecordFields;
@@ -99,6 +100,31 @@ final class Counters {
             state.remove(tx, firstName(each.limit, each.key));
         }
         state.count(tx, counts);
+    }
+
+    /** A period that began in the future begins now, with the uses that it has. So none ends earlier than it truly does. */
+    static void correct(TimeCorrection plan) {
+        UnaryOperator<byte[]> redated = bytes -> {
+            Count count = Count.decode(bytes);
+            return plan.isFuture(count.since.millis())
+                    ? new Count(count.since.notAfter(plan.now()), count.uses).encode()
+                    : bytes;
+        };
+        GovernanceState state = plan.rows().state();
+        SortedMap<byte[], byte[]> changed = HashTree.values();
+        state.counts(plan.rows().tx()).forEach((name, bytes) -> {
+            byte[] after = redated.apply(bytes);
+            if (!Arrays.equals(bytes, after)) {
+                changed.put(name, after);
+            }
+        });
+        plan.write(tx -> {
+            state.count(tx, changed);
+            return List.of();
+        });
+        if (changed.size() + plan.rewrite(FIRST, redated) > 0) {
+            plan.tell("the periods of limits that began in the future begin now, and keep their uses");
+        }
     }
 
     private static HsmObject of(GovernedAction action, UseLimit limit) {

@@ -83,7 +83,7 @@ final class Execution {
         Counters counters = Counters.of(tx, state, limits, action);
         Optional<String> reached = counters.reached();
         if (reached.isPresent()) {
-            return refuse(answers, Reason.QUOTA_EXCEEDED, reached.get(), reached.get());
+            return refuse(answers, Reason.QUOTA_EXCEEDED, reached.get(), reached.get() + TimeReset.note(state.ahead()));
         }
         byte[] digest = null;
         List<String> foreignApprovers = List.of();
@@ -93,11 +93,8 @@ final class Execution {
                 foreignApprovers = cosign.approval.approvers(
                         requestStore.voteCounter(), needs.terms(), activePolicy.people(), action, data, state.now());
             } catch (HsmException e) {
-                return refuse(
-                        answers,
-                        Reason.APPROVAL_REQUIRED,
-                        String.valueOf(e.getMessage()),
-                        String.valueOf(e.getMessage()));
+                String why = e.getMessage() + TimeReset.note(state.ahead());
+                return refuse(answers, Reason.APPROVAL_REQUIRED, why, why);
             }
         } else if (decision instanceof Decision.NeedsApproval needs) {
             Subject subject = action.subject(needs.terms().activationUses() == null ? data : null);

@@ -14,6 +14,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
 import org.ferrohsm.audit.cbor.CborException;
 import org.ferrohsm.audit.log.AuditLog;
+import org.ferrohsm.audit.record.AuditAction;
 import org.ferrohsm.audit.record.AuditEvent;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
@@ -121,6 +122,10 @@ public final class Governance {
             return decision.and(
                     activePolicy.policy().administration(),
                     "the policy's own quorum decides which key takes its place");
+        }
+        if (action.action() == AuditAction.SO_PIN_RESET && decision instanceof Decision.Allow) {
+            return decision.and(
+                    activePolicy.policy().administration(), "the policy's own quorum decides who becomes SO");
         }
         return action.recovery() ? activePolicy.policy().forRecovery(decision) : decision;
     }

@@ -27,7 +27,7 @@ import org.ferrohsm.store.api.StoreWriter;
  * lists the person and the keys that it is about, and it is removed with any of them.
  */
 public record PersonRows(Governance governance) {
-    private static final String PREFIX = "person/";
+    static final String PREFIX = "person/";
     private static final int ID_BYTES = 16;
 
     /** The rows of a token in one transaction. */

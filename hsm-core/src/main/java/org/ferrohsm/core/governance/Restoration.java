@@ -38,6 +38,11 @@ public final class Restoration {
         this.requestStore = new RequestStore(voteCounter, random);
     }
 
+    /** Ends the days in which a restore spares votes, which a time that is set back would begin again. */
+    static void forget(StoreWriter tx, GovernanceState state) {
+        state.remove(tx, TIME);
+    }
+
     /** When a token was last restored, by its own time. */
     public static Optional<Long> time(Registry.Rows rows) {
         return rows.get(TIME).map(row -> ByteBuffer.wrap(row).getLong());

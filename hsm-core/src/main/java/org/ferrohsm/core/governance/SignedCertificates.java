@@ -29,7 +29,7 @@ public final class SignedCertificates {
 
     private record Signer(UUID token, String account) {}
 
-    private record Signed(RequestRecord approval, long until) {}
+    private record Signed(RequestRecord approval, long time) {}
 
     private final Governance governance;
     private final Clock clock;
@@ -59,9 +59,7 @@ public final class SignedCertificates {
         if (last.size() >= MAX_KEPT) {
             last.clear();
         }
-        last.put(
-                signer(signing),
-                new Signed(approval, clock.millis() + approval.request().useWithin()));
+        last.put(signer(signing), new Signed(approval, clock.millis()));
     }
 
     /**
@@ -71,7 +69,10 @@ public final class SignedCertificates {
      */
     public boolean store(GovernedAction storing, byte[] content, Governance.Work work) {
         Signed signed = last.get(signer(storing));
-        if (signed == null || signed.until < clock.millis() || !shows(signed.approval.request(), content)) {
+        if (signed == null
+                || Math.abs(clock.millis() - signed.time)
+                        > signed.approval.request().useWithin()
+                || !shows(signed.approval.request(), content)) {
             return false;
         }
         boolean isStored = governance.store().write(tx -> {

@@ -27,25 +27,41 @@ public record TokenRemoval(Governance governance) {
             governance.slots().requireSame(tx, token.id(), token.initialisation());
             Optional<HsmException> waiting = spendApproval(tx, token, requester);
             if (waiting.isEmpty()) {
-                governance.slots().remove(tx, token);
-                // Spending an approval records the token's state, so only this last record tells verifiers that it has
-                // none.
-                governance
-                        .audit()
-                        .append(
-                                tx,
-                                AuditEvent.of(AuditAction.TOKEN_DESTROY)
-                                        .actor(requester.actor())
-                                        .token(token.id())
-                                        .detail("label", token.label())
-                                        .detail("slot", token.slot())
-                                        .build());
+                erase(tx, token, requester);
             }
             return waiting;
         });
         if (refusal.isPresent()) {
             throw refusal.get();
         }
+    }
+
+    /** Removes a token that has neither objects nor governance, and returns whether it was such. */
+    public boolean removeIfEmpty(TokenDescription token, Requester requester) {
+        return governance.store().write(tx -> {
+            governance.slots().requireSame(tx, token.id(), token.initialisation());
+            boolean isEmpty = tx.countObjects(token.id()) == 0
+                    && governance.ledger().read(tx, token.id()).isEmpty();
+            if (isEmpty) {
+                erase(tx, token, requester);
+            }
+            return isEmpty;
+        });
+    }
+
+    private void erase(StoreWriter tx, TokenDescription token, Requester requester) {
+        governance.slots().remove(tx, token);
+        // Spending an approval records the token's state, so only this last record tells verifiers that it has none.
+        governance
+                .audit()
+                .append(
+                        tx,
+                        AuditEvent.of(AuditAction.TOKEN_DESTROY)
+                                .actor(requester.actor())
+                                .token(token.id())
+                                .detail("label", token.label())
+                                .detail("slot", token.slot())
+                                .build());
     }
 
     private Optional<HsmException> spendApproval(StoreWriter tx, TokenDescription token, Requester requester) {

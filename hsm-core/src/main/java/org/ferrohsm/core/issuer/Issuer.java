@@ -58,7 +58,7 @@ record Issuer(IssuerSettings settings, IssuerKey active, IssuerKey next, List<Is
         return Stream.concat(Stream.of(active, next), retired.stream().filter(key -> !key.isDue(now)));
     }
 
-    private Stream<IssuerKey> keys() {
+    Stream<IssuerKey> keys() {
         return Stream.concat(Stream.of(active, next), retired.stream());
     }
 

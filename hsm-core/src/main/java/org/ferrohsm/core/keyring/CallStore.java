@@ -124,15 +124,26 @@ final class CallStore {
                 .filter(isClosed)
                 .map(Entry::request)
                 .collect(Collectors.toSet());
-        if (closed.isEmpty() && entries.stream().allMatch(each -> each.until > now)) {
+        if (closed.isEmpty() && entries.stream().allMatch(each -> each.until > now && !isMisdated(each))) {
             return entries;
         }
         return store.write(tx -> write(
                 tx,
                 entries(tx).stream()
-                        .map(each -> each.until == UNDECIDED && closed.contains(each.request)
-                                ? new Entry(each.id, each.request, each.digest, false, now + KEEP_MILLIS, each.meaning)
+                        .map(each -> (each.until == UNDECIDED && closed.contains(each.request)) || isMisdated(each)
+                                ? new Entry(
+                                        each.id,
+                                        each.request,
+                                        each.digest,
+                                        each.finished,
+                                        now + KEEP_MILLIS,
+                                        each.meaning)
                                 : each)));
+    }
+
+    /** Whether its last hour was begun by a clock that was ahead. */
+    private boolean isMisdated(Entry entry) {
+        return entry.until != UNDECIDED && entry.until > now + 2 * KEEP_MILLIS;
     }
 
     /** The id of a call with an idempotency key, and whether the call is kept already. Few calls are ever kept, so the id is lazy. */

@@ -25,6 +25,7 @@ import org.ferrohsm.core.admin.ServiceOperations.CallResult;
 import org.ferrohsm.core.admin.ServiceOperations.Waiting;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.core.governance.TimeReset;
 import org.ferrohsm.core.seal.evidence.Enrolment;
 import org.ferrohsm.core.seal.evidence.Evidence;
 import org.ferrohsm.core.seal.evidence.EvidenceKind;
@@ -114,8 +115,8 @@ public record Releases(KeyUses uses, Enrolments enrolments, Challenges nonces, A
                 .findFirst()
                 .orElseThrow();
         match.enrolled.until().filter(time -> time <= all.now()).ifPresent(time -> {
-            throw Fault.ACTION_PROHIBITED.because(
-                    "the evidence " + match.enrolled.name() + " expired at " + Instant.ofEpochMilli(time));
+            throw Fault.ACTION_PROHIBITED.because("the evidence " + match.enrolled.name() + " expired at "
+                    + Instant.ofEpochMilli(time) + TimeReset.note(all.ahead()));
         });
         return match;
     }

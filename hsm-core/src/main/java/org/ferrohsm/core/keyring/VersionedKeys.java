@@ -143,8 +143,9 @@ public final class VersionedKeys {
         VersionedKey versionedKey = VersionedKey.require(caller, label);
         ClientKeyVersion newest = versionedKey.newest();
         long period = TimeUnit.SECONDS.toMillis(VersionSettings.rotateAfter(newest.attributes()));
+        // A version that a wrong clock has dated far ahead is due too, or it would stay until then.
         if (period == 0
-                || named.clock().millis() - newest.stored() < period
+                || Math.abs(named.clock().millis() - newest.stored()) < period
                 || whyPaused(caller, versionedKey).isPresent()) {
             return versionedKey;
         }

@@ -21,6 +21,7 @@ import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.governance.ActivePolicy;
 import org.ferrohsm.core.governance.GovernedAction;
+import org.ferrohsm.core.governance.TimeCorrection;
 import org.ferrohsm.core.governance.policy.LifecycleRule;
 import org.ferrohsm.core.named.Change;
 import org.ferrohsm.core.named.KeyChange;
@@ -30,6 +31,7 @@ import org.ferrohsm.core.named.Version;
 import org.ferrohsm.core.profile.StateRules;
 import org.ferrohsm.core.session.Session;
 import org.ferrohsm.core.text.Glob;
+import org.ferrohsm.core.token.Identities;
 import org.ferrohsm.core.token.RowCheck;
 import org.ferrohsm.core.token.TokenAccess;
 import org.ferrohsm.crypto.object.HsmObject;
@@ -277,8 +279,12 @@ final class JobBatch implements AutoCloseable {
         };
         // Measured from the job's start, so that it does not rotate the versions that it has made.
         long since = kind == JobKind.ROTATE ? created(key) : status.since();
+        // A version that a wrong clock has dated far ahead would otherwise stay until then.
+        boolean isMisdated = kind == JobKind.ROTATE
+                && Identities.created(key.id()).orElse(0L)
+                        > lifecycle.named().clock().millis() + age.get() + TimeCorrection.SKEW.toMillis();
         return fits
-                && since < job.started() - age.get()
+                && (since < job.started() - age.get() || isMisdated)
                 && (key.holdsSecret() || (kind == JobKind.PURGE && isAlone(key)));
     }
 

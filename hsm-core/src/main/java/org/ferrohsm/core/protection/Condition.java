@@ -50,9 +50,6 @@ public enum Condition {
             "Each quorum for the key and for the administration has at least two people, also in an emergency.",
             "Raise the `count`, or remove `break-glass`."),
     SPARE_APPROVER("Each of those groups is larger than its quorum.", "Add a person to the group."),
-    SECOND_SO(
-            "Two security officers have a PIN.",
-            "A second person runs `ferrohsm user request --so`, and the SO `ferrohsm user add --so --request`."),
     SHARED_PIN(
             "No approver can ask under the shared user PIN, and then vote on that request.",
             "List who may ask in the rule's `accounts`, or record the account of each approver."),

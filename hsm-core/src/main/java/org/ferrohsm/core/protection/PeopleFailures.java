@@ -17,7 +17,6 @@ import org.ferrohsm.core.governance.policy.MatchingRules;
 import org.ferrohsm.core.governance.policy.PolicyRule;
 import org.ferrohsm.core.overview.Rosters;
 import org.ferrohsm.core.token.Holder;
-import org.ferrohsm.core.token.Role;
 import org.ferrohsm.platform.Accounts;
 
 /** The conditions on a token's approvers, PINs and credentials. */
@@ -35,12 +34,6 @@ final class PeopleFailures {
     /** What holds for all keys. */
     List<Failure> ofToken() {
         List<Failure> failures = new ArrayList<>(spare(active.policy().administration()));
-        if (token.pins().stream().filter(holder -> holder.role() == Role.SO).count() < 2) {
-            failures.add(
-                    Condition.SECOND_SO.fails(
-                            "there is only one SO PIN, and without it nobody can propose a change",
-                            "add a second SO with `ferrohsm user request NAME --so`, and then `ferrohsm user add NAME --so --request FILE`"));
-        }
         // Under version 1, the policy's own failures say this of everybody.
         if (active.policy().administersEverything()) {
             owners().ifPresent(failures::add);

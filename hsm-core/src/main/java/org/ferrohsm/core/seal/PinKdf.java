@@ -14,6 +14,8 @@ import org.ferrohsm.crypto.primitive.Argon2id;
 import org.ferrohsm.crypto.primitive.Binding;
 import org.ferrohsm.crypto.primitive.Envelope;
 import org.ferrohsm.crypto.primitive.Hkdf;
+import org.ferrohsm.crypto.primitive.HmacSha256;
+import org.ferrohsm.crypto.primitive.HostJce;
 import org.ferrohsm.crypto.primitive.PinCost;
 
 /**
@@ -106,6 +108,14 @@ public final class PinKdf {
                 })
                 .map(SecretBytes::adopt)
                 .orElseThrow(PinKdf::incorrect);
+    }
+
+    /** What stands for a PIN where it must be known again. It is no easier to guess from than a wrapped key. */
+    public byte[] digest(SecretBytes pin, byte[] context) {
+        byte[] salt = Arrays.copyOf(HostJce.sha256().digest(context), SALT_LENGTH);
+        try (SecretBytes key = wrappingKey(pin, salt, cost)) {
+            return HmacSha256.of(key, Binding.of("ferrohsm pin digest").bytes());
+        }
     }
 
     /** Takes as long as a wrong guess, and gives the same refusal. */

@@ -17,6 +17,7 @@ import org.ferrohsm.core.governance.GovernedAction;
 import org.ferrohsm.core.governance.Grants;
 import org.ferrohsm.core.governance.policy.GovernedOperation;
 import org.ferrohsm.core.governance.policy.PolicyDocument;
+import org.ferrohsm.core.secret.SecretBytes;
 import org.ferrohsm.core.session.Session;
 import org.ferrohsm.core.token.Holder;
 import org.ferrohsm.core.token.PinRequest;
@@ -78,7 +79,36 @@ public final class PinApprovals {
         return policy(session).map(any -> voted(session, AuditAction.PIN_INIT, what, what + request.text()));
     }
 
-    /** No digest of a chosen PIN is ever kept: who approves the change approves that of this account to this holder's PIN. */
+    /**
+     * For a user's replacement of the SO PIN, which only a quorum makes possible. Others may know the user's PIN, so the approval
+     * fits only this new PIN.
+     */
+    Carrier toResetOfficer(Session session, SecretBytes pin) {
+        UUID token = session.access().token();
+        if (governance.activePolicy(token) == null) {
+            throw Fault.ACTION_PROHIBITED.because(
+                    "the token has no policy, so there is no quorum that could allow this."
+                            + " If the SO PIN is only locked, the store's owner can run `ferrohsm token reset-tries`");
+        }
+        String what = "replace the SO PIN, WITHOUT KNOWING IT, with one that "
+                + session.access().holder()
+                + " has chosen, who can then do all that the SO can; approve only if somebody who should be SO has read"
+                + " this request's id to you";
+        GovernedAction action = new GovernedAction(
+                token,
+                Gate.requester(session),
+                AuditAction.SO_PIN_RESET,
+                GovernedOperation.PIN,
+                null,
+                null,
+                null,
+                null,
+                what);
+        return change -> governance.perform(
+                action, admin.pins().digestAsSuccessor(token, Holder.SO, pin), tx -> List.of(change.make(tx)));
+    }
+
+    /** No digest of a chosen PIN is kept: who approves the change approves that of this account to this holder's PIN. */
     private Carrier carrier(Session session, AuditAction action, String what, Holder holder) {
         String whose = holder.role()
                 + (holder.isNamed() ? " " + holder.name() : "")

@@ -305,6 +305,20 @@ public final class SessionService {
         return access.keys().tokenKey().copy();
     }
 
+    /** A user replaces the SO's PIN, which is forgotten or locked, once the policy's administration has approved that (ADR 99). */
+    public void resetOfficerPin(Session session, SecretBytes pin) {
+        session.application().caller().requireOfficer("replace the SO PIN");
+        TokenAccess access = session.access();
+        TokenDescription token = token(session);
+        if (access.role() != Role.USER) {
+            throw Fault.USER_NOT_LOGGED_IN.because("replacing the SO PIN needs a user's PIN: log in as a user");
+        }
+        try (SecretBytes tokenKey = access.keys().tokenKey().copy()) {
+            TokenAdmin.Carrier carrier = approvals.toResetOfficer(session, pin);
+            admin.setPin(actor(session), token, Holder.SO, pin, tokenKey, AuditAction.SO_PIN_RESET, carrier);
+        }
+    }
+
     /** Changes the PIN of who is logged in, the user's if nobody is (section 5.5.9). */
     public void setPin(Session session, SecretBytes oldPin, SecretBytes newPin) {
         session.application().caller().requireLocal("change a PIN");

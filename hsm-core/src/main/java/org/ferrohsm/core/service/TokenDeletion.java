@@ -7,10 +7,13 @@ import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.governance.TokenRemoval;
 import org.ferrohsm.core.secret.SecretBytes;
 import org.ferrohsm.core.session.Application;
+import org.ferrohsm.core.session.Session;
 import org.ferrohsm.core.token.Holder;
+import org.ferrohsm.core.token.Role;
 import org.ferrohsm.core.token.Slots;
 import org.ferrohsm.core.token.TokenAdmin;
 import org.ferrohsm.core.token.TokenDescription;
+import org.ferrohsm.core.token.TokenKeys;
 
 /**
  * Checks who deletes a token. {@link TokenRemoval} then asks its quorum.
@@ -41,6 +44,19 @@ public record TokenDeletion(Slots slots, TokenAdmin admin, TokenRemoval removal,
                     "only the drop-in for SoftHSM2 deletes a token without its SO PIN: use `ferrohsm token delete`");
         }
         remove(application, unused(application, slot));
+    }
+
+    /** For the SO of a token that was created for a change that has been refused. Returns whether it is gone. */
+    public boolean deleteIfEmpty(Session session) {
+        if (session.access().role() != Role.SO) {
+            throw Fault.USER_NOT_LOGGED_IN.because("only the SO can delete a token: log in as SO");
+        }
+        TokenKeys keys = session.access().keys();
+        return slots.token(session.slot())
+                .filter(token -> token.id().equals(keys.token())
+                        && token.initialisation().equals(keys.initialisation()))
+                .filter(token -> removal.removeIfEmpty(token, Gate.requester(session)))
+                .isPresent();
     }
 
     private TokenDescription unused(Application application, long slot) {

@@ -85,6 +85,22 @@ public final class HashTree {
         return reader(tx, token, digest).get(name);
     }
 
+    /** All values, which takes a read for each page. */
+    public SortedMap<byte[], byte[]> all(StoreReader tx, UUID token, byte[] digest) {
+        SortedMap<byte[], byte[]> all = values();
+        collect(tx, token, prefix, digest, all);
+        return all;
+    }
+
+    private void collect(StoreReader tx, UUID token, String place, byte[] digest, SortedMap<byte[], byte[]> all) {
+        SortedMap<byte[], byte[]> page = decode(page(tx, token, place, digest));
+        if (place.length() == prefix.length() + levels) {
+            all.putAll(page);
+        } else {
+            page.forEach((key, below) -> collect(tx, token, place + Character.forDigit(key[0], 16), below, all));
+        }
+    }
+
     /** Gets values as {@link HashTree#get} does. */
     interface Reader {
         Optional<byte[]> get(byte[] name);

@@ -38,6 +38,8 @@ public final class PinGuard {
 
     private static final String REMEDY = "the store's owner can run `ferrohsm token reset-tries`";
 
+    private static final String OFFICERS_REMEDY = ". If it is forgotten, see `ferrohsm token reset-so-pin`";
+
     private final TokenStore store;
     private final RootKey root;
     private final PinKdf kdf;
@@ -214,6 +216,12 @@ public final class PinGuard {
         return new NewPin(token, holder, kdf.wrapForHash(hash, tokenKey, associated(token, holder)));
     }
 
+    /** What stands for {@code pin} as the successor of the holder's present PIN. */
+    public byte[] digestAsSuccessor(UUID token, Holder holder, SecretBytes pin) {
+        return kdf.digest(
+                pin, store.read(tx -> PinRow.read(tx, token, key())).pin(holder).wrapped());
+    }
+
     /** Whether somebody else may know a person's PIN. */
     public enum Standing {
         /** The person has no PIN. */
@@ -278,7 +286,7 @@ public final class PinGuard {
             }
             if (pin.tries() >= limit) {
                 throw Fault.PIN_LOCKED.because("the PIN for " + holder + " of token " + token + " is locked after "
-                        + pin.tries() + " wrong tries: " + REMEDY);
+                        + pin.tries() + " wrong tries: " + REMEDY + (holder.equals(Holder.SO) ? OFFICERS_REMEDY : ""));
             }
             if (user.isLimited()) {
                 reserve(tx, new AccountTries(token, holder), user.account());

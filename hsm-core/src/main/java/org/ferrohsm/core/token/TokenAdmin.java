@@ -353,7 +353,7 @@ public final class TokenAdmin {
         if (isConfirmed) {
             pins.confirm(tx, pin);
         }
-        if (action == AuditAction.PIN_INIT) {
+        if (action != AuditAction.PIN_SET) {
             LoginMark.change(tx, token.id(), pin.holder(), random);
         }
         return event(actor, token, pin.holder(), action);

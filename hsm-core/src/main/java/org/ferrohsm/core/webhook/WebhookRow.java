@@ -11,6 +11,7 @@ import org.ferrohsm.core.admin.WebhookFile;
 import org.ferrohsm.core.admin.WebhookOperations.Webhook;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.governance.Registry;
+import org.ferrohsm.core.governance.TimeCorrection;
 
 /**
  * A webhook as the token stores it.
@@ -41,24 +42,41 @@ public record WebhookRow(Webhook webhook, byte[] digest, long since) {
         if (before.isEmpty() && rows.all(KIND).size() >= MAX_WEBHOOKS) {
             throw Fault.ARGUMENTS_BAD.because("a token can have at most " + MAX_WEBHOOKS + " webhooks");
         }
+        long since = before.map(WebhookRow::since).orElseGet(rows.state()::byClock);
+        return new Registry.Change(
+                (before.isEmpty() ? "add" : "replace") + " the webhook " + webhook.name() + "; format: "
+                        + webhook.format() + "; host: " + webhook.host() + "; SHA-256 of its URL: " + webhook.address(),
+                true,
+                KIND + webhook.name(),
+                new WebhookRow(webhook, digest, since).encode());
+    }
+
+    /** Needs approval, unlike the removal of a client: it would silence what watches the administrators. */
+    public static Registry.Change remove(String name) {
+        return new Registry.Change("remove the webhook " + name, true, KIND + name, null);
+    }
+
+    /** One that was added in the future would be silent until then. It rather tells some events twice. */
+    public static void correct(TimeCorrection plan) {
+        for (WebhookRow row : all(plan.rows())) {
+            if (plan.isFuture(row.since)) {
+                long since = Math.min(row.since - plan.back(), plan.now());
+                byte[] content = new WebhookRow(row.webhook, row.digest, since).encode();
+                plan.put(new Registry.Change("", false, KIND + row.webhook.name(), content));
+                plan.tell("the webhook " + row.webhook.name() + " tells of events since " + TimeCorrection.time(since));
+            }
+        }
+    }
+
+    private byte[] encode() {
         RecordFields fields = RowFields.begin();
         fields.put(2, webhook.name());
         fields.put(3, webhook.format());
         fields.put(4, webhook.host());
         fields.put(5, webhook.address());
         fields.put(6, digest);
-        fields.put(7, before.map(WebhookRow::since).orElseGet(rows.state()::now));
-        return new Registry.Change(
-                (before.isEmpty() ? "add" : "replace") + " the webhook " + webhook.name() + "; format: "
-                        + webhook.format() + "; host: " + webhook.host() + "; SHA-256 of its URL: " + webhook.address(),
-                true,
-                KIND + webhook.name(),
-                CborWriter.encode(fields.dictionary()));
-    }
-
-    /** Needs approval, unlike the removal of a client: it would silence what watches the administrators. */
-    public static Registry.Change remove(String name) {
-        return new Registry.Change("remove the webhook " + name, true, KIND + name, null);
+        fields.put(7, since);
+        return CborWriter.encode(fields.dictionary());
     }
 
     private static WebhookRow decode(byte[] row) {

@@ -100,6 +100,13 @@ public interface ChangeOperations {
      */
     boolean createToken(String label, Optional<String> profile, SecretBytes soPin, SecretBytes userPin);
 
+    /**
+     * For the SO: takes back {@link #createToken}, unless the token has got an object, a policy, a person or a client since.
+     *
+     * @return whether the token is gone
+     */
+    boolean removeEmptyToken(long session);
+
     /** For an SO who is one of the daemon's officers: applies what the file says about the session's token. */
     Outcome apply(long session, Declaration declaration, Options options);
 

@@ -48,4 +48,30 @@ public interface TokenOperations {
 
     /** Forgets all wrong tries at the PINs of a token. For the store's owner. */
     void resetTries(long slot);
+
+    /** Replaces the SO PIN for a user who is logged in, once the administration quorum of the token's policy has approved that. */
+    void resetSoPin(long session, SecretBytes pin);
+
+    /**
+     * What setting a token's time back does.
+     *
+     * @param isNeeded false if no time is ahead of the clock, and so nothing is done
+     * @param from the token's time, in milliseconds since 1970
+     * @param to the clock's
+     * @param requests how many open requests end
+     * @param revived the credentials that become valid again
+     * @param corrected what else gets another time
+     * @param remaining what keeps a wrong time, and what to do about it
+     */
+    record TimeReport(
+            boolean isNeeded,
+            long from,
+            long to,
+            long requests,
+            List<String> revived,
+            List<String> corrected,
+            List<String> remaining) {}
+
+    /** For the SO: sets the token's time back to the clock's. Under a policy, its administration quorum must approve. */
+    TimeReport resetTime(long session, boolean isDryRun);
 }

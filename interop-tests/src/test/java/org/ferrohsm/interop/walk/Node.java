@@ -121,6 +121,12 @@ public final class Node implements AutoCloseable {
 
     /** Starts the daemon with another clock, and with something between the core and its store. */
     public void start(Clock clock, UnaryOperator<TokenStore> between) {
+        Instant started = clock.instant();
+        start(clock, () -> Duration.between(started, clock.instant()).toNanos(), between);
+    }
+
+    /** The same with a monotonic count that does not follow the clock. */
+    public void start(Clock clock, LongSupplier nanos, UnaryOperator<TokenStore> between) {
         // HsmHost.open would write records with the machine's time.
         HsmHost host = unchecked(() -> {
             Constructor<HsmHost> unopened =
@@ -128,11 +134,7 @@ public final class Node implements AutoCloseable {
             unopened.setAccessible(true);
             return unopened.newInstance(config(), (Consumer<String>) line -> {}, (LongSupplier) System::nanoTime);
         });
-        Instant started = clock.instant();
-        HsmRuntime runtime = HsmRuntime.open(
-                config(),
-                clock,
-                () -> Duration.between(started, clock.instant()).toNanos());
+        HsmRuntime runtime = HsmRuntime.open(config(), clock, nanos);
         replace(runtime.store(), "raw", raw -> between.apply((TokenStore) raw));
         replace(host, "runtime", none -> runtime);
         serve(host);

@@ -38,6 +38,8 @@ final class EventTables {
             "PIN_SET",
             "PIN_REMOVE",
             "PIN_UNLOCK",
+            "SO_PIN_RESET",
+            "TIME_RESET",
             "POLICY_CHANGE",
             "PEOPLE_CHANGE",
             "CHANGE_APPLY",

@@ -18,6 +18,11 @@ record LocalChanges(LocalAdministration hsm) implements ChangeOperations {
     }
 
     @Override
+    public boolean removeEmptyToken(long session) {
+        return hsm.runtime().tokenDeletion().deleteIfEmpty(hsm.session(session));
+    }
+
+    @Override
     public Outcome apply(long session, Declaration declaration, Options options) {
         return hsm.services().apply().apply(hsm.session(session), declaration, options);
     }

@@ -77,6 +77,16 @@ record LocalTokens(LocalAdministration hsm) implements TokenOperations {
         hsm.runtime().slots().resetTries(hsm.application(), slot);
     }
 
+    @Override
+    public void resetSoPin(long session, SecretBytes pin) {
+        hsm.runtime().sessions().resetOfficerPin(hsm.session(session), pin);
+    }
+
+    @Override
+    public TimeReport resetTime(long session, boolean isDryRun) {
+        return hsm.services().time().run(hsm.session(session), isDryRun);
+    }
+
     private static Holder holder(String name, boolean officer) {
         return Holder.named(officer ? Role.SO : Role.USER, name);
     }

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.ferrohsm.audit.record.AuditText;
 import org.ferrohsm.core.backup.ChainFile;
 import org.ferrohsm.core.backup.continuous.PlaceRows.Earlier;
@@ -45,6 +46,7 @@ final class Retention {
      * @param beforeEach may end the work by throwing
      */
     boolean apply(Chain current, boolean alwaysTries, Runnable beforeEach) throws IOException {
+        redate();
         List<Earlier> earlier = parts.store().read(rows::earlier);
         long erased = parts.store()
                 .read(tx -> Journal.load(parts.entries(), tx))
@@ -94,6 +96,16 @@ final class Retention {
             state.failedTrial = "";
         });
         return true;
+    }
+
+    /** A chain that ended by a clock that was ahead has its days from now. */
+    private void redate() {
+        long now = parts.clock().millis();
+        Predicate<Earlier> isMisdated = old -> old.endedMillis() > now + YOUNG.toMillis();
+        if (parts.store().read(rows::earlier).stream().anyMatch(isMisdated)) {
+            rows.update((tx, state) -> rows.changeEarlier(
+                    tx, all -> all.replaceAll(old -> isMisdated.test(old) ? new Earlier(old.chain(), now) : old)));
+        }
     }
 
     private boolean passesTrial(Chain chain, long now, Runnable beforeEach) {

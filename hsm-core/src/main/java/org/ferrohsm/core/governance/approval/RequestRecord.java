@@ -12,6 +12,7 @@ import org.ferrohsm.audit.cbor.CborValue;
 import org.ferrohsm.audit.cbor.CborWriter;
 import org.ferrohsm.audit.cbor.RecordFields;
 import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.core.governance.policy.GovernedOperation;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,9 +43,11 @@ public record RequestRecord(
         return new RequestRecord(request, RequestState.PENDING, new TreeMap<>(), null, request.uses(), null);
     }
 
-    /** Whether its time is over. */
+    /** Whether its time is over. A review waits for its approvers, so that no step of the clock gets rid of one. */
     public boolean isOverdue(long now) {
-        return (state == RequestState.PENDING && now >= request.decideBy())
+        return (state == RequestState.PENDING
+                        && now >= request.decideBy()
+                        && request.subject().operation() != GovernedOperation.REVIEW)
                 || (state == RequestState.APPROVED && usableUntil != null && now >= usableUntil);
     }
 

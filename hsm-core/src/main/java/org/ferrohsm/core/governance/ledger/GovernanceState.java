@@ -42,7 +42,8 @@ public final class GovernanceState {
 
     private final long changes;
     private final long recorded;
-    private final GovernanceTime.Mark time;
+    private GovernanceTime.Mark time;
+    private long ahead;
     private byte[] counts;
 
     private GovernanceState(
@@ -109,7 +110,10 @@ public final class GovernanceState {
 
     /** A copy for a new transaction, at the present time. */
     GovernanceState reopened(GovernanceTime clock) {
-        return new GovernanceState(token, sealer, new TreeMap<>(rows), changes, recorded, clock.now(time), counts);
+        GovernanceState copy =
+                new GovernanceState(token, sealer, new TreeMap<>(rows), changes, recorded, clock.now(time), counts);
+        copy.ahead = Math.max(0, copy.now() - clock.clock().millis());
+        return copy;
     }
 
     /** A copy with one more change, whose last audit record has this number. */
@@ -134,6 +138,22 @@ public final class GovernanceState {
     /** The moment of which {@link #now} is the time of day. */
     public GovernanceTime.Mark moment() {
         return time;
+    }
+
+    /** By how many milliseconds {@link #now} is ahead of the clock. */
+    public long ahead() {
+        return ahead;
+    }
+
+    /** What the clock shows, or {@link #now} if that is earlier. */
+    public long byClock() {
+        return now() - ahead;
+    }
+
+    /** Gives up what the time is ahead. This is the only way in which it goes back. */
+    public void takeTimeOfClock() {
+        time = time.notAfter(byClock());
+        ahead = 0;
     }
 
     /** How often governance has changed. */
@@ -220,6 +240,11 @@ public final class GovernanceState {
     /** A count by its name of {@link HashTree#NAME} bytes, empty if there is none. */
     public Optional<byte[]> count(StoreReader tx, byte[] name) {
         return COUNTS.get(tx, token, counts, name);
+    }
+
+    /** All counts by their names. */
+    public SortedMap<byte[], byte[]> counts(StoreReader tx) {
+        return COUNTS.all(tx, token, counts);
     }
 
     /** Puts or replaces counts. */

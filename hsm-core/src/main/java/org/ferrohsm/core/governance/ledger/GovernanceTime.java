@@ -32,6 +32,11 @@ public record GovernanceTime(Clock clock, LongSupplier nanos, String boot) {
                     ? Math.max(0, nanos - earlier.nanos) / NANOS_PER_MILLI
                     : millis - earlier.millis;
         }
+
+        /** The same moment of its boot, at a time of day that is {@code latest} at most. */
+        public Mark notAfter(long latest) {
+            return new Mark(Math.min(millis, latest), nanos, boot);
+        }
     }
 
     /** The present, which is never before {@code last}. */

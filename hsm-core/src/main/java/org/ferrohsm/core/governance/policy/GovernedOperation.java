@@ -62,7 +62,9 @@ public enum GovernedOperation {
     /** The SO gives a key a template for the keys that come from it. Decided like {@link #CERTIFICATE}. */
     TEMPLATE,
     /** Old records of the audit log move to an archive. Decided like {@link #CERTIFICATE}. */
-    PRUNE;
+    PRUNE,
+    /** The token's time is set back. Always decided by the policy's own quorum. */
+    TIME;
 
     private static final Map<Long, GovernedOperation> USES = Map.of(
             Cka.CKA_SIGN, SIGN,
@@ -101,7 +103,8 @@ public enum GovernedOperation {
                 || this == REVIEW
                 || this == SEAL
                 || this == STATE
-                || this == CHANGE;
+                || this == CHANGE
+                || this == TIME;
     }
 
     /**

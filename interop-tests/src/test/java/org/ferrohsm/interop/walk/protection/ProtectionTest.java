@@ -138,11 +138,6 @@ class ProtectionTest {
                         TWO, "{\"group\": \"release\", \"count\": 1}", "one person is enough for the rule \"release\"");
             case SPARE_APPROVER ->
                 amending(TWO, "{\"group\": \"release\", \"count\": 3}", "nobody in the group \"release\" is spare");
-            case SECOND_SO ->
-                new Case(
-                        () -> server.approved("user remove olga --so" + SO),
-                        "add a second SO",
-                        () -> enrol("otto", " --so", ""));
             case SHARED_PIN ->
                 amending(
                         ReleaseServer.ACCOUNTS + PASSKEYS,

@@ -54,7 +54,6 @@ final class ReleaseServer implements AutoCloseable {
                 "setup --signs files --name acme --url http://localhost:8080 --approvers ann,bob,eve --ci token --ci-owner dev"
                         + " --public-keys " + node.file("keys") + " --out " + node.file("files"));
         server.run("token init --label acme --profile " + profile + SO + USER);
-        server.run("user add olga --so --new-pin env:SO_PIN" + SO);
         server.keepOnlyTheFirstKey();
         server.edit("policy.json", "\"passkeys\"", ACCOUNTS + "\"passkeys\"");
         Files.delete(server.verificationKey());
