@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.cli;
 
+import java.time.ZoneOffset;
+import java.time.LocalDate;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -186,5 +188,41 @@ class CrlApprovalTest extends LineTest {
         approve(waiting);
         user(undo);
         assertEquals(0, user("cert issued root --revoked --json").json().size());
+    }
+
+    @Test
+    void lists_omit_ended_certificates_only_once_the_administration_has_approved_a_date() throws Exception {
+        Script.run(folder, """
+                openssl req -x509 -newkey ed25519 -nodes -keyout ca.key -out ca.pem -subj /CN=ca
+                openssl req -new -newkey ed25519 -nodes -keyout web.key -out web.csr -subj /CN=web
+                openssl x509 -req -in web.csr -CA ca.pem -CAkey ca.key -set_serial 1 -days -1 -out ended.pem
+                openssl x509 -req -in web.csr -CA ca.pem -CAkey ca.key -set_serial 2 -days 30 -out valid.pem
+                cat ca.key ca.pem > root.pem
+                """);
+        user("key import %root.pem");
+        enact("""
+                "rules": [{"name": "other", "keys": {"labels": ["other"]}, "operations": ["sign"], "effect": "deny"}]""");
+        user("cert revoke root --certificate %ended.pem --reason key-compromise");
+        user("cert revoke root --certificate %valid.pem");
+        String omit = " --omit-ended-before " + LocalDate.now(ZoneOffset.UTC);
+        assertContains(user(CRL + omit).err(), "Nothing more is omitted");
+        assertEquals(2, entries(CRL));
+        Files.copy(folder.resolve("root.crl"), folder.resolve("full.crl"));
+        user(ExitCode.USAGE, CRL + " --omit-ended-before 2999-01-01");
+
+        Outcome waiting = user(ExitCode.APPROVAL_NEEDED, CRL + omit);
+        assertContains(shown(waiting, "").replaceAll("\\s+", " "), "omit 1 revoked certificate that ended before");
+        assertEquals(2, entries(CRL));
+        approve(waiting);
+
+        assertEquals(1, entries(CRL + omit));
+        assertEquals(1, entries(CRL + omit + " --previous %full.crl"));
+        assertEquals(2, user("cert issued root --revoked --json").json().size());
+        assertContains(user("cert revoke root --serial 1").out(), "with the reason key-compromise");
+        assertEquals(1, entries(CRL));
+    }
+
+    private int entries(String command) {
+        return user(command + " --json").json().get("entries").asInt();
     }
 }

@@ -2,6 +2,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.cli.cert;
 
+import org.ferrohsm.core.boot.Machine;
+import java.time.format.DateTimeParseException;
+import java.time.ZoneOffset;
+import java.time.LocalDate;
+import java.time.Instant;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -77,6 +82,13 @@ public final class CertCrl extends Verb {
     @Nullable
     ListHash hash;
 
+    @Option(
+            names = "--omit-ended-before",
+            paramLabel = "DATE",
+            description = "from now on, leave out the revoked certificates that ended before this day in UTC, e.g. 2026-01-01")
+    @Nullable
+    String omitEndedBefore;
+
     @Option(names = "--newest", description = "write the newest list again, and sign nothing")
     boolean newest;
 
@@ -99,6 +111,7 @@ public final class CertCrl extends Verb {
         if (newest && (days != null || hash != null)) {
             throw new CliException(ExitCode.USAGE, "--newest signs nothing, so it takes neither --days nor --hash");
         }
+        Optional<Instant> omitted = Optional.ofNullable(omitEndedBefore).map(this::day);
         List<Path> earlier = new ArrayList<>(previous);
         outFile().map(Durable::part).ifPresent(NewFile::requireNew);
         outFile().filter(Files::exists).ifPresent(earlier::add);
@@ -106,10 +119,35 @@ public final class CertCrl extends Verb {
             Session session = pin.login(invocation, hsm, choice.in(hsm));
             Ca ca = Ca.of(hsm, session, key.one(hsm, session));
             earlier.forEach(file -> merge(ca, file));
+            omitted.ifPresent(before -> omit(ca, before));
             write(newest ? published(ca) : sign(ca));
             report(ca.status());
         }
         return ExitCode.OK;
+    }
+
+    /** An approval is for one date, so a time that is relative to now would never get one. */
+    private Instant day(String text) {
+        if (newest) {
+            throw new CliException(ExitCode.USAGE, "--newest signs nothing, so it cannot omit anything");
+        }
+        try {
+            Instant day = LocalDate.parse(text).atStartOfDay(ZoneOffset.UTC).toInstant();
+            if (day.isAfter(Instant.EPOCH) && day.isBefore(Machine.clock().instant())) {
+                return day;
+            }
+        } catch (DateTimeParseException e) {
+            // It gets the same answer.
+        }
+        throw new CliException(ExitCode.USAGE, "--omit-ended-before takes a day in the past, such as 2026-01-01");
+    }
+
+    private void omit(Ca ca, Instant before) {
+        long count = ca.operations().omitEnded(ca.session(), ca.key().uuid(), before.toEpochMilli());
+        invocation.remark(
+                count > 0
+                        ? "Lists now omit " + Plural.of(count, "more revocation") + ". `cert issued` still shows them."
+                        : "Nothing more is omitted. The token must know a certificate's end, and have signed a list after it.");
     }
 
     private void merge(Ca ca, Path file) {

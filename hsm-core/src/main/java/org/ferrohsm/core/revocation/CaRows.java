@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.revocation;
 
+import java.util.Objects;
+import java.util.stream.Collectors;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -77,6 +79,11 @@ final class CaRows {
             return false;
         }
         found.forEach((serial, time) -> times.putIfAbsent(serial, time));
+        saveInvalidSince(times);
+        return true;
+    }
+
+    private void saveInvalidSince(SortedMap<BigInteger, Long> times) {
         RecordFields row = RowFields.begin();
         RowFields.putList(row, 2, List.copyOf(times.entrySet()), entry -> {
             RecordFields fields = new RecordFields();
@@ -85,7 +92,6 @@ final class CaRows {
             return fields;
         });
         changed.put(INVALID + summary.id(), CborWriter.encode(row.dictionary()));
-        return true;
     }
 
     /** What the CA's lists must have. Release 1.0.0 records it only in the published list. */
@@ -119,11 +125,48 @@ final class CaRows {
         }
     }
 
-    /** The entries of the list that is published. */
+    /** The entries of the list that is published, without those that have been omitted since. */
     Set<BigInteger> published() {
-        return rows.get(LIST + summary.id())
-                .map(list -> ListContent.read(list).entries().keySet())
-                .orElse(Set.of());
+        return rows.get(LIST + summary.id()).stream()
+                .flatMap(list -> ListContent.read(list).entries().keySet().stream())
+                .filter(revoked()::containsKey)
+                .collect(Collectors.toSet());
+    }
+
+    /** A certificate's revocation, also if lists omit it. */
+    Optional<Revocation> revocation(BigInteger serial) {
+        return Optional.ofNullable(revoked().get(serial))
+                .or(() -> rows.state().beside(rows.tx(), omittedName(serial)).map(CaRows::decodeOmitted));
+    }
+
+    /** Moves revocations to rows of their own, which no list is made from. */
+    void omit(List<BigInteger> serials) {
+        SortedMap<BigInteger, Long> times = invalidSince();
+        int timesBefore = times.size();
+        for (BigInteger serial : serials) {
+            Revocation revocation = Objects.requireNonNull(revoked().remove(serial));
+            RecordFields fields = RowFields.begin();
+            fields.put(2, revocation.time());
+            fields.put(3, revocation.reason().code());
+            fields.put(4, times.remove(serial));
+            beside.put(omittedName(serial), CborWriter.encode(fields.dictionary()));
+        }
+        if (times.size() < timesBefore) {
+            saveInvalidSince(times);
+        }
+        saveRevoked();
+    }
+
+    private static Revocation decodeOmitted(byte[] row) {
+        return RowFields.decode(row, fields -> {
+            fields.optionalNumber(4);
+            return new Revocation(
+                    fields.number(2), RevocationReason.of(fields.number(3)).orElseThrow(IllegalArgumentException::new), true);
+        });
+    }
+
+    private String omittedName(BigInteger serial) {
+        return prefix() + "omitted/" + serial.toString(16);
     }
 
     void saveRevoked() {

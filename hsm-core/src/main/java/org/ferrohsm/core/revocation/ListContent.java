@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.revocation;
 
+import static org.ferrohsm.core.admin.AuthorityOperations.MAX_ENTRIES;
 import java.math.BigInteger;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -43,9 +44,6 @@ record ListContent(
         long nextUpdate,
         SortedMap<BigInteger, Revocation> entries,
         SortedMap<BigInteger, Long> invalidSince) {
-    /** So that a list in PEM stays below the 1 MiB that the command reads. */
-    static final int MAX_ENTRIES = 10_000;
-
     /** RFC 5280 allows 20 bytes, and later lists need room above it. */
     private static final int MAX_NUMBER_BITS = 158;
 
@@ -94,7 +92,7 @@ record ListContent(
     static void requireRoom(int entries) {
         if (entries > MAX_ENTRIES) {
             throw Fault.DATA_LEN_RANGE.because("a list can have at most " + MAX_ENTRIES
-                    + " entries: move to a new CA, and revoke or distrust this one");
+                    + " entries: make room with `ferrohsm cert crl NAME --omit-ended-before DATE`, or move to a new CA");
         }
     }
 

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.revocation;
 
+import java.util.TreeMap;
+import java.util.Map;
 import java.math.BigInteger;
 import java.time.Duration;
 import java.time.Instant;
@@ -224,7 +226,7 @@ public record RevocationLists(Revocations revocations, CryptoService crypto) {
                     && ListIssuer.isComplete(der)
                     && rows.otherIssuer(issuer).isEmpty();
             List<BigInteger> unlisted = list.entries().keySet().stream()
-                    .filter(serial -> Optional.ofNullable(revoked.get(serial))
+                    .filter(serial -> rows.revocation(serial)
                             .filter(Revocation::listed)
                             .isEmpty())
                     .toList();
@@ -233,7 +235,9 @@ public record RevocationLists(Revocations revocations, CryptoService crypto) {
                             .filter(serial -> !revoked.containsKey(serial))
                             .count(),
                     publishes);
-            boolean addsDates = rows.addInvalidSince(list.invalidSince());
+            Map<BigInteger, Long> dates = new TreeMap<>(list.invalidSince());
+            dates.keySet().removeIf(serial -> !revoked.containsKey(serial) && rows.revocation(serial).isPresent());
+            boolean addsDates = rows.addInvalidSince(dates);
             if (!isNewer && unlisted.isEmpty() && !addsDates) {
                 return new Planned<>(taken, Optional.empty());
             }

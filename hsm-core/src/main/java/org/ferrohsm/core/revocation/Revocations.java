@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.revocation;
 
+import org.ferrohsm.core.admin.AuthorityOperations.ListInfo;
 import java.math.BigInteger;
 import java.time.Clock;
 import java.time.Instant;
@@ -47,7 +48,7 @@ public record Revocations(Registry registry, RowUpdates updates, Clock clock) {
             // Issuing must not read the revocations, and a new certificate has none.
             Issued view = known.filter(row -> !row.isFromList())
                     .orElseGet(() -> IssuedRow.of(certificate))
-                    .view(known.isPresent() ? rows.revoked().get(certificate.serial()) : null);
+                    .view(known.isPresent() ? rows.revocation(certificate.serial()).orElse(null) : null);
             if (known.isPresent() && !known.get().isFromList()) {
                 return new Planned<>(view, Optional.empty());
             }
@@ -65,7 +66,7 @@ public record Revocations(Registry registry, RowUpdates updates, Clock clock) {
                     return new IssuedPage(
                             LongStream.range(first, end)
                                     .mapToObj(rows::issued)
-                                    .map(row -> row.view(rows.revoked().get(row.serial())))
+                                    .map(row -> row.view(rows.revocation(row.serial()).orElse(null)))
                                     .toList(),
                             end < all ? Optional.of(end) : Optional.empty());
                 })
@@ -82,7 +83,7 @@ public record Revocations(Registry registry, RowUpdates updates, Clock clock) {
         }
         return change(ca, rows -> {
             IssuedRow row = rows.issued(serial).orElseThrow(Revocations::unknown);
-            Issued before = row.view(rows.revoked().get(serial));
+            Issued before = row.view(rows.revocation(serial).orElse(null));
             if (before.revocation().isPresent()) {
                 return new Planned<>(before, Optional.empty());
             }
@@ -105,7 +106,8 @@ public record Revocations(Registry registry, RowUpdates updates, Clock clock) {
         BigInteger serial = X509.serial(serialNumber);
         return change(ca, rows -> {
             IssuedRow row = rows.issued(serial).orElseThrow(Revocations::unknown);
-            Revocation revocation = rows.revoked().remove(serial);
+            Revocation revocation = rows.revocation(serial).orElse(null);
+            rows.revoked().remove(serial);
             if (revocation == null || revocation.listed()) {
                 throw Fault.ACTION_PROHIBITED.because(
                         revocation == null
@@ -119,6 +121,35 @@ public record Revocations(Registry registry, RowUpdates updates, Clock clock) {
                     row.view(null),
                     about(ca, AuditAction.CERT_UNREVOKE, row),
                     administered(ca, AuditAction.CERT_UNREVOKE, text));
+        });
+    }
+
+    /**
+     * Lets later lists omit the revoked certificates that ended before a time, and returns how many those are. Each must be in a list
+     * that was signed after its end (RFC 5280 section 3.3).
+     */
+    public long omitEnded(CaKey ca, long before) {
+        if (before > clock.millis()) {
+            throw Fault.ARGUMENTS_BAD.because("lists can omit only certificates that have ended: choose a date in the past");
+        }
+        return change(ca, rows -> {
+            long limit = Math.min(before, rows.summary().list().map(ListInfo::thisUpdate).orElse(0L));
+            List<BigInteger> ended = rows.published().stream()
+                    .filter(serial -> rows.issued(serial)
+                            .filter(row -> !row.isFromList() && row.notAfter() < limit)
+                            .isPresent())
+                    .toList();
+            if (ended.isEmpty()) {
+                return new Planned<>(0L, Optional.empty());
+            }
+            rows.omit(ended);
+            String text = "let the revocation list " + ca.id() + " of " + GovernedAction.version(ca.key()) + " omit "
+                    + ended.size() + " revoked " + (ended.size() == 1 ? "certificate" : "certificates") + " that ended before "
+                    + Instant.ofEpochMilli(before) + ". Whoever checks an earlier signature will no longer see that they were revoked";
+            return rows.saved(
+                    (long) ended.size(),
+                    ca.event(AuditAction.OBJECT_CHANGE).detail("change", text),
+                    administered(ca, AuditAction.OBJECT_CHANGE, text));
         });
     }
 

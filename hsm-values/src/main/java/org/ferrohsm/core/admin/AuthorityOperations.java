@@ -13,6 +13,9 @@ import java.util.stream.Stream;
  * CA's private key, and needs a user's login. Serial numbers are in hexadecimal, and times in milliseconds since 1970.
  */
 public interface AuthorityOperations {
+    /** The most entries of a list, so that one in PEM stays below the 1 MiB that the command reads. */
+    int MAX_ENTRIES = 10_000;
+
     /** The reasons of RFC 5280 section 5.3.1, without those for holds. */
     enum RevocationReason {
         UNSPECIFIED(0),
@@ -89,7 +92,13 @@ public interface AuthorityOperations {
     /** Takes over the entries and the number of a list that this key has signed. Returns how many revocations were missing. */
     long merge(long session, UUID key, byte[] list);
 
-    /** The TBSCertList with every revocation. It is {@code earlier}, if that still fits, so that its approval does too. */
+    /**
+     * Lets later lists omit the revoked certificates that ended before a time, if the published list is later than their end. They stay
+     * recorded. Under a policy, its administration must approve. Returns how many they are.
+     */
+    long omitEnded(long session, UUID key, long before);
+
+    /** The TBSCertList with every revocation that is not omitted. It is {@code earlier}, if that still fits, so that its approval does too. */
     byte[] prepare(long session, UUID key, long days, ListHash hash, Optional<byte[]> earlier);
 
     /**

@@ -39,6 +39,11 @@ record LocalAuthorities(LocalAdministration hsm) implements AuthorityOperations 
     }
 
     @Override
+    public long omitEnded(long session, UUID key, long before) {
+        return revocations().omitEnded(authority(session, key), before);
+    }
+
+    @Override
     public byte[] prepare(long session, UUID key, long days, ListHash hash, Optional<byte[]> earlier) {
         return lists().prepare(authority(session, key), days, hash, earlier);
     }
