@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.cli.audit;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +18,8 @@ import org.ferrohsm.cli.output.ExitCode;
 import org.ferrohsm.core.admin.AuditOperations;
 import org.ferrohsm.core.admin.Maintenance;
 import org.ferrohsm.core.boot.PagedLog;
+import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.core.maintenance.ArchiveAttachments;
 import org.ferrohsm.core.maintenance.AuditService;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -75,8 +78,26 @@ public final class AuditPrune extends Verb {
             Pruning.Archive archive = readBack(file);
             audit.prune(archive.name(), archive.first(), archive.end(), archive.lastLeaf());
             tell(file.toString(), archive.first(), archive.end());
+            try {
+                audit.closeAnchors().forEach(warning -> invocation.remark("Warning: " + warning + "."));
+                moveAttachments(
+                        audit, file.resolveSibling(file.getFileName() + ArchiveAttachments.SUFFIX), archive.end());
+            } catch (HsmException | CliException | IOException e) {
+                invocation.remark("Warning: ended requests and receipts stay until the next prune: " + e.getMessage());
+            }
         }
         return ExitCode.OK;
+    }
+
+    private void moveAttachments(AuditOperations audit, Path zip, long first) throws IOException {
+        ArchiveAttachments attachments =
+                ArchiveAttachments.of(audit, invocation.config().evidenceFolder(), first);
+        if (!attachments.isEmpty()) {
+            NewFile.writeBytes(zip, true, attachments::write);
+            NewFile.sync(zip);
+            attachments.remove();
+            invocation.remark("Moved their ended requests and receipts to " + zip + ". Keep that file too.");
+        }
     }
 
     /** The archive is about to be the only copy, so it must be on the disk and complete. */

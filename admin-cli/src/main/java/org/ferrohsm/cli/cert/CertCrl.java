@@ -2,15 +2,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.cli.cert;
 
-import org.ferrohsm.core.boot.Machine;
-import java.time.format.DateTimeParseException;
-import java.time.ZoneOffset;
-import java.time.LocalDate;
-import java.time.Instant;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -36,6 +35,7 @@ import org.ferrohsm.cli.pki.UnsignedList;
 import org.ferrohsm.client.Session;
 import org.ferrohsm.core.admin.AuthorityOperations.AuthorityStatus;
 import org.ferrohsm.core.admin.AuthorityOperations.ListHash;
+import org.ferrohsm.core.boot.Machine;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.platform.Durable;
 import org.jspecify.annotations.Nullable;
@@ -85,7 +85,8 @@ public final class CertCrl extends Verb {
     @Option(
             names = "--omit-ended-before",
             paramLabel = "DATE",
-            description = "from now on, leave out the revoked certificates that ended before this day in UTC, e.g. 2026-01-01")
+            description =
+                    "from now on, leave out the revoked certificates that ended before this day in UTC, e.g. 2026-01-01")
     @Nullable
     String omitEndedBefore;
 

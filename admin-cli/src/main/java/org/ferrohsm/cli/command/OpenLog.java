@@ -3,16 +3,19 @@
 package org.ferrohsm.cli.command;
 
 import java.nio.file.Files;
+import java.util.function.LongUnaryOperator;
 import java.util.function.Supplier;
 import org.ferrohsm.cli.output.CliException;
 import org.ferrohsm.cli.output.ExitCode;
 import org.ferrohsm.core.admin.AuditEvents.EventFilter;
 import org.ferrohsm.core.admin.AuditEvents.EventPage;
+import org.ferrohsm.core.admin.AuditOperations;
 import org.ferrohsm.core.anchor.AnchorCopies;
 import org.ferrohsm.core.boot.HsmAudit;
 import org.ferrohsm.core.boot.HsmConfig;
 import org.ferrohsm.core.boot.PagedLog;
 import org.ferrohsm.core.config.ConfigKey;
+import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.maintenance.AuditService;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The audit log, open for one run of the command.
  *
+ * @param firstSince from a time in milliseconds to a record before which all are older
  * @param stateUnknown why the tokens cannot be compared with the log, null if they can
  * @param rootDamaged whether that reason is damage to the root key
  * @param anchors the configured ones
@@ -27,6 +31,7 @@ import org.jspecify.annotations.Nullable;
 public record OpenLog(
         AuditService service,
         Events events,
+        LongUnaryOperator firstSince,
         @Nullable String stateUnknown,
         boolean rootDamaged,
         Supplier<AnchorCopies> anchors,
@@ -45,6 +50,7 @@ public record OpenLog(
             return new OpenLog(
                     new AuditService(new PagedLog(daemon.admin().audit())),
                     daemon.admin().audit()::events,
+                    millis -> firstSince(daemon.admin().audit(), millis),
                     null,
                     false,
                     () -> ConfiguredAnchors.of(invocation, daemon.admin().audit()),
@@ -56,12 +62,25 @@ public record OpenLog(
             return new OpenLog(
                     local.service(),
                     local.events()::search,
+                    local.events()::firstSince,
                     local.stateUnknown(),
                     local.isRootDamaged(),
                     () -> ConfiguredAnchors.of(invocation, null),
                     local::close);
         } catch (HsmException e) {
             throw Hsm.openFailure(e);
+        }
+    }
+
+    /** A daemon of an earlier release cannot tell. */
+    private static long firstSince(AuditOperations audit, long millis) {
+        try {
+            return audit.firstSince(millis);
+        } catch (HsmException e) {
+            if (e.fault() != Fault.FUNCTION_NOT_SUPPORTED) {
+                throw e;
+            }
+            return 0;
         }
     }
 

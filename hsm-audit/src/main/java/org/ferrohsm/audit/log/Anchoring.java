@@ -207,7 +207,7 @@ public final class Anchoring implements Checkpoints.Listener, AutoCloseable {
         return all;
     }
 
-    /** Sets each anchor's checkpoints of archived records apart, and returns a sentence for each in which they stay. */
+    /** Sets each anchor's checkpoints of archived records apart, and returns a warning for each in which they stay. */
     List<String> closeArchived() {
         Optional<Anchor.Boundary> boundary = senders.isEmpty() ? Optional.empty() : tree.boundary();
         return boundary.stream()
@@ -215,9 +215,8 @@ public final class Anchoring implements Checkpoints.Listener, AutoCloseable {
                         .flatMap(sender -> sender
                                 .startClosing(end)
                                 .join()
-                                .map(why -> "The anchor " + sender.spool().name()
-                                        + " keeps the checkpoints of the archived records among the others: " + why
-                                        + ".")
+                                .map(why -> "the anchor " + sender.spool().name()
+                                        + " keeps the checkpoints of the archived records among the others: " + why)
                                 .stream()))
                 .toList();
     }

@@ -110,7 +110,7 @@ public final class Pruning {
         return closeAnchors();
     }
 
-    /** Closes each anchor at the end of the archived records, and returns a sentence for each that stays as it was. */
+    /** Closes each anchor at the end of the archived records, and returns a warning for each that stays as it was. */
     public List<String> closeAnchors() {
         return anchoring.closeArchived();
     }

@@ -78,6 +78,15 @@ public final class EventLog {
         return new Search(reader()).page(filter, cursor, limit, newestFirst);
     }
 
+    /** A record before which all are older than a time and, as far as the index knows, readable. A clock may have been set back. */
+    public long firstSince(long millis) {
+        LogReader log = reader();
+        return log.forwards(new Query(List.of(), millis, Long.MAX_VALUE, true), 0, log.end)
+                .mapToLong(Entry::seq)
+                .findFirst()
+                .orElse(log.end);
+    }
+
     /** The newest events that match, without damaged records. */
     public List<Event> newest(EventFilter filter, int count) {
         return newest(filter, Long.MAX_VALUE, count, event -> true);

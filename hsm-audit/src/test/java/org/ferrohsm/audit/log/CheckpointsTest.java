@@ -156,6 +156,18 @@ class CheckpointsTest {
     }
 
     @Test
+    void a_longer_interval_delays_a_checkpoint_but_not_the_end_of_a_day() {
+        long year = Duration.ofDays(365).toMillis();
+        checkpoints.make();
+        logins(1);
+        time.forward(Duration.ofMinutes(5));
+        assertTrue(checkpoints.isDue(Duration.ofMinutes(5).toMillis()));
+        assertFalse(checkpoints.isDue(year));
+        time.forward(Duration.ofDays(1));
+        assertTrue(checkpoints.isDue(year));
+    }
+
+    @Test
     void records_that_have_a_checkpoint_are_not_read_again_for_the_next() throws Exception {
         logins(2000);
         checkpoints.make();

@@ -3,22 +3,46 @@
 package org.ferrohsm.core.anchor;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.ferrohsm.audit.log.AnchorException;
 import org.ferrohsm.audit.tlog.SignedNote;
 import org.ferrohsm.platform.Durable;
 
 /** What an anchor gives in return for a checkpoint, in a folder of its own, a file for each. */
-final class Receipts {
+public final class Receipts {
     private static final String LATEST = "latest";
+    private static final Pattern NAME = Pattern.compile("(?:tsa|witness)-[0-9a-f]+.00([0-9]{18})\\.(?:checkpoint|tsr)");
 
     private final Path folder;
 
     Receipts(Path folder) {
         this.folder = folder;
+    }
+
+    /** The receipts of all anchors in {@code audit.anchor.folder} for checkpoints of fewer than {@code size} records, in order. */
+    public static List<Path> before(Path anchorFolder, long size) throws IOException {
+        if (!Files.isDirectory(anchorFolder)) {
+            return List.of();
+        }
+        try (Stream<Path> files = Files.walk(anchorFolder, 2, FileVisitOption.FOLLOW_LINKS)) {
+            return files.filter(file -> {
+                        Matcher name =
+                                NAME.matcher(anchorFolder.relativize(file).toString());
+                        return name.matches() && Long.parseLong(name.group(1)) < size;
+                    })
+                    .sorted()
+                    .toList();
+        } catch (UncheckedIOException e) {
+            throw e.getCause();
+        }
     }
 
     /** Keeps a receipt durably under the checkpoint's number of records. */

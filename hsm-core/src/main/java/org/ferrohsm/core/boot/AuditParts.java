@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.boot;
 
+import java.time.Duration;
 import org.ferrohsm.audit.log.Anchoring;
 import org.ferrohsm.audit.log.AuditLog;
 import org.ferrohsm.audit.log.AuditSettings;
@@ -23,7 +24,8 @@ record AuditParts(
         Checkpoints checkpoints,
         UsageLeases leases,
         LogEntries entries,
-        EventLog events) {
+        EventLog events,
+        Duration checkpointInterval) {
     /** Refuses a store that an anchor contradicts. */
     static AuditParts open(HsmConfig config, LayeredStore store, AuditSettings settings, Engines engines) {
         AuditLog log = AuditLog.open(store, settings, store.longestHead());
@@ -49,11 +51,12 @@ record AuditParts(
                 checkpoints,
                 new UsageLeases(log, config.leaseTerms(), settings.nanos()),
                 entries,
-                EventLog.of(store, entries));
+                EventLog.of(store, entries),
+                Duration.ofSeconds(config.values().number(ConfigKey.AUDIT_CHECKPOINT_SECONDS)));
     }
 
     AuditWorker startWorker() {
-        return new AuditWorker(checkpoints, anchoring, log, leases, events);
+        return new AuditWorker(checkpoints, checkpointInterval, anchoring, log, leases, events);
     }
 
     Pruning pruning(TokenStore store) {

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.boot;
 
+import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -25,6 +26,7 @@ final class AuditWorker implements AutoCloseable {
     private static final int BLOCKS_PER_SECOND = 8;
 
     private final Checkpoints checkpoints;
+    private final Duration interval;
     private final Anchoring anchoring;
     private final AuditLog audit;
     private final UsageLeases leases;
@@ -33,9 +35,16 @@ final class AuditWorker implements AutoCloseable {
     private final CountDownLatch ending = new CountDownLatch(1);
     private boolean failing;
 
-    AuditWorker(Checkpoints checkpoints, Anchoring anchoring, AuditLog audit, UsageLeases leases, EventLog events) {
+    AuditWorker(
+            Checkpoints checkpoints,
+            Duration interval,
+            Anchoring anchoring,
+            AuditLog audit,
+            UsageLeases leases,
+            EventLog events) {
         this.leases = leases;
         this.checkpoints = checkpoints;
+        this.interval = interval;
         this.anchoring = anchoring;
         this.audit = audit;
         this.events = events;
@@ -61,7 +70,7 @@ final class AuditWorker implements AutoCloseable {
 
     private void work() {
         audit.refusals().closeExpired();
-        if (checkpoints.isDue()) {
+        if (checkpoints.isDue(interval.toMillis())) {
             checkpoints.make();
         }
         leases.closeTallied(checkpoints::untallied);

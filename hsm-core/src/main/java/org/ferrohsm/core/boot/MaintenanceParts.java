@@ -12,6 +12,7 @@ import org.ferrohsm.core.anchor.AnchorCopies;
 import org.ferrohsm.core.backup.continuous.ContinuousBackups;
 import org.ferrohsm.core.config.ConfigKey;
 import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.core.governance.EndedRequests;
 import org.ferrohsm.core.governance.ErasedTokens;
 import org.ferrohsm.core.governance.Governance;
 import org.ferrohsm.core.governance.Registry;
@@ -73,6 +74,8 @@ record MaintenanceParts(
                         config.proxies(),
                         config.evidenceFolder().resolve("seen")),
                 auditing.pruning(store),
+                new EndedRequests(governance),
+                config.evidenceFolder(),
                 pruning,
                 continuous,
                 config.storeFile(),

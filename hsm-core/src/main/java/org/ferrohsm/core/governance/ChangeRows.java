@@ -59,10 +59,24 @@ final class ChangeRows {
         }
     }
 
+    /** Removes what is kept beside a request that is over. A change that was made stays in the history. */
+    static void forget(StoreWriter tx, GovernanceState state, UUID request) {
+        text(tx, state, request).ifPresent(text -> {
+            String last = REQUEST + HexFormat.of().formatHex(ChangeText.digestOf(text));
+            if (state.beside(tx, last).map(ChangeRows::id).equals(Optional.of(request))) {
+                state.removeBeside(tx, last);
+            }
+            state.removeBeside(tx, TEXT + request);
+        });
+    }
+
+    private static UUID id(byte[] row) {
+        return UUID.fromString(new String(row, StandardCharsets.US_ASCII));
+    }
+
     /** The newest request for this text, whoever asked. */
     static Optional<UUID> lastRequest(StoreReader tx, GovernanceState state, ChangeText change) {
-        return state.beside(tx, lastRequest(change))
-                .map(id -> UUID.fromString(new String(id, StandardCharsets.US_ASCII)));
+        return state.beside(tx, lastRequest(change)).map(ChangeRows::id);
     }
 
     private static String lastRequest(ChangeText change) {

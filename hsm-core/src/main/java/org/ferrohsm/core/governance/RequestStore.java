@@ -46,7 +46,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The open requests of a token. Everything happens inside the caller's transaction, on its book. */
 final class RequestStore {
-    private static final String ROW = "request/";
+    static final String ROW = "request/";
     private static final String RESULT = "result/";
     /** The detail by which records of an emergency are found; it says whose approval was missing. */
     private static final String BREAK_GLASS = "break-glass";

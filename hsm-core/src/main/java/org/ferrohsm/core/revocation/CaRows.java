@@ -2,16 +2,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.revocation;
 
-import java.util.Objects;
-import java.util.stream.Collectors;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.ferrohsm.audit.cbor.CborWriter;
 import org.ferrohsm.audit.cbor.RecordFields;
 import org.ferrohsm.audit.cbor.RowFields;
@@ -161,7 +161,9 @@ final class CaRows {
         return RowFields.decode(row, fields -> {
             fields.optionalNumber(4);
             return new Revocation(
-                    fields.number(2), RevocationReason.of(fields.number(3)).orElseThrow(IllegalArgumentException::new), true);
+                    fields.number(2),
+                    RevocationReason.of(fields.number(3)).orElseThrow(IllegalArgumentException::new),
+                    true);
         });
     }
 

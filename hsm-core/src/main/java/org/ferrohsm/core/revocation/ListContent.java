@@ -3,6 +3,7 @@
 package org.ferrohsm.core.revocation;
 
 import static org.ferrohsm.core.admin.AuthorityOperations.MAX_ENTRIES;
+
 import java.math.BigInteger;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -91,8 +92,9 @@ record ListContent(
 
     static void requireRoom(int entries) {
         if (entries > MAX_ENTRIES) {
-            throw Fault.DATA_LEN_RANGE.because("a list can have at most " + MAX_ENTRIES
-                    + " entries: make room with `ferrohsm cert crl NAME --omit-ended-before DATE`, or move to a new CA");
+            throw Fault.DATA_LEN_RANGE.because(
+                    "a list can have at most " + MAX_ENTRIES
+                            + " entries: make room with `ferrohsm cert crl NAME --omit-ended-before DATE`, or move to a new CA");
         }
     }
 

@@ -2,18 +2,18 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.revocation;
 
-import java.util.TreeMap;
-import java.util.Map;
 import java.math.BigInteger;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.ferrohsm.audit.record.AuditAction;
@@ -226,9 +226,8 @@ public record RevocationLists(Revocations revocations, CryptoService crypto) {
                     && ListIssuer.isComplete(der)
                     && rows.otherIssuer(issuer).isEmpty();
             List<BigInteger> unlisted = list.entries().keySet().stream()
-                    .filter(serial -> rows.revocation(serial)
-                            .filter(Revocation::listed)
-                            .isEmpty())
+                    .filter(serial ->
+                            rows.revocation(serial).filter(Revocation::listed).isEmpty())
                     .toList();
             Taken taken = new Taken(
                     unlisted.stream()
@@ -236,7 +235,9 @@ public record RevocationLists(Revocations revocations, CryptoService crypto) {
                             .count(),
                     publishes);
             Map<BigInteger, Long> dates = new TreeMap<>(list.invalidSince());
-            dates.keySet().removeIf(serial -> !revoked.containsKey(serial) && rows.revocation(serial).isPresent());
+            dates.keySet()
+                    .removeIf(serial -> !revoked.containsKey(serial)
+                            && rows.revocation(serial).isPresent());
             boolean addsDates = rows.addInvalidSince(dates);
             if (!isNewer && unlisted.isEmpty() && !addsDates) {
                 return new Planned<>(taken, Optional.empty());

@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.revocation;
 
-import org.ferrohsm.core.admin.AuthorityOperations.ListInfo;
 import java.math.BigInteger;
 import java.time.Clock;
 import java.time.Instant;
@@ -16,6 +15,7 @@ import org.ferrohsm.audit.record.AuditEvent;
 import org.ferrohsm.core.admin.AuthorityOperations.AuthorityStatus;
 import org.ferrohsm.core.admin.AuthorityOperations.Issued;
 import org.ferrohsm.core.admin.AuthorityOperations.IssuedPage;
+import org.ferrohsm.core.admin.AuthorityOperations.ListInfo;
 import org.ferrohsm.core.admin.AuthorityOperations.Revocation;
 import org.ferrohsm.core.admin.AuthorityOperations.RevocationReason;
 import org.ferrohsm.core.fault.Fault;
@@ -48,7 +48,10 @@ public record Revocations(Registry registry, RowUpdates updates, Clock clock) {
             // Issuing must not read the revocations, and a new certificate has none.
             Issued view = known.filter(row -> !row.isFromList())
                     .orElseGet(() -> IssuedRow.of(certificate))
-                    .view(known.isPresent() ? rows.revocation(certificate.serial()).orElse(null) : null);
+                    .view(
+                            known.isPresent()
+                                    ? rows.revocation(certificate.serial()).orElse(null)
+                                    : null);
             if (known.isPresent() && !known.get().isFromList()) {
                 return new Planned<>(view, Optional.empty());
             }
@@ -66,7 +69,8 @@ public record Revocations(Registry registry, RowUpdates updates, Clock clock) {
                     return new IssuedPage(
                             LongStream.range(first, end)
                                     .mapToObj(rows::issued)
-                                    .map(row -> row.view(rows.revocation(row.serial()).orElse(null)))
+                                    .map(row -> row.view(
+                                            rows.revocation(row.serial()).orElse(null)))
                                     .toList(),
                             end < all ? Optional.of(end) : Optional.empty());
                 })
@@ -130,10 +134,12 @@ public record Revocations(Registry registry, RowUpdates updates, Clock clock) {
      */
     public long omitEnded(CaKey ca, long before) {
         if (before > clock.millis()) {
-            throw Fault.ARGUMENTS_BAD.because("lists can omit only certificates that have ended: choose a date in the past");
+            throw Fault.ARGUMENTS_BAD.because(
+                    "lists can omit only certificates that have ended: choose a date in the past");
         }
         return change(ca, rows -> {
-            long limit = Math.min(before, rows.summary().list().map(ListInfo::thisUpdate).orElse(0L));
+            long limit = Math.min(
+                    before, rows.summary().list().map(ListInfo::thisUpdate).orElse(0L));
             List<BigInteger> ended = rows.published().stream()
                     .filter(serial -> rows.issued(serial)
                             .filter(row -> !row.isFromList() && row.notAfter() < limit)
@@ -144,8 +150,10 @@ public record Revocations(Registry registry, RowUpdates updates, Clock clock) {
             }
             rows.omit(ended);
             String text = "let the revocation list " + ca.id() + " of " + GovernedAction.version(ca.key()) + " omit "
-                    + ended.size() + " revoked " + (ended.size() == 1 ? "certificate" : "certificates") + " that ended before "
-                    + Instant.ofEpochMilli(before) + ". Whoever checks an earlier signature will no longer see that they were revoked";
+                    + ended.size() + " revoked " + (ended.size() == 1 ? "certificate" : "certificates")
+                    + " that ended before "
+                    + Instant.ofEpochMilli(before)
+                    + ". Whoever checks an earlier signature will no longer see that they were revoked";
             return rows.saved(
                     (long) ended.size(),
                     ca.event(AuditAction.OBJECT_CHANGE).detail("change", text),

@@ -15,6 +15,7 @@ import org.ferrohsm.core.ck.Ckm;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.governance.ActivePolicy;
 import org.ferrohsm.core.governance.Administration;
+import org.ferrohsm.core.governance.EndedRequests;
 import org.ferrohsm.core.governance.Governance;
 import org.ferrohsm.core.governance.GovernedAction;
 import org.ferrohsm.core.governance.ImpliedOperations;
@@ -198,6 +199,10 @@ public final class GovernanceService {
     /** See {@link Governance#standing}. */
     public RequestState standing(UUID token, UUID request) {
         return governance.standing(token, request);
+    }
+
+    public EndedRequests endedRequests() {
+        return new EndedRequests(governance);
     }
 
     /** See {@link Administration#vote}. */

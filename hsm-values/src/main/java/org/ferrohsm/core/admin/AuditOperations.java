@@ -59,6 +59,12 @@ public interface AuditOperations {
     /** The records before {@code end}, with their checkpoint and the head that the log had there. */
     record EndedSegment(long end, String checkpoint, byte[] head) {}
 
+    /** A request for approval, in its token. */
+    record RequestId(UUID token, UUID request) {}
+
+    /** A request that is over, with its votes (docs/spec/approval.md), and the change or the list of files that it was about. */
+    record EndedRequest(RequestId id, byte[] record, Optional<byte[]> text) {}
+
     Summary summary();
 
     /** Some records from {@code seq} on. The tail has states only if {@code withStates} asks for them. */
@@ -66,6 +72,9 @@ public interface AuditOperations {
 
     /** Some events. The first cursor is 0 or, with {@code newestFirst}, {@link Long#MAX_VALUE}. */
     EventPage events(EventFilter filter, long cursor, long limit, boolean newestFirst);
+
+    /** The number of the first record with this time or a later one, found by the index; that of the next record if there is none. */
+    long firstSince(long millis);
 
     /** Signs a checkpoint of the log as it is now. */
     SignedCheckpoint checkpoint();
@@ -87,4 +96,13 @@ public interface AuditOperations {
 
     /** For the store's owner: deletes the records of an archive. {@code name} is recorded, never opened. */
     void prune(String name, long first, long end, byte[] lastLeaf);
+
+    /** For the store's owner: closes each anchor where the archived records end. Returns a warning for each that stays as it was. */
+    List<String> closeAnchors();
+
+    /** For the store's owner: some of the requests that are over and were opened in archived records; none at the end. */
+    List<EndedRequest> endedRequests(Optional<RequestId> after);
+
+    /** For the store's owner: deletes such requests, and ignores any other. */
+    void removeRequests(List<RequestId> requests);
 }

@@ -98,6 +98,10 @@ public enum ConfigKey {
             "audit.lease.seconds",
             number(60, 1, ANY).checkedOnUse(),
             "How long one lease lasts at most, in seconds. It also ends at midnight UTC."),
+    AUDIT_CHECKPOINT_SECONDS(
+            "audit.checkpoint.seconds",
+            number(60, 1, 3600),
+            "How long a record waits for its checkpoint at most, in seconds. Until an anchor has that, a rollback of the record cannot be shown."),
     AUDIT_KEY_FOLDER(
             "audit.key.folder",
             path("${config}"),

@@ -72,6 +72,13 @@ record LocalAudit(LocalAdministration hsm) implements AuditOperations {
         return runtime.events().search(filter, cursor, limit, newestFirst);
     }
 
+    @Override
+    public long firstSince(long millis) {
+        HsmRuntime runtime = hsm.asOfficer("read the audit log");
+        RunningCall.slow();
+        return runtime.events().firstSince(millis);
+    }
+
     private static Tail tail(AuditSource.End end) {
         List<TokenState> states = new ArrayList<>();
         if (end.stateRoots() != null) {
@@ -153,11 +160,33 @@ record LocalAudit(LocalAdministration hsm) implements AuditOperations {
     @Override
     public void prune(String name, long first, long end, byte[] lastLeaf) {
         pruning()
-                .prune(
+                .delete(
                         new Pruning.Archive(name, first, end, lastLeaf),
                         (about, change) -> hsm.runtime()
                                 .pruningApprovals()
                                 .record(Gate.requester(hsm.application()), about, change));
+    }
+
+    @Override
+    public List<String> closeAnchors() {
+        return asOwner().pruning().closeAnchors();
+    }
+
+    @Override
+    public List<EndedRequest> endedRequests(Optional<RequestId> after) {
+        return asOwner().governance().endedRequests().page(after);
+    }
+
+    @Override
+    public void removeRequests(List<RequestId> requests) {
+        asOwner().governance().endedRequests().remove(requests);
+    }
+
+    /** For what follows a prune, which has had its approval. */
+    private HsmRuntime asOwner() {
+        hsm.application().caller().requireOwner("prune the audit log");
+        RunningCall.slow();
+        return hsm.runtime();
     }
 
     /** Both steps ask for the approval, so that no archive is written in vain. The second spends it. */

@@ -98,7 +98,7 @@ public record ChangeText(List<Item> items) {
         return digestOf(encode());
     }
 
-    static byte[] digestOf(byte[] text) {
+    public static byte[] digestOf(byte[] text) {
         return Digests.of(PURPOSE, text);
     }
 

@@ -2,8 +2,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.maintenance.upkeep;
 
+import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,8 +29,10 @@ import org.ferrohsm.core.backup.place.Place;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.governance.Requester;
+import org.ferrohsm.core.maintenance.ArchiveAttachments;
 import org.ferrohsm.crypto.primitive.HostJce;
 import org.ferrohsm.platform.Durable;
+import org.ferrohsm.platform.PrivateFiles;
 import org.ferrohsm.store.api.StoreWriter;
 
 /** Moves the log's records to an archive in the places of {@code backup.to}. It asks for the same approvals as any other pruning. */
@@ -147,16 +151,71 @@ final class Archiving {
             }
             VerifyReport report = PlacedArchives.verify(place, List.of(file), List.of());
             List<String> warnings = damage(report);
-            parts.pruning()
+            warnings.addAll(parts.pruning()
                     .prune(
                             report.asArchive(AuditText.bounded(file.nameIn(place))),
                             (about, change) -> parts.approvals()
-                                    .record(requester, about, change.andThen(tx -> remember(tx, kept))));
+                                    .record(requester, about, change.andThen(tx -> remember(tx, kept)))));
+            warnings.addAll(moveAttachments(file, place));
             parts.store().reclaimSpace();
             return new Maintenance.Archive(file.nameIn(place), file.first(), file.end(), warnings);
         } catch (IOException | HsmException e) {
             discardUnused(file, place);
             throw e;
+        }
+    }
+
+    /** They are deleted once {@code first} has given them back. Returns what has failed, which does not undo the prune. */
+    private List<String> moveAttachments(ArchiveFile file, Place first) {
+        String name = file.name() + ArchiveAttachments.SUFFIX;
+        try {
+            ArchiveAttachments attachments =
+                    ArchiveAttachments.of(parts.endedRequests(), parts.anchorFolder(), file.end());
+            if (attachments.isEmpty()) {
+                return List.of();
+            }
+            Path zip = PrivateFiles.createTempFile("ferrohsm-archive");
+            try {
+                try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(zip))) {
+                    attachments.write(out);
+                }
+                put(zip, name, first);
+                attachments.remove();
+                return copy(zip, name, first);
+            } finally {
+                Files.deleteIfExists(zip);
+            }
+        } catch (IOException | HsmException e) {
+            return List.of("ended requests and receipts stay until the next archive: " + e.getMessage());
+        }
+    }
+
+    private List<String> copy(Path zip, String name, Place first) {
+        List<String> failures = new ArrayList<>();
+        for (Place place : parts.backups().configured()) {
+            try {
+                if (!place.name().equals(first.name())) {
+                    put(zip, name, place);
+                }
+            } catch (IOException e) {
+                failures.add("copy " + name + " from " + first.name() + " to " + place.name() + ", which has failed: "
+                        + e.getMessage());
+            }
+        }
+        return failures;
+    }
+
+    private static void put(Path content, String name, Place place) throws IOException {
+        MessageDigest sent = HostJce.sha256();
+        MessageDigest stored = HostJce.sha256();
+        try (InputStream in = new DigestInputStream(Files.newInputStream(content), sent)) {
+            place.add(name, in);
+        }
+        try (InputStream in = new DigestInputStream(place.read(name), stored)) {
+            in.transferTo(OutputStream.nullOutputStream());
+        }
+        if (!MessageDigest.isEqual(sent.digest(), stored.digest())) {
+            throw new IOException(place.name() + "/" + name + " is not as it was written");
         }
     }
 

@@ -13,6 +13,7 @@ import org.ferrohsm.audit.log.Checkpoints;
 import org.ferrohsm.audit.log.Pruning;
 import org.ferrohsm.core.anchor.AnchorCopies;
 import org.ferrohsm.core.backup.continuous.ContinuousBackups;
+import org.ferrohsm.core.governance.EndedRequests;
 import org.ferrohsm.core.governance.StorePolicyEnforcer;
 import org.ferrohsm.core.maintenance.AuditService;
 import org.ferrohsm.core.token.Transactions;
@@ -22,6 +23,7 @@ import org.ferrohsm.store.api.TokenStore;
  * What the daily work on one store needs.
  *
  * @param anchors opens the configured anchors for one comparison
+ * @param anchorFolder has the anchors' receipts
  * @param approvals those for pruning
  * @param storeFile empty for a store that is in none
  * @param mayDelete false for a node of a cluster, whose role cannot delete records
@@ -36,6 +38,8 @@ public record UpkeepParts(
         Anchoring anchoring,
         Supplier<AnchorCopies> anchors,
         Pruning pruning,
+        EndedRequests endedRequests,
+        Path anchorFolder,
         StorePolicyEnforcer approvals,
         ContinuousBackups backups,
         Optional<Path> storeFile,

@@ -4,12 +4,16 @@ package org.ferrohsm.interop.walk.rewind;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.interop.walk.Answer;
 import org.ferrohsm.interop.walk.Node;
 import org.ferrohsm.interop.walk.Walks;
@@ -49,6 +53,54 @@ class RewindInsiderTest {
                     Disguise disguise = Disguise.values()[(int) ((seed + step) % Disguise.values().length)];
                     assertEquals(List.of(), cluster.rewind(step, disguise), "seed " + seed + ", " + disguise);
                 }
+            }
+        });
+    }
+
+    @ParameterizedTest(name = "on PostgreSQL: {0}")
+    @ValueSource(booleans = {false, true})
+    void no_node_starts_on_a_database_that_is_rewound_to_either_side_of_a_switch_of_the_anchor(boolean isPostgres) {
+        Walks.seeds("1").forEach(seed -> {
+            Path home = folder.resolve("switch-" + seed);
+            Database database = Database.create(isPostgres, home);
+            Random dice = new Random(seed);
+            try (Node node = new Node(home, database.url())) {
+                Path configuration = node.file("ferrohsm.conf");
+                Node.unchecked(() -> Files.writeString(
+                        configuration,
+                        "audit.anchors = file:" + node.file("anchor") + "\n",
+                        StandardOpenOption.APPEND));
+                node.start();
+                node.run("token init --label demo --so-pin env:SO_PIN --pin env:PIN")
+                        .succeeded();
+                int copies = 0;
+                for (int switches = 0; switches < 2; switches++) {
+                    database.run(database.save("copy" + copies++));
+                    node.run("audit prune {}", node.file("archive-" + switches)).succeeded();
+                    database.run(database.save("copy" + copies++));
+                    for (int keys = dice.nextInt(3); keys >= 0; keys--) {
+                        node.asUser("key generate --type aes:128 --label {}", "key-" + switches + keys)
+                                .succeeded();
+                    }
+                }
+                node.run("audit anchor").succeeded();
+                node.stop();
+                database.run(database.save("newest"));
+
+                for (int copy = 0; copy < copies; copy++) {
+                    database.run(database.putBack("copy" + copy));
+                    String refusal =
+                            assertThrows(HsmException.class, node::start).toString();
+                    assertTrue(refusal.contains("anchor"), refusal);
+                }
+                database.run(database.putBack("newest"));
+                node.start();
+                node.run("audit verify --require-anchor").succeeded();
+                node.run(
+                                "audit verify --require-anchor --archive {} --archive {}",
+                                node.file("archive-0"),
+                                node.file("archive-1"))
+                        .succeeded();
             }
         });
     }

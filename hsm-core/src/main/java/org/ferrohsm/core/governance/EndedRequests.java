@@ -1,0 +1,101 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.core.governance;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import org.ferrohsm.audit.log.Segments;
+import org.ferrohsm.audit.record.AuditRecord;
+import org.ferrohsm.core.admin.AuditOperations.EndedRequest;
+import org.ferrohsm.core.admin.AuditOperations.RequestId;
+import org.ferrohsm.core.governance.approval.RequestRecord;
+import org.ferrohsm.core.governance.ledger.GovernanceState;
+import org.ferrohsm.store.api.StoreReader;
+
+/**
+ * The requests that are over and were opened in archived records. Nothing is decided on them, but they have the approvers' signatures,
+ * which the log has not.
+ */
+public record EndedRequests(Governance governance) {
+    /** A program that waits for a request asks how it has ended. */
+    private static final Duration STAY = Duration.ofHours(1);
+
+    private static final String ENTRY = "governance/" + RequestStore.ROW;
+    private static final int PAGE_BYTES = 1 << 20;
+    private static final Comparator<RequestId> ORDER =
+            Comparator.comparing(RequestId::token).thenComparing(RequestId::request);
+
+    /** The next ones; empty at the end. */
+    public List<EndedRequest> page(Optional<RequestId> after) {
+        return governance.store().read(tx -> {
+            long before = archivedUntil(tx);
+            List<EndedRequest> page = new ArrayList<>();
+            long bytes = 0;
+            for (RequestId id : ids(tx, after)) {
+                Optional<GovernanceState> state = governance.ledger().read(tx, id.token());
+                Optional<RequestRecord> over = state.flatMap(book -> over(tx, book, id, before));
+                if (over.isPresent()) {
+                    EndedRequest found = new EndedRequest(
+                            id, over.get().encode(), ChangeRows.text(tx, state.orElseThrow(), id.request()));
+                    page.add(found);
+                    bytes += found.record().length
+                            + found.text().map(text -> text.length).orElse(0);
+                }
+                if (bytes >= PAGE_BYTES) {
+                    break;
+                }
+            }
+            return page;
+        });
+    }
+
+    /** Deletes those of them that {@link #page} would give. */
+    public void remove(List<RequestId> ids) {
+        governance.store().write(tx -> {
+            long before = archivedUntil(tx);
+            for (RequestId id : ids) {
+                governance
+                        .ledger()
+                        .read(tx, id.token())
+                        .filter(state -> over(tx, state, id, before).isPresent())
+                        .ifPresent(state -> {
+                            ChangeRows.forget(tx, state, id.request());
+                            state.removeBeside(tx, RequestStore.ROW + id.request());
+                        });
+            }
+            return true;
+        });
+    }
+
+    private Optional<RequestRecord> over(StoreReader tx, GovernanceState state, RequestId id, long before) {
+        return governance
+                .requestStore()
+                .find(tx, state, id.request())
+                .filter(record -> record.state().isOver() && record.request().opened() < before);
+    }
+
+    private static List<RequestId> ids(StoreReader tx, Optional<RequestId> after) {
+        return tx.tokens().stream()
+                .flatMap(token -> tx.entryNames(token.id()).stream()
+                        .filter(name -> name.startsWith(ENTRY))
+                        .map(name -> name.substring(ENTRY.length()))
+                        .filter(name -> name.matches("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}"))
+                        .map(name -> new RequestId(token.id(), UUID.fromString(name))))
+                .filter(id -> after.isEmpty() || ORDER.compare(id, after.get()) > 0)
+                .sorted(ORDER)
+                .toList();
+    }
+
+    private static long archivedUntil(StoreReader tx) {
+        return tx.audit(Segments.first(tx), 1).stream()
+                .flatMap(row -> AuditRecord.of(row).stream())
+                .filter(record -> Segments.treeBefore(record).isPresent())
+                .mapToLong(record -> record.wallMillis() - STAY.toMillis())
+                .findAny()
+                .orElse(0);
+    }
+}
