@@ -129,7 +129,7 @@ final class CaRows {
     Set<BigInteger> published() {
         return rows.get(LIST + summary.id()).stream()
                 .flatMap(list -> ListContent.read(list).entries().keySet().stream())
-                .filter(revoked()::containsKey)
+                .filter(serial -> revoked().containsKey(serial))
                 .collect(Collectors.toSet());
     }
 
