@@ -84,7 +84,7 @@ class AuditPruneTest extends CliTest {
         operator.succeeds("audit", "anchor");
         String said = operator.succeeds("audit", "verify", "--anchor", file("away/notes"))
                 .out();
-        assertTrue(said.contains("away/notes agrees") && said.contains("1 not compared without the archives"), said);
+        assertTrue(said.contains("away/notes agrees") && !said.contains("not compared without the archives"), said);
     }
 
     @Test

@@ -119,9 +119,9 @@ public final class AuditShow extends Verb {
         }
         try (OpenLog audit = OpenLog.of(invocation)) {
             AuditService service = audit.service();
-            long start = start(service);
+            long start = start(audit);
             printMatching(stream(service.from(start)));
-            if (start < service.first()) {
+            if ((filter.since == null ? start : from) < service.first()) {
                 invocation.remark(
                         "The records before " + service.first() + " have been archived: read them with --file.");
             }
@@ -141,12 +141,15 @@ public final class AuditShow extends Verb {
         invocation.output().stream(tail < 0 ? views : newest(views), view -> List.of(line(view)));
     }
 
-    /** Where every record fits, the newest are found without reading the others. */
-    private long start(AuditService service) {
+    /** The newest records are found without reading the others, by their time or where every record fits. */
+    private long start(OpenLog audit) {
+        if (filter.since != null) {
+            return Math.max(from, audit.firstSince().applyAsLong(Math.max(0, filter.since.toEpochMilli())));
+        }
         if (tail < 0 || !filter.acceptsAll()) {
             return from;
         }
-        return Math.max(from, service.last().orElse(-1) + 1 - tail);
+        return Math.max(from, audit.service().last().orElse(-1) + 1 - tail);
     }
 
     private Iterator<Map<String, Object>> newest(Iterator<Map<String, Object>> all) {

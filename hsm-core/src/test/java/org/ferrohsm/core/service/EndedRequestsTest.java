@@ -93,7 +93,8 @@ class EndedRequestsTest {
 
             assertEquals(
                     List.of("alice", "bob"),
-                    RequestRecord.decode(moved.getOrDefault("requests/" + governed.token + "/" + used + ".cbor", new byte[0]))
+                    RequestRecord.decode(moved.getOrDefault(
+                                    "requests/" + governed.token + "/" + used + ".cbor", new byte[0]))
                             .approvedBy());
             assertEquals("old", new String(moved.get("receipts/tsa-0123abcd/" + old.getFileName()), UTF_8));
             assertFalse(Files.exists(old));
