@@ -40,7 +40,8 @@ final class MaintenanceFindings {
     private void anchorCheck() {
         Optional<Step> failed = step(Upkeep.LOG).or(() -> step(Upkeep.ANCHORS));
         if (failed.isPresent()) {
-            tell(FindingKind.ANCHOR_CHECK, Level.URGENT, failed.get(), "ferrohsm audit verify");
+            tell(FindingKind.ANCHOR_CHECK, Level.URGENT, failed.get(), MAINTAIN)
+                    .advice("mend the cause, and run `ferrohsm maintain` again");
         } else if (!runtime.config().anchors().isBlank()) {
             age(
                     FindingKind.ANCHOR_CHECK,
@@ -70,23 +71,34 @@ final class MaintenanceFindings {
         boolean isLookedAfter = last.isPresent()
                 || runtime.continuousBackups().hasPlaces()
                 || !runtime.config().anchors().isBlank();
-        runtime.upkeep().archivingDue(isLookedAfter).ifPresent(why -> {
-            String command = runtime.continuousBackups().isOn() ? "ferrohsm audit prune" : "ferrohsm audit prune FILE";
-            step(Upkeep.ARCHIVE)
-                    .map(step -> tell(FindingKind.LOG_SIZE, Level.WARNING, step, command))
-                    .orElseGet(() -> examination
-                            .warning(FindingKind.LOG_SIZE, "the audit log should be archived, because " + why)
-                            .command(runtime.continuousBackups().isOn() ? MAINTAIN : command))
-                    .about("archiving");
-        });
+        runtime.upkeep().archivingDue(isLookedAfter).ifPresent(this::archivingDue);
         step(Upkeep.COPIES)
                 .ifPresent(step -> tell(FindingKind.BACKUP_PLACE, Level.WARNING, step, MAINTAIN)
                         .about("archives"));
     }
 
+    /** While the timer runs, a person only hears of it once a run has left it undone. */
+    private void archivingDue(String why) {
+        boolean hasPlaces = runtime.continuousBackups().isOn();
+        String prune = hasPlaces ? "ferrohsm audit prune" : "ferrohsm audit prune FILE";
+        Optional<Step> left = step(Upkeep.ARCHIVE);
+        if (left.isPresent()) {
+            tell(FindingKind.LOG_SIZE, Level.WARNING, left.get(), prune).about("archiving");
+        } else if (last.filter(run -> !isOverdue(run.verifiedMillis())).isEmpty()) {
+            examination
+                    .warning(FindingKind.LOG_SIZE, "the audit log should be archived, because " + why)
+                    .about("archiving")
+                    .command(hasPlaces ? MAINTAIN : prune);
+        }
+    }
+
+    private boolean isOverdue(long millis) {
+        return Math.abs(examination.now() - millis) > OVERDUE;
+    }
+
     private void age(FindingKind kind, String subject, String what, String done, long millis) {
         long since = millis == 0 ? runtime.upkeep().logBegan().orElse(examination.now()) : millis;
-        boolean isOverdue = Math.abs(examination.now() - since) > OVERDUE;
+        boolean isOverdue = isOverdue(since);
         if (millis != 0 || isOverdue) {
             Observation observation = examination
                     .add(
