@@ -23,6 +23,7 @@
 {"audit.mode", NO_PATH},
 {"audit.lease.uses", NO_PATH},
 {"audit.lease.seconds", NO_PATH},
+{"audit.checkpoint.seconds", NO_PATH},
 {"audit.key.folder", ONE_PATH},
 {"audit.anchors", SEVERAL_PATHS},
 {"audit.anchor.spool", NO_PATH},

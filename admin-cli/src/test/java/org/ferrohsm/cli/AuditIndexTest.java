@@ -11,9 +11,11 @@ import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 import org.ferrohsm.audit.log.LogEntries;
 import org.ferrohsm.audit.record.AuditAction;
 import org.ferrohsm.audit.record.AuditEvent;
@@ -55,6 +57,18 @@ class AuditIndexTest extends CliTest {
                             LogEntries.BLOCK, AuditEvent.of(AuditAction.LOGOUT).build()));
         }
         assertEquals(2, indexEntries(operator.database()), "a program indexes a block before it ends");
+        String since = operator.succeeds("audit", "show", "--tail", "1", "--json")
+                .json()
+                .get(0)
+                .get("time")
+                .asText();
+        assertEquals(
+                StreamSupport.stream(operator.records().spliterator(), false)
+                        .filter(record ->
+                                !Instant.parse(record.get("time").asText()).isBefore(Instant.parse(since)))
+                        .toList(),
+                StreamSupport.stream(operator.records("--since", since).spliterator(), false)
+                        .toList());
         String found = search();
         assertTrue(found.strip().endsWith("generated release"), found);
 

@@ -4,6 +4,7 @@ package org.ferrohsm.core.token;
 
 import java.nio.ByteBuffer;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -18,8 +19,10 @@ import org.ferrohsm.store.api.StoreWriter;
 /** The store's backups in order, so that the record of a destruction can say where the object survives (docs/spec/backup.md). */
 public final class BackupHistory {
     private static final String NEWEST = "backups";
+    private static final String PACKED = "backups/packed";
     private static final byte FORMAT = 1;
     private static final int MOST_NAMED = 20;
+    private static final int MOST_PACKED = 30_000;
     private static final int LENGTH = 1 + Integer.BYTES + 3 * Long.BYTES;
 
     private record Backup(int number, long time, UUID id) {}
@@ -37,6 +40,24 @@ public final class BackupHistory {
                 .array();
         tx.putEntry(Scopes.STORE, NEWEST, entry);
         tx.putEntry(Scopes.STORE, name(last.number + 1), entry);
+    }
+
+    /** Moves the entries of all backups so far into one, so that their number does not grow. */
+    public static void pack(StoreWriter tx) {
+        byte[] before = tx.entry(Scopes.STORE, PACKED).orElse(new byte[0]);
+        int packed = before.length / LENGTH;
+        int newest = read(tx, NEWEST).map(Backup::number).orElse(0);
+        if (newest <= packed || newest > MOST_PACKED) {
+            return;
+        }
+        ByteBuffer all = ByteBuffer.allocate(newest * LENGTH).put(before, 0, packed * LENGTH);
+        for (int number = packed + 1; number <= newest; number++) {
+            all.put(tx.entry(Scopes.STORE, name(number))
+                    .filter(entry -> entry.length == LENGTH)
+                    .orElse(new byte[LENGTH]));
+            tx.removeEntry(Scopes.STORE, name(number));
+        }
+        tx.putEntry(Scopes.STORE, PACKED, all.array());
     }
 
     /** When the last backup was made, or the one that the store was restored from. */
@@ -66,7 +87,7 @@ public final class BackupHistory {
         return Stream.concat(
                         IntStream.rangeClosed(first, last)
                                 .boxed()
-                                .flatMap(number -> read(tx, name(number)).stream())
+                                .flatMap(number -> numbered(tx, number).stream())
                                 .map(backup -> backup.id + " of " + Instant.ofEpochMilli(backup.time)),
                         Stream.of(newest.get().number - last)
                                 .filter(more -> more > 0)
@@ -80,7 +101,7 @@ public final class BackupHistory {
         int high = newest.number;
         while (low < high) {
             int middle = (low + high) >>> 1;
-            Backup backup = read(tx, name(middle)).orElse(first);
+            Backup backup = numbered(tx, middle).orElse(first);
             if (backup.time >= time) {
                 first = backup;
                 high = middle;
@@ -91,10 +112,20 @@ public final class BackupHistory {
         return first;
     }
 
+    private static Optional<Backup> numbered(StoreReader tx, int number) {
+        return read(tx, name(number))
+                .or(() -> decode(tx.entry(Scopes.STORE, PACKED)
+                        .filter(all -> number <= all.length / LENGTH)
+                        .map(all -> Arrays.copyOfRange(all, (number - 1) * LENGTH, number * LENGTH))));
+    }
+
     /** A damaged entry counts as missing: it must not keep a key from being destroyed. */
     private static Optional<Backup> read(StoreReader tx, String name) {
-        return tx.entry(Scopes.STORE, name)
-                .filter(entry -> entry.length == LENGTH && entry[0] == FORMAT)
+        return decode(tx.entry(Scopes.STORE, name));
+    }
+
+    private static Optional<Backup> decode(Optional<byte[]> stored) {
+        return stored.filter(entry -> entry.length == LENGTH && entry[0] == FORMAT)
                 .map(entry -> ByteBuffer.wrap(entry).position(1))
                 .map(in -> new Backup(in.getInt(), in.getLong(), new UUID(in.getLong(), in.getLong())));
     }

@@ -165,6 +165,7 @@ record LocalAudit(LocalAdministration hsm) implements AuditOperations {
                         (about, change) -> hsm.runtime()
                                 .pruningApprovals()
                                 .record(Gate.requester(hsm.application()), about, change));
+        hsm.runtime().store().reclaimSpace();
     }
 
     @Override

@@ -30,6 +30,7 @@ import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.governance.Requester;
 import org.ferrohsm.core.maintenance.ArchiveAttachments;
+import org.ferrohsm.core.token.BackupHistory;
 import org.ferrohsm.crypto.primitive.HostJce;
 import org.ferrohsm.platform.Durable;
 import org.ferrohsm.platform.PrivateFiles;
@@ -234,6 +235,7 @@ final class Archiving {
 
     private void remember(StoreWriter tx, KeptArchive kept) {
         KeptArchive.change(parts.backups().entries(), tx, all -> all.add(kept));
+        BackupHistory.pack(tx);
     }
 
     /** Only while the store certainly has all its records. */

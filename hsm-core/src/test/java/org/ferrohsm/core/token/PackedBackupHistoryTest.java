@@ -1,0 +1,34 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.core.token;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.util.List;
+import java.util.UUID;
+import org.ferrohsm.store.Stores;
+import org.ferrohsm.store.api.Scopes;
+import org.ferrohsm.store.api.TokenStore;
+import org.junit.jupiter.api.Test;
+
+class PackedBackupHistoryTest {
+    @Test
+    void packing_leaves_two_entries_that_name_the_same_backups() {
+        UUID ofUnknownAge = new UUID(0, 0);
+        try (TokenStore store = Stores.open("memory:")) {
+            store.write(tx -> {
+                for (int number = 1; number <= 15; number++) {
+                    BackupHistory.add(tx, new UUID(0, number), number * 1000L);
+                    if (number % 5 == 0) {
+                        List<String> before = BackupHistory.having(tx, ofUnknownAge);
+                        BackupHistory.pack(tx);
+                        assertEquals(number, before.size());
+                        assertEquals(before, BackupHistory.having(tx, ofUnknownAge));
+                        assertEquals(List.of("backups", "backups/packed"), tx.entryNames(Scopes.STORE));
+                    }
+                }
+                return true;
+            });
+        }
+    }
+}
