@@ -5,6 +5,7 @@ package org.ferrohsm.core.boot;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.function.LongSupplier;
 import org.ferrohsm.audit.log.AuditLog;
 import org.ferrohsm.core.access.StoreCredentials;
@@ -28,6 +29,9 @@ import org.ferrohsm.core.seal.RootKey;
 import org.ferrohsm.core.seal.RootKeys;
 import org.ferrohsm.core.seal.provider.SealProviders;
 import org.ferrohsm.core.seal.rotation.LayeredStore;
+import org.ferrohsm.core.token.Transactions;
+import org.ferrohsm.core.webhook.Webhooks;
+import org.ferrohsm.store.api.StoreReader;
 
 /** The services that work on the store as a whole: seals, backups, pruning and the daily work. */
 record MaintenanceParts(
@@ -78,6 +82,16 @@ record MaintenanceParts(
                 config.evidenceFolder(),
                 pruning,
                 continuous,
+                () -> unsentSince(
+                        store,
+                        new Webhooks(
+                                new Registry(governance, tokens.directory),
+                                tokens.directory,
+                                store,
+                                auditing.entries(),
+                                auditing.events(),
+                                clock,
+                                config.isTrial())),
                 config.storeFile(),
                 !config.isStoreRemote(),
                 Duration.ofDays(config.values().number(ConfigKey.AUDIT_ARCHIVE_DAYS)),
@@ -95,6 +109,14 @@ record MaintenanceParts(
                 new StagedBackups(backups, () -> StagingFolder.of(config)),
                 pruning,
                 upkeep);
+    }
+
+    private static Optional<Long> unsentSince(LayeredStore store, Webhooks webhooks) {
+        return new Transactions(store)
+                .read(StoreReader::tokens).stream()
+                        .flatMap(token -> webhooks.list(token.id()).stream())
+                        .flatMap(webhook -> webhook.waitingSince().stream())
+                        .min(Long::compare);
     }
 
     private static RootKey keyOfBackup(RootKeys keys, SealProviders seals) {

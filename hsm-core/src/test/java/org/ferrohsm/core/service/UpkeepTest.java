@@ -29,6 +29,7 @@ import org.ferrohsm.core.admin.Administration;
 import org.ferrohsm.core.admin.FindingOperations.Finding;
 import org.ferrohsm.core.admin.Maintenance.Outcome;
 import org.ferrohsm.core.admin.Maintenance.Step;
+import org.ferrohsm.core.admin.WebhookOperations.Webhook;
 import org.ferrohsm.core.admin.local.LocalAdministration;
 import org.ferrohsm.core.backup.ArchiveFile;
 import org.ferrohsm.core.backup.place.FolderPlace;
@@ -37,7 +38,9 @@ import org.ferrohsm.core.maintenance.upkeep.PlacedArchives;
 import org.ferrohsm.core.maintenance.upkeep.Upkeep;
 import org.ferrohsm.core.session.Application;
 import org.ferrohsm.core.session.Caller;
+import org.ferrohsm.core.session.Session;
 import org.ferrohsm.platform.Durable;
+import org.ferrohsm.store.fixture.PostgresServer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -202,6 +205,40 @@ class UpkeepTest {
         store.later = Duration.ofDays(31);
         try (HsmFixture fixture = store.open()) {
             assertEquals(Outcome.SKIPPED, step(fixture, Upkeep.COPIES).outcome());
+        }
+    }
+
+    @Test
+    void archiving_waits_three_days_for_a_webhook_that_has_not_sent_its_events() {
+        store.settings.put("audit.archive.records", "1");
+        try (GovernedToken governed = new GovernedToken(store.open())) {
+            Session officer = governed.officer();
+            Runnable add = () -> governed.fixture
+                    .hsm
+                    .clientServices()
+                    .webhooks()
+                    .put(officer, new Webhook("team", "slack", "chat.example", "0".repeat(64)), new byte[32]);
+            governed.approve(refused(add), governed.olga);
+            add.run();
+            refused(() -> governed.governance().remove(officer, "carol"));
+            BackedUpStore.save(governed.fixture);
+            Step archive = step(governed.fixture, Upkeep.ARCHIVE);
+            assertTrue(archive.text().contains("a webhook has not sent"), archive.text());
+        }
+        store.later = Duration.ofDays(4);
+        try (HsmFixture fixture = store.open()) {
+            assertEquals(Outcome.DONE, step(fixture, Upkeep.ARCHIVE).outcome());
+        }
+    }
+
+    @Test
+    void a_node_of_a_cluster_only_says_that_archiving_is_due() {
+        store.settings.put("store", PostgresServer.shared().newStore());
+        store.settings.put("audit.archive.records", "1");
+        try (HsmFixture fixture = store.openWithToken()) {
+            assertEquals("done done due done skipped", outcomes(fixture));
+            assertEquals(0, first(fixture));
+            assertEquals(admin(fixture).store().archiveLog().end(), first(fixture));
         }
     }
 

@@ -29,6 +29,9 @@ public final class Upkeep {
 
     private static final Duration LONGEST_TRIAL = Duration.ofHours(1);
 
+    /** A webhook that nobody mends must not let the log fill the disk. */
+    private static final Duration WAIT_FOR_WEBHOOKS = Duration.ofDays(3);
+
     private final UpkeepParts parts;
     private final LogCheck check;
     private final Archiving archiving;
@@ -121,6 +124,7 @@ public final class Upkeep {
         List<Place> places = archiving.placesElsewhere();
         Optional<String> obstacle = archiving
                 .obstacle(requester)
+                .or(this::webhookObstacle)
                 .or(() -> Optional.of("every place of backup.to is on the store's own file system: add one"
                                 + " elsewhere, or run `ferrohsm audit prune FILE`")
                         .filter(text -> places.isEmpty()));
@@ -135,6 +139,15 @@ public final class Upkeep {
                 ARCHIVE,
                 Outcome.DONE,
                 "Moved records " + done.first() + " to " + (done.end() - 1) + " to " + done.name() + ".");
+    }
+
+    /** Archived events are never sent. */
+    private Optional<String> webhookObstacle() {
+        return parts.unsentSince()
+                .get()
+                .filter(since -> Math.abs(parts.clock().millis() - since) < WAIT_FOR_WEBHOOKS.toMillis())
+                .map(since ->
+                        "a webhook has not sent all its events: wait for the next run, or run `ferrohsm audit prune`");
     }
 
     private Step tryBackups() {

@@ -25,6 +25,7 @@ import org.ferrohsm.store.api.TokenStore;
  * @param anchors opens the configured anchors for one comparison
  * @param anchorFolder has the anchors' receipts
  * @param approvals those for pruning
+ * @param unsentSince the time of the oldest event that a webhook has yet to send
  * @param storeFile empty for a store that is in none
  * @param mayDelete false for a node of a cluster, whose role cannot delete records
  * @param archiveAge after which the log is due to be archived; zero for never
@@ -42,6 +43,7 @@ public record UpkeepParts(
         Path anchorFolder,
         StorePolicyEnforcer approvals,
         ContinuousBackups backups,
+        Supplier<Optional<Long>> unsentSince,
         Optional<Path> storeFile,
         boolean mayDelete,
         Duration archiveAge,
