@@ -3,12 +3,13 @@
 # SPDX-License-Identifier: Apache-2.0
 #
 # ml-dsa.sh DIST FOLDER [SIZE]: a job has a sparse file of SIZE (4G) signed with ML-DSA through the service. Two people check the file
-# and approve, and OpenSSL verifies. Each of our processes has 96 MiB of Java heap. OpenSSL 3.5 or later is installed in FOLDER.
+# and approve, and OpenSSL verifies. Each of our processes has 96 MiB of Java heap. OpenSSL 4 is installed in FOLDER.
 set -euo pipefail
 PATH=$(realpath "$1")/bin:$PATH
 openssl=$(realpath -m "$2")/bin/openssl
+here=$(dirname "$(realpath "$0")")
 size=${3:-4G}
-[ -x "$openssl" ] || micromamba create -q -y -p "${openssl%/bin/*}" --override-channels -c conda-forge 'openssl>=3.5'
+[ -x "$openssl" ] || micromamba create -q -y -p "${openssl%/bin/*}" --override-channels -c conda-forge 'openssl>=4'
 work=$(mktemp -d)
 servers=()
 trap 'kill "${servers[@]}" 2>/dev/null || true; wait; rm -rf "$work"' EXIT
@@ -74,7 +75,7 @@ approved() {
     done
     wait "$job" || { cat "$1.log"; return 1; }
     cat "$1.log"
-    "$openssl" pkeyutl -verify -rawin -pubin -inkey release.pem -in "$1" -sigfile "$1.sig"
+    "$here/verify.py" "${openssl%/bin/*}/lib/libcrypto.so" release.pem "$1"
 }
 
 truncate -s "$size" image
@@ -85,3 +86,8 @@ approved image --files image
 size=20M
 truncate -s "$size" single
 approved single --in single --out single.sig
+
+# The manual's recipe
+shake() { "$openssl" dgst -shake256 -xoflen 64 -binary; }
+{ "$openssl" pkey -pubin -in release.pem -outform DER | tail -c +23 | shake; printf '\0\0'; cat single; } | shake >single.mu
+"$openssl" pkeyutl -verify -rawin -pubin -inkey release.pem -pkeyopt mu:1 -in single.mu -sigfile single.sig
