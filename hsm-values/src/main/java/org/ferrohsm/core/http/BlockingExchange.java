@@ -46,6 +46,8 @@ record BlockingExchange(
         // Otherwise a POST whose answer is lost is sent again in silence. Streaming the body would prevent that too,
         // but loses the body of a 401.
         System.setProperty("sun.net.http.retryPost", "false");
+        // Each connection asks for the default, also if it is then given sockets of its own.
+        HttpsURLConnection.setDefaultSSLSocketFactory(new LazySockets());
     }
 
     /** Empty if the answer is too long. The connection limits only each pause, so another thread waits for it. */
