@@ -24,6 +24,7 @@ import org.ferrohsm.cli.command.Invocation;
 import org.ferrohsm.cli.command.NewFile;
 import org.ferrohsm.cli.output.CliException;
 import org.ferrohsm.cli.output.ExitCode;
+import org.ferrohsm.cli.pki.MlDsaCheck;
 import org.ferrohsm.core.admin.FileInput;
 import org.ferrohsm.core.admin.FileInput.Form;
 import org.ferrohsm.core.admin.KeyAction.Scheme;

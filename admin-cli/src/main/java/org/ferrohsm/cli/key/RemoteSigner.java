@@ -21,6 +21,7 @@ import org.ferrohsm.cli.command.SigningOptions;
 import org.ferrohsm.cli.output.CliException;
 import org.ferrohsm.cli.output.ExitCode;
 import org.ferrohsm.cli.output.PlainText;
+import org.ferrohsm.cli.pki.MlDsaCheck;
 import org.ferrohsm.cli.pki.PemText;
 import org.ferrohsm.cli.pki.PublicKeyType;
 import org.ferrohsm.cli.remote.Answer;

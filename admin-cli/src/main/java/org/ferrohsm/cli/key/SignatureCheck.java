@@ -15,6 +15,7 @@ import java.security.spec.X509EncodedKeySpec;
 import org.ferrohsm.cli.output.CliException;
 import org.ferrohsm.cli.output.ExitCode;
 import org.ferrohsm.cli.pki.BouncyCastle;
+import org.ferrohsm.cli.pki.MlDsaCheck;
 import org.ferrohsm.sandbox.Limits;
 
 /** Reads data once, for both what a service has to sign and the check of its answer. The token's code does not verify. */

@@ -15,6 +15,7 @@ import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
@@ -31,7 +32,7 @@ public final class DefaultTrust {
     /** Parsing the CAs takes longer than a request. A bundle that has been updated since is read again. */
     private record Parsed(Path bundle, FileTime modified, long size, SSLContext context) {}
 
-    private static @Nullable Parsed latest;
+    private static final AtomicReference<@Nullable Parsed> LATEST = new AtomicReference<>();
 
     private DefaultTrust() {}
 
@@ -44,12 +45,14 @@ public final class DefaultTrust {
         return bundle().map(DefaultTrust::context);
     }
 
-    static synchronized SSLContext context(Path bundle) {
+    static SSLContext context(Path bundle) {
         try {
             FileTime modified = Files.getLastModifiedTime(bundle);
             long size = Files.size(bundle);
+            Parsed latest = LATEST.get();
             if (latest == null || !latest.equals(new Parsed(bundle, modified, size, latest.context))) {
                 latest = new Parsed(bundle, modified, size, Authorities.trusting(roots(Optional.of(bundle))));
+                LATEST.set(latest);
             }
             return latest.context;
         } catch (GeneralSecurityException | IOException e) {

@@ -3,13 +3,13 @@
 package org.ferrohsm.rest.transit;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
-import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
 import org.ferrohsm.core.admin.Derivation;
 import org.ferrohsm.core.admin.KeyDetails;
 import org.ferrohsm.core.admin.KeySpec;
@@ -24,6 +24,10 @@ import org.ferrohsm.rest.tls.Pem;
 
 /** A key as Vault describes it. */
 record KeyView(KeyDetails details) {
+    /** The bytes of a SubjectPublicKeyInfo before the key itself. */
+    private static final int ED25519_HEADER = 12;
+
+    private static final int ML_DSA_HEADER = 22;
     private static final String HMAC = "hmac";
     private static final Map<String, String> TYPES = Map.ofEntries(
             Map.entry("aes256-gcm96", "aes:256"),
@@ -119,11 +123,9 @@ record KeyView(KeyDetails details) {
         if (info.length == 0) {
             return "";
         }
+        int header = type().equals("ed25519") ? ED25519_HEADER : ML_DSA_HEADER;
         return isPure()
-                ? Base64.getEncoder()
-                        .encodeToString(SubjectPublicKeyInfo.getInstance(info)
-                                .getPublicKeyData()
-                                .getOctets())
+                ? Base64.getEncoder().encodeToString(Arrays.copyOfRange(info, header, info.length))
                 : Pem.write("PUBLIC KEY", info);
     }
 

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: The FerroHSM authors
 // SPDX-License-Identifier: Apache-2.0
-package org.ferrohsm.cli.key;
+package org.ferrohsm.cli.pki;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -13,16 +13,16 @@ import org.ferrohsm.cli.output.ExitCode;
 import org.ferrohsm.crypto.mechanism.family.ExternalMu;
 
 /** Computes the external mu of some data, and verifies an ML-DSA signature with it. Public keys are a SubjectPublicKeyInfo. */
-final class MlDsaCheck {
+public final class MlDsaCheck {
     private MlDsaCheck() {}
 
-    static byte[] mu(InputStream data, byte[] publicKey) throws IOException {
+    public static byte[] mu(InputStream data, byte[] publicKey) throws IOException {
         ExternalMu mu = new ExternalMu(ExternalMu.keyHash(publicKey));
         data.transferTo(new DigestOutputStream(OutputStream.nullOutputStream(), mu));
         return mu.digest();
     }
 
-    static boolean verifies(byte[] mu, byte[] publicKey, byte[] signature) {
+    public static boolean verifies(byte[] mu, byte[] publicKey, byte[] signature) {
         MLDSASigner verifier = new MLDSASigner();
         try {
             verifier.init(false, PublicKeyFactory.createKey(publicKey));
