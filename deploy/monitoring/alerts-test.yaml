@@ -63,7 +63,7 @@ tests:
           - {labels: 'ALERTS{alertname="FerroHsmApprovalWaiting",alertstate="firing",severity="warning"}', value: 1}
   - interval: 1m
     input_series:
-      - {series: 'ferrohsm_credential_expiry_seconds', values: 607000-60x60}
+      - {series: 'ferrohsm_credential_expiry_seconds', values: 1212000-60x60}
     promql_expr_test:
       - {expr: ALERTS, eval_time: 30m, exp_samples: []}
       - expr: ALERTS
@@ -193,3 +193,28 @@ tests:
         eval_time: 60m
         exp_samples:
           - {labels: 'ALERTS{alertname="FerroHsmCredentialExpiring",alertstate="firing",severity="warning"}', value: 1}
+  # The alert for a credential lasts past its end.
+  - interval: 1m
+    input_series:
+      - {series: 'ferrohsm_credential_expiry_seconds', values: 600-60x60}
+    promql_expr_test:
+      - expr: ALERTS
+        eval_time: 60m
+        exp_samples:
+          - {labels: 'ALERTS{alertname="FerroHsmCredentialExpiring",alertstate="firing",severity="warning"}', value: 1}
+  - interval: 1m
+    input_series:
+      - {series: 'ferrohsm_findings{kind="backup",level="warning"}', values: _x40 1x20}
+      - {series: 'ferrohsm_findings{kind="disk-space",level="warning"}', values: _x40 1x20}
+      - {series: 'ferrohsm_findings{kind="credential",level="warning"}', values: 1x60}
+      - {series: 'ferrohsm_findings{kind="credential",level="error"}', values: _x40 1x20}
+      - {series: 'ferrohsm_findings{kind="certificate",level="urgent"}', values: _x40 2x20}
+    promql_expr_test:
+      - {expr: ALERTS, eval_time: 30m, exp_samples: []}
+      - expr: ALERTS
+        eval_time: 60m
+        exp_samples:
+          - {labels: 'ALERTS{alertname="FerroHsmBackupOld",alertstate="firing",kind="backup",level="warning",severity="warning"}', value: 1}
+          - {labels: 'ALERTS{alertname="FerroHsmDiskSpace",alertstate="firing",kind="disk-space",level="warning",severity="warning"}', value: 1}
+          - {labels: 'ALERTS{alertname="FerroHsmFindingError",alertstate="firing",kind="credential",level="error",severity="critical"}', value: 1}
+          - {labels: 'ALERTS{alertname="FerroHsmFindingWarning",alertstate="firing",kind="certificate",level="urgent",severity="warning"}', value: 1}

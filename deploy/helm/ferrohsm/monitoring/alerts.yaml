@@ -40,21 +40,21 @@ groups:
         annotations:
           summary: A request has waited for over four hours. See `ferrohsm approval list`.
       - alert: FerroHsmCredentialExpiring
-        # Short-lived credentials always expire within a week. While they are being replaced, which makes the value rise, only the last quarter of their life counts.
+        # Short-lived credentials always expire within two weeks. While they are being replaced, which makes the value rise, only the last quarter of their life counts.
         expr: >-
-          ferrohsm_credential_expiry_seconds < 7 * 86400 unless (
+          ferrohsm_credential_expiry_seconds < 14 * 86400 unless (
             changes(ferrohsm_credential_expiry_seconds[2w]) > resets(ferrohsm_credential_expiry_seconds[2w])
             and ferrohsm_credential_expiry_seconds > max_over_time(ferrohsm_credential_expiry_seconds[2w]) / 4)
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: A client's last credential or a KMIP certificate expires within a week, or a short-lived one has not been replaced in time. See `ferrohsm client list --credentials`.
+          summary: In some token, a credential that nothing has replaced has less than two weeks left, or a short-lived one has not been replaced in time. `ferrohsm doctor` names its client.
       - alert: FerroHsmCertificateExpiring
         expr: ferrohsm_certificate_expiry_seconds < 14 * 86400 unless ferrohsm_certificate_expiry_seconds > ferrohsm_certificate_lifetime_seconds / 4
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: The TLS certificate has less than two weeks and less than a quarter of its life left. Replace tls.crt and tls.key, or see why ACME fails in the service's log.
+          summary: A certificate of the TLS chain has less than two weeks and less than a quarter of its life left. Replace tls.crt and tls.key, or see why ACME fails in the service's log.
       - alert: FerroHsmCrlExpiring
         expr: ferrohsm_crl_expiry_seconds < 14 * 86400 unless ferrohsm_crl_expiry_seconds > ferrohsm_crl_lifetime_seconds / 4
         for: 5m
@@ -135,3 +135,28 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: Audit records have had no checkpoint for ten minutes. Run `ferrohsm audit verify`.
+      - alert: FerroHsmBackupOld
+        expr: ferrohsm_findings{kind="backup"} > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: No place of backup.to works, and the last backup is over 30 days old or there is none. Run `ferrohsm doctor`.
+      - alert: FerroHsmDiskSpace
+        expr: ferrohsm_findings{kind="disk-space", level="warning"} > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: The store's volume is running out of space, and no key can be used once it is full. Run `ferrohsm doctor`.
+      # These two cover every other kind of finding, also those of later releases and of other tokens.
+      - alert: FerroHsmFindingError
+        expr: ferrohsm_findings{level="error", kind!="seal"} > 0
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: Clients are refused, or keys are in danger. `ferrohsm doctor` explains the finding of this kind.
+      - alert: FerroHsmFindingWarning
+        expr: ferrohsm_findings{level!="error", kind!~"anchor|backup|credential|disk-space|seal-credential|unsaved-keys"} > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: Something needs attention. `ferrohsm doctor` explains the finding of this kind, and says what to run.

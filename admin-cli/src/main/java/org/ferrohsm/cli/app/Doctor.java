@@ -10,31 +10,31 @@ import java.util.Optional;
 import org.ferrohsm.cli.command.Hsm;
 import org.ferrohsm.cli.command.Invocation;
 import org.ferrohsm.cli.command.PinOption;
+import org.ferrohsm.cli.command.ServiceAccount;
 import org.ferrohsm.cli.command.TokenOption;
 import org.ferrohsm.cli.command.Verb;
-import org.ferrohsm.cli.doctor.AuditFindings;
-import org.ferrohsm.cli.doctor.BackupFindings;
 import org.ferrohsm.cli.doctor.Contents;
 import org.ferrohsm.cli.doctor.DropInFindings;
 import org.ferrohsm.cli.doctor.Finding;
 import org.ferrohsm.cli.doctor.Installation;
 import org.ferrohsm.cli.doctor.NodeFindings;
 import org.ferrohsm.cli.doctor.ProgramsHome;
-import org.ferrohsm.cli.doctor.ProtectionFindings;
-import org.ferrohsm.cli.doctor.SealFindings;
+import org.ferrohsm.cli.doctor.ServiceFolderFindings;
 import org.ferrohsm.cli.doctor.StoreFiles;
 import org.ferrohsm.cli.input.Token;
 import org.ferrohsm.cli.output.ExitCode;
 import org.ferrohsm.client.Session;
 import org.ferrohsm.client.remote.NodeCheck;
+import org.ferrohsm.core.access.ServiceAccounts;
 import org.ferrohsm.core.boot.HsmConfig;
 import org.ferrohsm.core.boot.Machine;
 import org.ferrohsm.core.config.ConfigKey;
 import org.ferrohsm.core.config.ConfigValues;
 import org.ferrohsm.core.config.IneffectiveSetting;
 import org.ferrohsm.core.config.RemoteFile;
+import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
-import org.ferrohsm.core.protection.Condition;
+import org.ferrohsm.core.findings.FindingKind;
 import org.ferrohsm.crypto.engine.Engines;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -102,6 +102,7 @@ public final class Doctor extends Verb {
         findings.addAll(DropInFindings.of(config.values(), invocation.surroundings()));
         findings.addAll(Finding.of(Invocation.ineffectiveSettings(config.values(), daemon)));
         if (daemon.isEmpty()) {
+            files.withoutDaemon().ifPresent(findings::add);
             findings.addAll(files.findings());
         }
         findings.addAll(new ProgramsHome(System.getProperty("ferrohsm.home"), invocation.surroundings()).findings());
@@ -109,69 +110,78 @@ public final class Doctor extends Verb {
             return;
         }
         try (Hsm hsm = daemon.orElseGet(() -> Hsm.open(config))) {
-            List<Finding> anchors = List.of();
-            try {
-                examineContents(hsm, findings);
-                hsm.tokens()
-                        .forEach(token ->
-                                IdentityFindings.account(config, hsm, token).ifPresent(findings::add));
-                anchors = AuditFindings.of(hsm.admin().audit());
-                findings.addAll(anchors);
-            } catch (HsmException e) {
-                findings.add(problem("store", e));
+            List<Finding> ofKeys = new ArrayList<>();
+            Optional<Session> user = keys || pin.isGiven() ? examineKeys(hsm, ofKeys) : Optional.empty();
+            List<Finding> listed = listed(hsm, user);
+            findings.addAll(listed);
+            // A store that does not open also fails the login.
+            ofKeys.stream()
+                    .filter(own ->
+                            listed.stream().noneMatch(each -> each.detail().equals(own.detail())))
+                    .forEach(findings::add);
+            if (listed.stream()
+                    .noneMatch(each -> each.is(FindingKind.STORE) && each.status() == Finding.Status.ERROR)) {
+                examineService(config, hsm, findings);
+                if (!keys && !pin.isGiven() && !hsm.tokens().isEmpty()) {
+                    findings.add(new Finding(
+                            "keys",
+                            Finding.Status.OK,
+                            "not checked: add --keys, which needs a PIN, to find names for `ferrohsm key repair`",
+                            ""));
+                }
             }
-            // Last, because the verdicts gain from the login, and from the anchors' answers.
-            List<Finding> verdicts = hsm.tokens().stream()
-                    .flatMap(token ->
-                            ProtectionFindings.of(token.slot(), hsm.protection(hsm.session(token), true)).stream())
-                    .toList();
-            String keyIsHere = Condition.VERIFICATION_KEY.toString();
-            if (!anchors.isEmpty()
-                    && verdicts.stream().noneMatch(each -> each.condition().equals(keyIsHere))) {
-                AuditFindings.verificationKey(hsm.admin().audit()).ifPresent(findings::add);
-            }
-            findings.addAll(verdicts);
-            hsm.tokens()
-                    .forEach(token -> findings.addAll(
-                            OpenPgpFindings.of(hsm, token, Machine.clock().instant())));
         } catch (HsmException e) {
-            if (!findings.contains(problem("store", e))) {
-                findings.add(problem("store", e));
-            }
+            findings.add(problem("store", e));
         }
     }
 
-    private void examineContents(Hsm hsm, List<Finding> findings) {
-        findings.addAll(SealFindings.of(hsm.admin().seals()));
-        findings.addAll(new Contents(hsm.admin().store()).tokens(hsm.tokens()));
-        findings.addAll(BackupFindings.of(hsm.admin().store()));
-        hsm.tokens().forEach(token -> findings.addAll(NameFindings.policy(hsm, token)));
-        hsm.tokens().forEach(token -> findings.addAll(CosignerFindings.of(hsm, token)));
-        hsm.tokens().forEach(token -> findings.addAll(IdentityFindings.of(hsm, token)));
-        hsm.tokens()
-                .forEach(token -> findings.addAll(
-                        RevocationFindings.of(hsm, token, Machine.clock().instant())));
-        if (keys || pin.isGiven()) {
-            findings.addAll(keys(hsm, choice.in(hsm)));
-        } else if (!hsm.tokens().isEmpty()) {
-            findings.add(new Finding(
-                    "keys",
-                    Finding.Status.OK,
-                    "not checked: add --keys, which needs a PIN, to find names for `ferrohsm key repair`",
-                    ""));
-        }
-    }
-
-    private List<Finding> keys(Hsm hsm, Token token) {
+    private static List<Finding> listed(Hsm hsm, Optional<Session> user) {
         try {
+            return hsm.admin().findings().examine(user.map(Session::handle)).stream()
+                    .map(Finding::of)
+                    .toList();
+        } catch (HsmException e) {
+            if (e.fault() != Fault.FUNCTION_NOT_SUPPORTED) {
+                throw e;
+            }
+            return List.of(new Finding(
+                    "store",
+                    Finding.Status.WARNING,
+                    "not checked: the daemon is of an earlier release",
+                    "upgrade it, and restart it"));
+        }
+    }
+
+    /** The daemon cannot read the service's folder. */
+    private static void examineService(HsmConfig config, Hsm hsm, List<Finding> findings) {
+        if (findings.stream().noneMatch(each -> each.is(FindingKind.SERVICE_CERTIFICATE))) {
+            findings.addAll(ServiceFolderFindings.of(
+                    Path.of(config.value(ConfigKey.SERVE_FOLDER)),
+                    Machine.clock().instant()));
+        }
+        hsm.tokens()
+                .forEach(token -> ServiceAccount.lostFiles(config, hsm, hsm.session(token))
+                        .ifPresent(problem -> findings.add(new Finding(
+                                "slot:" + token.slot() + " clients",
+                                Finding.Status.WARNING,
+                                problem,
+                                ServiceAccounts.ADVICE))));
+    }
+
+    /** Returns the session of the login, if that has worked. */
+    private Optional<Session> examineKeys(Hsm hsm, List<Finding> findings) {
+        String check = "store";
+        try {
+            Token token = choice.in(hsm);
+            check = "slot:" + token.slot() + " keys";
             Session session = pin.login(invocation, hsm, token);
-            List<Finding> findings =
-                    new ArrayList<>(KeyFindings.of(token, hsm.admin().keys().review(session.handle())));
+            findings.addAll(KeyFindings.of(token, hsm.admin().keys().review(session.handle())));
             findings.addAll(NameFindings.clashes(hsm, session, token));
             findings.addAll(KeyFindings.unfetchable(hsm, session, token));
-            return findings;
+            return Optional.of(session);
         } catch (HsmException e) {
-            return List.of(problem("slot:" + token.slot() + " keys", e));
+            findings.add(problem(check, e));
+            return Optional.empty();
         }
     }
 

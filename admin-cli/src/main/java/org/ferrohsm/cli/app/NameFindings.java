@@ -6,7 +6,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.ferrohsm.cli.command.Hsm;
 import org.ferrohsm.cli.command.KeyChanges;
 import org.ferrohsm.cli.doctor.Finding;
@@ -15,9 +14,8 @@ import org.ferrohsm.cli.input.Token;
 import org.ferrohsm.client.Session;
 import org.ferrohsm.core.admin.NamedKeyOperations.NamedKey;
 import org.ferrohsm.core.admin.NamedKeyOperations.Page;
-import org.ferrohsm.core.governance.policy.PolicyReader;
 
-/** What the doctor says of keys whose names clash, and of a policy that leaves keys open to one person. */
+/** What the doctor says of keys whose names clash. */
 final class NameFindings {
     private static final String REPAIR = "`ferrohsm key repair ";
 
@@ -42,43 +40,5 @@ final class NameFindings {
         return findings.isEmpty()
                 ? List.of(new Finding(check, Status.OK, "each name means one key", ""))
                 : List.copyOf(findings);
-    }
-
-    static List<Finding> policy(Hsm hsm, Token token) {
-        return Stream.concat(warnings(hsm, token).stream(), namesakes(hsm, token))
-                .toList();
-    }
-
-    /** Programs that choose a token by its label can get another token's keys under a protected name. */
-    private static Stream<Finding> namesakes(Hsm hsm, Token token) {
-        return hsm.tokens().stream()
-                .filter(other -> other.slot() != token.slot()
-                        && other.info()
-                                .label()
-                                .strip()
-                                .equals(token.info().label().strip()))
-                .filter(other -> hsm.admin()
-                        .governance()
-                        .policy(hsm.session(token).handle())
-                        .filter(inForce -> PolicyReader.read(inForce.text()).protectsNames())
-                        .isPresent())
-                .map(other -> new Finding(
-                        "slot:" + token.slot() + " label",
-                        Status.WARNING,
-                        "the token in slot " + other.slot()
-                                + " has the same label, so programs may take its keys for those that this policy protects",
-                        "move its keys to a token with another label, and initialise it again"));
-    }
-
-    private static List<Finding> warnings(Hsm hsm, Token token) {
-        return hsm.admin().governance().policy(hsm.session(token).handle()).stream()
-                .flatMap(inForce -> PolicyReader.read(inForce.text()).warnings().stream())
-                .map(
-                        warning -> new Finding(
-                                "slot:" + token.slot() + " policy",
-                                Status.WARNING,
-                                warning,
-                                "edit the text from `ferrohsm policy show`, raise its version, and run `ferrohsm policy apply`"))
-                .toList();
     }
 }

@@ -14,10 +14,10 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.ferrohsm.cli.command.Invocation;
-import org.ferrohsm.cli.command.ServiceAccount;
 import org.ferrohsm.cli.input.Token;
 import org.ferrohsm.cli.output.ExitCode;
 import org.ferrohsm.cli.output.OutputFormat;
+import org.ferrohsm.core.access.ServiceAccounts;
 import org.ferrohsm.core.admin.ChangeOperations.MissingPerson;
 import org.ferrohsm.core.admin.ChangeOperations.Outcome;
 import org.ferrohsm.core.admin.ChangeOperations.Status;
@@ -65,7 +65,7 @@ final class ApplyReport {
 
     /** The token may be as the file says, and still not work on this machine. */
     void refusesClients(String problem) {
-        refusal = Optional.of("Warning: " + problem + ": " + ServiceAccount.ADVICE + ".");
+        refusal = Optional.of("Warning: " + problem + ": " + ServiceAccounts.ADVICE + ".");
     }
 
     void beforeWaiting(Outcome outcome) {

@@ -2,15 +2,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.cli.command;
 
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.SortedSet;
-import java.util.TreeMap;
-import java.util.stream.Collectors;
 import org.ferrohsm.client.Session;
 import org.ferrohsm.core.access.ServiceAccounts;
 import org.ferrohsm.core.admin.KmipFile;
@@ -19,24 +14,10 @@ import org.ferrohsm.core.boot.Machine;
 import org.ferrohsm.core.config.ConfigKey;
 import org.ferrohsm.core.config.ServiceFolders;
 import org.ferrohsm.core.fault.HsmException;
-import org.ferrohsm.core.session.Caller;
-import org.ferrohsm.platform.Accounts;
-import org.ferrohsm.platform.Host;
 
 /** Compares what a token's credentials need with the service's folder on this machine. */
 public final class ServiceAccount {
-    /** What mends it. */
-    public static final String ADVICE = "as root, run `ferrohsm client reissue`";
-
     private ServiceAccount() {}
-
-    /** Which clients need which accounts, for a sentence that begins with "the". */
-    public static String needs(SortedMap<String, SortedSet<String>> clients) {
-        return clients.entrySet().stream()
-                .map(each -> "credentials of " + String.join(", ", each.getValue()) + " work only for a service under "
-                        + each.getKey())
-                .collect(Collectors.joining(", and the "));
-    }
 
     /** Says which KMIP clients have a certificate whose file the service's folder lacks, as after a restore on a new machine. */
     public static Optional<String> lostFiles(HsmConfig config, Hsm hsm, Session session) {
@@ -66,29 +47,16 @@ public final class ServiceAccount {
 
     /** Why clients would be refused here; empty if they would not, or if this account cannot tell. */
     public static Optional<String> problem(HsmConfig config, Hsm hsm, Session session) {
-        Path folder = Path.of(config.value(ConfigKey.SERVE_FOLDER));
-        if (!Host.hasPosixShell() || !Files.isDirectory(folder)) {
-            return Optional.empty();
-        }
+        ServiceAccounts accounts = new ServiceAccounts(Machine.clock().millis());
         try {
-            String owner = Accounts.owning(folder);
-            // A folder of root's, such as a pod's volume, says nothing about the service.
-            if (owner.equals(Caller.accountOf(0))) {
-                return Optional.empty();
-            }
-            ServiceAccounts accounts = new ServiceAccounts(Machine.clock().millis());
             hsm.admin()
                     .clients()
                     .list(session.handle())
                     .forEach(each -> accounts.add(each.client().name(), each.credentials()));
-            SortedMap<String, SortedSet<String>> others = new TreeMap<>(accounts.clients());
-            others.remove(owner);
-            return others.isEmpty()
-                    ? Optional.empty()
-                    : Optional.of("the " + needs(others) + ", but " + folder + " belongs to " + owner);
-        } catch (IOException | HsmException e) {
+        } catch (HsmException e) {
             // Whatever is wrong with the token or the caller's rights is reported elsewhere.
             return Optional.empty();
         }
+        return accounts.problemWith(Path.of(config.value(ConfigKey.SERVE_FOLDER)));
     }
 }

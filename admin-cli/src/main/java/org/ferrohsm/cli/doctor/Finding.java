@@ -2,10 +2,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.cli.doctor;
 
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.ferrohsm.core.admin.FindingOperations;
 import org.ferrohsm.core.config.IneffectiveSetting;
+import org.ferrohsm.core.findings.FindingKind;
 
 /**
  * What was looked at and how it is.
@@ -14,11 +18,11 @@ import org.ferrohsm.core.config.IneffectiveSetting;
  * @param status how it is
  * @param detail what was seen
  * @param advice what to do, empty if nothing is to be done
- * @param condition the one of docs/reference/protection.md that it is about, empty for none
+ * @param more the further fields of a finding from the daemon's list
  */
-public record Finding(String check, Status status, String detail, String advice, String condition) {
+public record Finding(String check, Status status, String detail, String advice, Map<String, Object> more) {
     public Finding(String check, Status status, String detail, String advice) {
-        this(check, status, detail, advice, "");
+        this(check, status, detail, advice, Map.of());
     }
 
     /** How it is. */
@@ -48,6 +52,37 @@ public record Finding(String check, Status status, String detail, String advice,
                 .toList();
     }
 
+    /** One of the daemon's list. */
+    public static Finding of(FindingOperations.Finding listed) {
+        Map<String, Object> more = new LinkedHashMap<>();
+        more.put("kind", listed.kind());
+        listed.slot().ifPresent(slot -> more.put("slot", slot));
+        if (!listed.subject().isEmpty()) {
+            more.put(listed.isOwnVerdict() ? "condition" : "subject", listed.subject());
+        }
+        if (listed.isProblem()) {
+            more.put("command", listed.command());
+        }
+        listed.due()
+                .ifPresent(time -> more.put(
+                        "due",
+                        Instant.ofEpochMilli(time)
+                                .truncatedTo(ChronoUnit.SECONDS)
+                                .toString()));
+        Status status = switch (listed.level()) {
+            case OK -> Status.OK;
+            case WARNING, URGENT -> Status.WARNING;
+            case ERROR -> Status.ERROR;
+        };
+        // Whoever reads this has just run the doctor.
+        boolean isHelpful = listed.advice().isEmpty() && !listed.command().startsWith("ferrohsm doctor");
+        return new Finding(listed.check(), status, listed.text(), isHelpful ? listed.command() : listed.advice(), more);
+    }
+
+    public boolean is(FindingKind kind) {
+        return kind.toString().equals(more.get("kind"));
+    }
+
     /** The finding for a program. */
     public Map<String, Object> fields() {
         Map<String, Object> fields = new LinkedHashMap<>();
@@ -57,9 +92,7 @@ public record Finding(String check, Status status, String detail, String advice,
         if (!advice.isEmpty()) {
             fields.put("advice", advice);
         }
-        if (!condition.isEmpty()) {
-            fields.put("condition", condition);
-        }
+        fields.putAll(more);
         return fields;
     }
 

@@ -14,8 +14,8 @@ import org.ferrohsm.client.remote.NodeCheck;
 public final class NodeFindings {
     private static final long CREDENTIAL_WARNING_DAYS = 30;
 
-    /** Certificates are often renewed automatically, with a few weeks or days left. */
-    private static final long CERTIFICATE_WARNING_DAYS = 2;
+    /** Certificates are often renewed automatically, with a few weeks left. */
+    private static final long CERTIFICATE_WARNING_DAYS = 15;
 
     private NodeFindings() {}
 
@@ -43,7 +43,10 @@ public final class NodeFindings {
                 ready.roundTrip().toNanos() / 1e6,
                 days(days));
         return days < CERTIFICATE_WARNING_DAYS
-                ? Finding.warning(name, detail, "renew the certificate on the node")
+                ? Finding.warning(
+                        name,
+                        detail,
+                        "unless the node renews it by itself, run `ferrohsm doctor` there: it names the certificate of the chain that ends")
                 : Finding.ok(name, detail);
     }
 

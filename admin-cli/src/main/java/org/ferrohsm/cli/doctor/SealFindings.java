@@ -10,7 +10,7 @@ import org.ferrohsm.core.admin.SealOperations;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 
-/** Checks whether the store would open after a restart, and after the loss of one seal. */
+/** What the verbs for seals and backups say of the seals, as far as the daemon tells this client. */
 public final class SealFindings {
     private SealFindings() {}
 
@@ -50,7 +50,7 @@ public final class SealFindings {
     }
 
     /** Empty for a client that is not an officer, and from a daemon that lacks the operation. */
-    static <T> List<T> ifAvailable(Supplier<List<T>> operation) {
+    private static <T> List<T> ifAvailable(Supplier<List<T>> operation) {
         try {
             return operation.get();
         } catch (HsmException e) {
@@ -59,38 +59,5 @@ public final class SealFindings {
             }
             return List.of();
         }
-    }
-
-    /** Describes a rotation that has not ended. */
-    public static String unfinished(SealOperations.RootStatus root) {
-        return "rotation to root key " + root.version() + " has re-encrypted "
-                + (root.total() == 0 ? "no" : root.done() + " of about " + root.total()) + " rows, and root key "
-                + (root.version() - 1) + " stays valid until it ends";
-    }
-
-    public static List<Finding> of(SealOperations operations) {
-        List<Finding> findings = new ArrayList<>();
-        for (SealOperations.Check check : checkIfAllowed(operations)) {
-            findings.add(
-                    check.health() == SealOperations.Health.FAILED
-                            ? Finding.error(
-                                    "seal " + check.name(),
-                                    check.detail(),
-                                    "repair or replace it before the next restart: docs/runbooks/lost-seal.md")
-                            : Finding.ok("seal " + check.name(), check.detail()));
-        }
-        SealOperations.Status status = operations.status();
-        SealOperations.RootStatus root = status.sealed() ? null : operations.root();
-        if (root != null && root.rotating()) {
-            findings.add(Finding.warning(
-                    "root key", "the " + unfinished(root), "if it was interrupted: ferrohsm seal rotate-root"));
-        }
-        if (!status.sealed()) {
-            warnings(operations).forEach(warning -> findings.add(Finding.warning("seals", warning, "")));
-        }
-        status.weakness()
-                .ifPresent(weakness -> findings.add(Finding.warning(
-                        "seals", weakness.text(), "unless you accept the risk: " + weakness.command())));
-        return findings;
     }
 }

@@ -15,6 +15,8 @@ import org.ferrohsm.core.config.ConfigKey;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.text.ShellCommand;
 import org.ferrohsm.platform.Access;
+import org.ferrohsm.platform.Feature;
+import org.ferrohsm.platform.Host;
 
 /** Looks at the files of a store and its seal key from outside: are they there, and who may read them? */
 public final class StoreFiles {
@@ -38,6 +40,26 @@ public final class StoreFiles {
     public Finding configuration() {
         return Finding.ok(
                 "configuration", config.file() == null ? "none, all defaults" : String.valueOf(config.file()));
+    }
+
+    /** For a command that uses no daemon. If the machine has one, everything else that is found is about another store. */
+    public Optional<Finding> withoutDaemon() {
+        if (!Host.has(Feature.DAEMON)
+                || config.isSet(ConfigKey.STORE)
+                || config.value(ConfigKey.MODE).equals("embedded")) {
+            return Optional.empty();
+        }
+        // A folder that this account cannot enter may have a socket too.
+        return config.daemonSockets().stream()
+                .filter(socket -> !Files.notExists(socket))
+                .findFirst()
+                .map(
+                        socket -> Finding.warning(
+                                "daemon",
+                                "the daemon at " + socket
+                                        + " does not serve this account, so its tokens are not checked, and programs use "
+                                        + config.store(),
+                                "start the daemon, and list this account in its daemon.allow; or set store, to keep a store of your own"));
     }
 
     /** Everything found. */

@@ -6,7 +6,6 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import org.ferrohsm.cli.output.PlainText;
 import org.ferrohsm.core.call.TokenInfo;
-import org.ferrohsm.core.ck.Ckf;
 
 /** A token and where it is. */
 public record Token(long slot, TokenInfo info) {
@@ -17,18 +16,12 @@ public record Token(long slot, TokenInfo info) {
 
     /** The state of the user's PIN, in a word or two. */
     public String userPin() {
-        if (has(Ckf.CKF_USER_PIN_LOCKED)) {
-            return "locked";
-        }
-        if (!has(Ckf.CKF_USER_PIN_INITIALIZED)) {
-            return "not set";
-        }
-        return tries(Ckf.CKF_USER_PIN_FINAL_TRY, Ckf.CKF_USER_PIN_COUNT_LOW);
+        return info.userPin();
     }
 
     /** The state of the security officer's PIN, in a word or two. */
     public String soPin() {
-        return has(Ckf.CKF_SO_PIN_LOCKED) ? "locked" : tries(Ckf.CKF_SO_PIN_FINAL_TRY, Ckf.CKF_SO_PIN_COUNT_LOW);
+        return info.soPin();
     }
 
     /** The token in a list. */
@@ -40,16 +33,5 @@ public record Token(long slot, TokenInfo info) {
         fields.put("userPin", userPin());
         fields.put("soPin", soPin());
         return fields;
-    }
-
-    private String tries(long finalTry, long low) {
-        if (has(finalTry)) {
-            return "set, one try left";
-        }
-        return has(low) ? "set, wrong tries" : "set";
-    }
-
-    private boolean has(long flag) {
-        return (info.flags() & flag) != 0;
     }
 }

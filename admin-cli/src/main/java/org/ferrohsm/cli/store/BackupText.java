@@ -7,7 +7,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.ferrohsm.cli.command.Plural;
-import org.ferrohsm.cli.command.ServiceAccount;
 import org.ferrohsm.core.access.ServiceAccounts;
 import org.ferrohsm.core.backup.BackupContents;
 import org.ferrohsm.core.backup.Manifest;
@@ -33,7 +32,7 @@ final class BackupText {
     static void addAccounts(ServiceAccounts accounts, List<String> lines, Map<String, Object> fields) {
         fields.put("accounts", List.copyOf(accounts.clients().keySet()));
         if (!accounts.clients().isEmpty()) {
-            lines.add("The " + ServiceAccount.needs(accounts.clients())
+            lines.add("The " + ServiceAccounts.needs(accounts.clients())
                     + ". If the service has another user id, or lacks their files, "
                     + "run `ferrohsm client reissue` as root after the restore.");
         }

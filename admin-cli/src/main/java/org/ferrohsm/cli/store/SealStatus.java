@@ -122,7 +122,7 @@ public final class SealStatus extends Verb {
             SealOperations.RootStatus root = rootKey.get();
             lines.add(
                     root.rotating()
-                            ? "The " + SealFindings.unfinished(root)
+                            ? "The " + root.unfinished()
                                     + ". If it was interrupted, run `ferrohsm seal rotate-root` again."
                             : "The store has root key " + root.version() + ".");
             Map<String, Object> rootFields = new TreeMap<>(Map.of(

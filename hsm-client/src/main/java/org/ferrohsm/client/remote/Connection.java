@@ -8,6 +8,7 @@ import java.nio.ByteBuffer;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.ferrohsm.core.fault.HsmException;
@@ -31,8 +32,8 @@ final class Connection implements AutoCloseable {
         this.trusted = Deadline.after(QUIET, nanos);
     }
 
-    X509Certificate certificate() throws IOException {
-        return link.certificate();
+    List<X509Certificate> chain() throws IOException {
+        return link.chain();
     }
 
     /** From now on, nothing waits beyond this. */

@@ -206,7 +206,7 @@ final class Dialer {
     /** Java does not check the dates of a certificate that is trusted itself, as a self-signed one is. */
     private static TlsLink current(TlsLink link) throws IOException {
         try {
-            link.certificate().checkValidity();
+            link.chain().get(0).checkValidity();
             return link;
         } catch (CertificateException e) {
             link.close();

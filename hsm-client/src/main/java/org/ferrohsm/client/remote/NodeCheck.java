@@ -4,13 +4,17 @@ package org.ferrohsm.client.remote;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
+import javax.security.auth.x500.X500Principal;
 import org.ferrohsm.client.daemon.Program;
 import org.ferrohsm.core.config.RemoteFile;
 import org.ferrohsm.core.fault.HsmException;
@@ -20,7 +24,7 @@ import org.ferrohsm.wire.Call;
 public sealed interface NodeCheck {
     String address();
 
-    /** The node is trusted, is ready, and accepts the credential. */
+    /** The node is trusted, is ready, and accepts the credential. {@code certificateEnds} is the earliest end in its chain. */
     record Ready(
             String address,
             String node,
@@ -63,12 +67,24 @@ public sealed interface NodeCheck {
                     welcome.node(),
                     welcome.client(),
                     roundTrip(connection, deadline),
-                    connection.certificate().getNotAfter().toInstant(),
+                    firstEnd(connection.chain(), dialer.file().authorities()),
                     welcome.credentialEnds(),
                     welcome.keeps());
         } catch (IOException | HsmException e) {
             return failed(address, e);
         }
+    }
+
+    /** The earliest in a chain and its root. Of several roots with one name, the last counts. */
+    private static Instant firstEnd(List<X509Certificate> chain, List<X509Certificate> authorities) {
+        X500Principal issuer = chain.get(chain.size() - 1).getIssuerX500Principal();
+        Optional<X509Certificate> root = authorities.stream()
+                .filter(each -> each.getSubjectX500Principal().equals(issuer))
+                .max(Comparator.comparing(X509Certificate::getNotAfter));
+        return Stream.concat(chain.stream(), root.stream())
+                .map(each -> each.getNotAfter().toInstant())
+                .min(Comparator.naturalOrder())
+                .orElseThrow();
     }
 
     /** The best of a few, since the first ones run cold code. */

@@ -7,6 +7,8 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.security.cert.X509Certificate;
 import java.util.Arrays;
+import java.util.List;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLEngineResult;
 import javax.net.ssl.SSLEngineResult.HandshakeStatus;
@@ -45,8 +47,11 @@ final class TlsLink implements AutoCloseable {
         }
     }
 
-    X509Certificate certificate() throws SSLException {
-        return (X509Certificate) engine.getSession().getPeerCertificates()[0];
+    /** The node's, with its own certificate first. */
+    List<X509Certificate> chain() throws SSLException {
+        return Stream.of(engine.getSession().getPeerCertificates())
+                .map(X509Certificate.class::cast)
+                .toList();
     }
 
     void write(ByteBuffer... parts) throws IOException {

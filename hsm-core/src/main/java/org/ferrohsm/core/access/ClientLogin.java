@@ -91,9 +91,9 @@ final class ClientLogin {
         return grant.get().filter(present -> !present.hasExpired(clock));
     }
 
-    /** See {@link Grant#expiredEarly}. */
-    Optional<String> expiredEarly(Clock clock) {
-        return grant.get().flatMap(present -> present.expiredEarly(clock));
+    /** The same, also if it has expired. */
+    Optional<Grant> storedGrant() {
+        return grant.get();
     }
 
     boolean isOld(Clock clock) {

@@ -120,11 +120,7 @@ public final class ClientLogins {
         Optional<Grant> grant = Optional.empty();
         try {
             grant = login.grant(clock);
-            return work.apply(
-                    login,
-                    grant.orElseThrow(() -> login.expiredEarly(clock)
-                            .map(Fault.PIN_INCORRECT::because)
-                            .orElseGet(ClientLogins::invalid)));
+            return work.apply(login, grant.orElseThrow(() -> ended(login)));
         } finally {
             // The service cannot free this memory itself, and would be refused for ever.
             if (grant.isEmpty() || key.service.quota().exceedsMemory() || key.service.isClosed()) {
@@ -201,24 +197,18 @@ public final class ClientLogins {
         AuditEvent.Builder event = AuditEvent.of(AuditAction.LOGIN)
                 .actor(caller.actor().as(holder.name()))
                 .token(token.id());
-        if (grant.hasExpired(clock)
-                || !grant.credential()
-                        .info()
-                        .presenter()
-                        .map(service.account()::equals)
-                        .orElse(true)) {
-            Optional<String> early = grant.expiredEarly(clock);
-            String why = grant.hasExpired(clock)
-                    ? early.orElse("the credential has expired")
-                    : "the credential is for a service under another account";
-            audit.refusals()
-                    .record(event.failed(Fault.PIN_INCORRECT)
-                            .detail("reason", why)
-                            .build());
-            throw Fault.PIN_INCORRECT.because(why
-                    + (grant.hasExpired(clock)
-                            ? (early.isPresent() ? "" : ": create a new one with `ferrohsm client`")
-                            : ": if the service has moved, run `ferrohsm client reissue` as root"));
+        if (grant.hasExpired(clock)) {
+            throw expired(grant, event);
+        }
+        if (!grant.credential()
+                .info()
+                .presenter()
+                .map(service.account()::equals)
+                .orElse(true)) {
+            throw refusal(
+                    event,
+                    "the credential is for a service under another account",
+                    ": if the service has moved, run `ferrohsm client reissue` as root");
         }
         audit.append(event.detail("role", Role.USER.name()).build());
 
@@ -234,6 +224,29 @@ public final class ClientLogins {
                 secret,
                 grant.credential().wrappedKey());
         return new ClientLogin(watched, first, open, audit, clock.millis());
+    }
+
+    /** For a credential that was valid when its login began. */
+    private HsmException ended(ClientLogin login) {
+        AuditEvent.Builder event = AuditEvent.of(AuditAction.LOGIN)
+                .actor(login.application().caller().actor().as(login.name()))
+                .token(login.token());
+        return login.storedGrant().map(grant -> expired(grant, event)).orElseGet(ClientLogins::invalid);
+    }
+
+    private HsmException expired(Grant grant, AuditEvent.Builder event) {
+        Optional<String> early = grant.expiredEarly(clock);
+        return refusal(
+                event,
+                early.orElse("the credential has expired"),
+                grant.credential().info().namedAfterExpiry(grant.client().name())
+                        + (early.isPresent() ? "" : ": create a new one with `ferrohsm client`"));
+    }
+
+    private HsmException refusal(AuditEvent.Builder event, String why, String more) {
+        audit.refusals()
+                .record(event.failed(Fault.PIN_INCORRECT).detail("reason", why).build());
+        return Fault.PIN_INCORRECT.because(why + more);
     }
 
     private static HsmException invalid() {

@@ -74,14 +74,6 @@ public final class Clients {
                 .toList();
     }
 
-    /** When the next client will be left without a valid credential, or a KMIP certificate will expire. */
-    public Optional<Long> nextExpiry(UUID token) {
-        return list(token).stream()
-                .flatMap(each -> Stream.concat(each.lastExpiry().stream(), each.kmipExpiries().stream()))
-                .filter(time -> time > clock.millis())
-                .min(Long::compare);
-    }
-
     public void put(Session session, Client client, boolean replace) {
         requireOfficer(session);
         check(client);

@@ -4,9 +4,12 @@ package org.ferrohsm.core.access;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.ferrohsm.core.admin.ClientOperations.Client;
+import org.ferrohsm.core.admin.ClientOperations.CredentialInfo;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.governance.Registry;
 import org.ferrohsm.core.governance.policy.GovernedOperation;
@@ -31,7 +34,7 @@ record CredentialChange(
         Optional<IdentityMove> move = identity.flatMap(callers -> claims.move(rows, callers, client.name()));
         boolean needsApproval =
                 asker.role() == Role.SO || move.filter(this::takesFromOthers).isPresent();
-        Registry.Change change = row.with(credentials(now))
+        Registry.Change change = row.with(credentials(now, claims.callersByCredential(rows)))
                 .stored(description, needsApproval)
                 .orElseThrow()
                 .granting(grants(move, pins));
@@ -53,12 +56,19 @@ record CredentialChange(
                 && !move.staysWith(rows, asker.name());
     }
 
-    /** With the new one, and without those that have expired by the clock too: the others may yet be revived. */
-    private List<Credential> credentials(long now) {
+    /**
+     * With the new one, and without the expired ones that it replaces. The others stay findings, unless there is no room. Those
+     * that have not expired by the clock may yet be revived.
+     */
+    private List<Credential> credentials(long now, Map<String, Callers> callers) {
+        String client = row.client().name();
+        CredentialPurpose purpose = CredentialPurpose.of(client, credential.info(), identity);
+        Predicate<CredentialInfo> mayGo = each -> row.credentials().size() >= MAX_CREDENTIALS
+                || purpose.isSameAs(CredentialPurpose.of(client, each, Optional.ofNullable(callers.get(each.id()))));
         List<Credential> all = Stream.concat(
                         row.credentials().stream()
                                 .filter(each ->
-                                        each.expires() > now - rows.state().ahead()),
+                                        each.expires() > now - rows.state().ahead() || !mayGo.test(each.info())),
                         Stream.of(credential))
                 .toList();
         if (all.size() > MAX_CREDENTIALS) {

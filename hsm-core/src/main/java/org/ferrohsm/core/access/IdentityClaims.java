@@ -89,6 +89,14 @@ public final class IdentityClaims {
         return taken;
     }
 
+    /** The callers for whom each credential was made, by its id. */
+    Map<String, Callers> callersByCredential(Rows rows) {
+        Map<String, Callers> callers = new HashMap<>();
+        Stream.concat(implied.apply(rows), claimsOf(rows).claims.values().stream())
+                .forEach(claim -> claim.credentials().forEach(id -> callers.put(id, claim.callers())));
+        return callers;
+    }
+
     /** Whom a credential for these callers takes them from, if anybody. */
     Optional<IdentityMove> move(Rows rows, Callers callers, String client) {
         return claimsOf(rows).move(callers, client);

@@ -2,19 +2,31 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.access;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.ferrohsm.core.admin.ClientOperations.CredentialInfo;
 import org.ferrohsm.core.governance.ledger.RowSealer;
 import org.ferrohsm.core.seal.RootKey;
+import org.ferrohsm.core.session.Caller;
+import org.ferrohsm.platform.Accounts;
+import org.ferrohsm.platform.Host;
 
 /** The accounts under which a service must run for a store's credentials to work, each with its clients. */
 public final class ServiceAccounts {
+    /** What mends a problem. */
+    public static final String ADVICE = "as root, run `ferrohsm client reissue`";
+
     private static final String ROWS = "governance/service/" + ClientRow.KIND;
 
     private final SortedMap<String, SortedSet<String>> clients = new TreeMap<>();
@@ -49,5 +61,42 @@ public final class ServiceAccounts {
 
     public SortedMap<String, SortedSet<String>> clients() {
         return clients;
+    }
+
+    /** Which clients need which accounts, for a sentence that begins with "the". */
+    public static String needs(SortedMap<String, SortedSet<String>> clients) {
+        return clients.entrySet().stream()
+                .map(each -> "credentials of " + String.join(", ", each.getValue()) + " work only for a service under "
+                        + each.getKey())
+                .collect(Collectors.joining(", and the "));
+    }
+
+    /** Why a service with this folder would refuse clients; empty if it would not, or if this account cannot tell. */
+    public Optional<String> problemWith(Path folder) {
+        if (clients.isEmpty() || !Host.hasPosixShell() || !Files.isDirectory(folder)) {
+            return Optional.empty();
+        }
+        try {
+            String owner = Accounts.owning(folder);
+            // A folder of root's, such as a pod's volume, says nothing about the service.
+            return owner.equals(Caller.accountOf(0))
+                    ? Optional.empty()
+                    : problem(Set.of(owner), folder + " belongs to " + owner);
+        } catch (IOException e) {
+            return Optional.empty();
+        }
+    }
+
+    /** The same for the services that run under these accounts. */
+    public Optional<String> problemWith(Set<String> running) {
+        return running.isEmpty()
+                ? Optional.empty()
+                : problem(running, "the service runs as " + String.join(" and ", new TreeSet<>(running)));
+    }
+
+    private Optional<String> problem(Set<String> present, String why) {
+        SortedMap<String, SortedSet<String>> others = new TreeMap<>(clients);
+        others.keySet().removeAll(present);
+        return others.isEmpty() ? Optional.empty() : Optional.of("the " + needs(others) + ", but " + why);
     }
 }

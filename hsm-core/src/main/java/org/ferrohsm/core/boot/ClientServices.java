@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import org.ferrohsm.audit.log.UsageLeases;
 import org.ferrohsm.core.access.ApprovalViews;
 import org.ferrohsm.core.access.Challenges;
+import org.ferrohsm.core.access.ClientDeadlines;
 import org.ferrohsm.core.access.ClientLogins;
 import org.ferrohsm.core.access.ClientReview;
 import org.ferrohsm.core.access.Clients;
@@ -52,6 +53,7 @@ import org.ferrohsm.core.keyring.VersionedKeys;
 import org.ferrohsm.core.maintenance.RecoveryService;
 import org.ferrohsm.core.maintenance.StoredLog;
 import org.ferrohsm.core.named.NamedKeys;
+import org.ferrohsm.core.overview.Deadlines;
 import org.ferrohsm.core.revocation.AuthorityDirectory;
 import org.ferrohsm.core.revocation.Revocations;
 import org.ferrohsm.core.seal.RootKey;
@@ -70,6 +72,7 @@ import org.ferrohsm.crypto.engine.Engines;
 public record ClientServices(
         Clients clients,
         ClientReview review,
+        Deadlines deadlines,
         IdentityClaims claims,
         ClientLogins logins,
         RemoteLogins remoteLogins,
@@ -146,6 +149,7 @@ public record ClientServices(
         return new ClientServices(
                 clients,
                 new ClientReview(registry, pins),
+                new Deadlines(new ClientDeadlines(registry, claims, clock)),
                 claims,
                 new ClientLogins(registry, slots, runtime.sessions(), gate, runtime.auditLog(), clock, random),
                 new RemoteLogins(registry, slots, runtime.transactions(), runtime.auditLog(), clock),

@@ -359,6 +359,11 @@ public final class HsmRuntime implements AutoCloseable {
         store.keepReserve();
     }
 
+    /** The accounts of the HTTP services that are connected. */
+    public Set<String> serviceAccounts() {
+        return protection.serviceAccounts();
+    }
+
     public HealthService health() {
         return parts.health;
     }

@@ -7,6 +7,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Supplier;
@@ -87,11 +88,7 @@ final class ProtectionParts implements Protection.Sources {
                                 .isEmpty(),
                 served.filter(settings -> admitsOthers(settings.officers())).isPresent()
                         && runtime.governance().officersApplyFirst(),
-                runtime.applications().stream()
-                        .map(Application::caller)
-                        .filter(caller -> caller.program().equals(SERVICE))
-                        .map(Caller::account)
-                        .collect(Collectors.toSet()),
+                serviceAccounts(),
                 Stream.concat(
                                 config.storeFile().stream(),
                                 runtime.seals().secretFiles(type -> type == SealType.FILE).stream())
@@ -100,6 +97,14 @@ final class ProtectionParts implements Protection.Sources {
                 new StoredLog(runtime.store(), null, config.auditKeyFolder()).keyFile(),
                 anchors,
                 clock.instant());
+    }
+
+    Set<String> serviceAccounts() {
+        return runtime.applications().stream()
+                .map(Application::caller)
+                .filter(caller -> caller.program().equals(SERVICE))
+                .map(Caller::account)
+                .collect(Collectors.toSet());
     }
 
     /** Whether a list of users and groups has more than root and the daemon's own user. */

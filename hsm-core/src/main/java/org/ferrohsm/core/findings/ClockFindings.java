@@ -25,7 +25,8 @@ final class ClockFindings {
                             ahead > HARMFUL.toMillis() ? Level.ERROR : Level.WARNING,
                             TimeReset.difference(ahead) + ", so credentials expire early")
                     .advice(TimeReset.ADVICE)
-                    .command("ferrohsm token reset-time");
+                    .command(examination.command("token reset-time"))
+                    .measure("clock_ahead_seconds", "How far a token's time is ahead of the clock.", ahead / 1000);
         }
     }
 }

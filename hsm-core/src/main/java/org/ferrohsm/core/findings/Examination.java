@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.findings;
 
-import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -10,12 +9,16 @@ import java.util.List;
 import java.util.Optional;
 import org.ferrohsm.core.admin.FindingOperations.Level;
 import org.ferrohsm.core.boot.HsmRuntime;
+import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.core.fault.HsmException;
+import org.ferrohsm.core.session.Session;
+import org.ferrohsm.core.token.Role;
+import org.ferrohsm.core.token.TokenDescription;
+import org.ferrohsm.core.token.Transactions;
+import org.ferrohsm.store.api.StoreException;
 
 /** One look at a store or one of its tokens: what a source of findings works with, and where it puts them. */
 final class Examination {
-    /** A week more than the 14 days that are promised, so that whoever looks once a week still has those. */
-    static final Duration NOTICE = Duration.ofDays(21);
-
     private final HsmRuntime runtime;
     private final Reader reader;
     private final long now;
@@ -52,6 +55,28 @@ final class Examination {
         return reader.isThorough();
     }
 
+    /** The tokens that can be read. Each other one is a finding. */
+    List<TokenDescription> tokens() {
+        List<TokenDescription> tokens = new ArrayList<>();
+        for (long each : runtime.slots().slotIds(true)) {
+            of(each).ask(() -> runtime.slots().description(each).ifPresent(tokens::add));
+        }
+        return tokens;
+    }
+
+    /** The reader's session with this token, if its user has logged in. */
+    Optional<Session> user() {
+        return reader.session()
+                .filter(session -> slot.equals(Optional.of(session.slot()))
+                        && session.access().role() == Role.USER);
+    }
+
+    /** A command for this token. */
+    String command(String words) {
+        return "ferrohsm " + words
+                + slot.map(number -> " --token slot:" + number).orElse("");
+    }
+
     /** The clock's time, in milliseconds since 1970. */
     long now() {
         return now;
@@ -74,9 +99,40 @@ final class Examination {
     }
 
     Observation add(FindingKind kind, Level level, String text) {
-        Observation observation = new Observation(kind, slot, level, text);
+        return add(new Observation(kind, slot, level, text));
+    }
+
+    Observation add(Observation observation) {
         all.add(observation);
         return observation;
+    }
+
+    boolean has(FindingKind kind, String subject) {
+        return all.stream()
+                .anyMatch(each -> each.kind() == kind && each.subject().equals(subject));
+    }
+
+    /** A source that fails must not hide what the others find. */
+    void ask(Runnable source) {
+        try {
+            source.run();
+        } catch (StoreException e) {
+            failed(Transactions.fault(e));
+        } catch (HsmException e) {
+            if (e.fault() == Fault.FUNCTION_CANCELED) {
+                throw e;
+            }
+            failed(e);
+        }
+    }
+
+    private void failed(HsmException failure) {
+        FindingKind kind = slot.isPresent() ? FindingKind.TOKEN : FindingKind.STORE;
+        String text = String.valueOf(failure.getMessage());
+        if (all.stream()
+                .noneMatch(each -> each.slot().equals(slot) && each.text().equals(text))) {
+            error(kind, text).advice("see docs/operate/troubleshooting.md").reveals(Observation.Detail.FILES);
+        }
     }
 
     List<Observation> observations() {

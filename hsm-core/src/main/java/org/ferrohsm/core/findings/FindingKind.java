@@ -31,6 +31,7 @@ public enum FindingKind {
     SERVICE_ACCOUNT("clients", "the service cannot present some credentials"),
     IDENTITY("identity", "two tokens have the same identity of a client or an issuer"),
     CERTIFICATE("certificate", "a stored certificate expires, and nothing has replaced it"),
+    KEY_END("keys", "a key reaches its end date"),
     OPENPGP("openpgp", "an OpenPGP key expires"),
     REVOCATION_LIST("crl", "a revocation list expires, or is incomplete"),
     POLICY("policy", "the policy or its approvers need attention"),

@@ -9,69 +9,108 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.ferrohsm.core.admin.FindingOperations.Finding;
 import org.ferrohsm.core.admin.FindingOperations.Level;
+import org.ferrohsm.core.admin.SealOperations;
 import org.ferrohsm.core.boot.HsmRuntime;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.findings.Observation.Detail;
-import org.ferrohsm.core.session.Caller;
+import org.ferrohsm.core.session.Application;
 import org.ferrohsm.core.session.Session;
 import org.ferrohsm.core.token.TokenDescription;
 
 /** Asks every source of findings, and tells a reader as much as they may know. */
-public record FindingList(HsmRuntime runtime) {
-    private static final List<Consumer<Examination>> OF_STORE = List.of(SpaceFindings::of, MaintenanceFindings::of);
+public record FindingList(HsmRuntime runtime, Application application) {
+    private static final List<Consumer<Examination>> OF_STORE = List.of(
+            SealFindings::of,
+            TokenFindings::contents,
+            SpaceFindings::of,
+            BackupFindings::of,
+            AuditFindings::size,
+            AuditFindings::anchors,
+            MaintenanceFindings::of,
+            ServiceFindings::of,
+            PeerFindings::cosigners);
 
-    private static final List<BiConsumer<Examination, TokenDescription>> OF_TOKEN = List.of(ClockFindings::of);
+    private static final List<BiConsumer<Examination, TokenDescription>> OF_TOKEN = List.of(
+            TokenFindings::pins,
+            TokenFindings::officers,
+            ClockFindings::of,
+            BackupFindings::ofKmipClients,
+            ClientFindings::of,
+            ClientFindings::sharedIdentities,
+            KeyFindings::of,
+            CertificateFindings::stored,
+            CertificateFindings::openPgp,
+            CertificateFindings::revocationLists,
+            PeerFindings::webhooks,
+            PolicyFindings::of,
+            PolicyFindings::verdict);
 
     /** For a process on this machine. */
-    public List<Finding> examine(Caller caller, Optional<Session> session) {
-        return list(new Reader(caller.isOfficer() ? Detail.FILES : Detail.OBJECTS, Optional.empty(), session));
-    }
-
-    /** For a reader who belongs to the token in a slot. */
-    public List<Finding> monitor(long slot, boolean seesNames) {
-        return list(new Reader(seesNames ? Detail.NAMES : Detail.NONE, Optional.of(slot), Optional.empty()));
-    }
-
-    private List<Finding> list(Reader reader) {
-        Examination store = new Examination(runtime, reader);
-        OF_STORE.forEach(source -> ask(store, () -> source.accept(store)));
-        for (long slot : runtime.slots().slotIds(true)) {
-            Examination each = store.of(slot);
-            ask(
-                    each,
-                    () -> runtime.slots()
-                            .description(slot)
-                            .ifPresent(token ->
-                                    OF_TOKEN.forEach(source -> ask(each, () -> source.accept(each, token)))));
-        }
-        List<Observation> all = store.observations();
-        return Stream.concat(
-                        all.stream().filter(each -> reader.knows(each.slot())).map(each -> each.read(reader.detail())),
-                        earliest(all.stream().filter(each -> !reader.knows(each.slot()))))
+    public List<Finding> examine(Optional<Session> session) {
+        Detail detail = application.caller().isOfficer() ? Detail.FILES : Detail.OBJECTS;
+        return observe(new Reader(application, detail, Optional.empty(), session)).stream()
+                .map(each -> each.read(detail))
                 .distinct()
                 .toList();
     }
 
-    /** A source that fails must not hide what the others find. */
-    private static void ask(Examination examination, Runnable source) {
-        try {
-            source.run();
-        } catch (HsmException e) {
-            examination.error(FindingKind.STORE, String.valueOf(e.getMessage())).reveals(Detail.FILES);
-        }
+    /** For a reader who belongs to the token in a slot. Of what is in order, it has only the measures and the next deadlines. */
+    public List<Finding> monitor(long slot, boolean seesNames) {
+        Reader reader =
+                new Reader(application, seesNames ? Detail.NAMES : Detail.NONE, Optional.of(slot), Optional.empty());
+        List<Observation> all = observe(reader);
+        Stream<Finding> known = all.stream()
+                .filter(each -> reader.knows(each.slot()) && (each.level() != Level.OK || each.hasMeasures()))
+                .map(each -> each.read(reader.detail()));
+        Stream<Finding> elsewhere = earliest(
+                        all.stream().filter(each -> !reader.knows(each.slot()) && each.level() != Level.OK))
+                .map(Observation::readFromElsewhere);
+        Stream<Finding> next = earliest(all.stream()
+                        .filter(each -> each.level() == Level.OK && each.due().isPresent()))
+                .map(each -> reader.knows(each.slot()) ? each.read(reader.detail()) : each.readFromElsewhere());
+        return Stream.of(known, elsewhere, next)
+                .flatMap(Function.identity())
+                .distinct()
+                .sorted(Comparator.comparing(Finding::level).reversed())
+                .toList();
     }
 
-    /** One finding for each kind and level, so that not even the number of tokens or clients shows. */
-    private static Stream<Finding> earliest(Stream<Observation> elsewhere) {
+    /** All that a sealed daemon can say. */
+    public static List<Finding> ofSealedStore(List<SealOperations.Check> seals, HsmException sealed) {
+        Observation store = new Observation(
+                        FindingKind.STORE, Optional.empty(), Level.ERROR, String.valueOf(sealed.getMessage()))
+                .command("ferrohsm seal unseal");
+        return Stream.concat(seals.stream().map(SealFindings::checked), Stream.of(store))
+                .map(each -> each.read(Detail.FILES))
+                .toList();
+    }
+
+    private List<Observation> observe(Reader reader) {
+        Examination store = new Examination(runtime, reader);
+        OF_STORE.forEach(source -> store.ask(() -> source.accept(store)));
+        store.ask(() -> {
+            for (TokenDescription token : store.tokens()) {
+                Examination each = store.of(token.slot());
+                OF_TOKEN.forEach(source -> each.ask(() -> source.accept(each, token)));
+            }
+        });
+        store.ask(() -> AuditFindings.verificationKey(store));
+        return store.observations().stream()
+                .sorted(Comparator.comparing(each -> each.slot().orElse(-1L)))
+                .toList();
+    }
+
+    /** One for each kind and level, so that not even the number of tokens or clients shows. */
+    private static Stream<Observation> earliest(Stream<Observation> observations) {
         Map<List<Object>, Observation> first = new LinkedHashMap<>();
-        elsewhere
-                .filter(each -> each.level() != Level.OK || each.due().isPresent())
+        observations
                 .sorted(Comparator.comparing(Observation::kind)
                         .thenComparing(each -> each.due().orElse(Long.MAX_VALUE)))
                 .forEach(each -> first.putIfAbsent(List.of(each.kind(), each.level()), each));
-        return first.values().stream().map(Observation::readFromElsewhere);
+        return first.values().stream();
     }
 }

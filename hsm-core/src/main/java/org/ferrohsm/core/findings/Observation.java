@@ -2,9 +2,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.findings;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import org.ferrohsm.core.admin.FindingOperations.Finding;
 import org.ferrohsm.core.admin.FindingOperations.Level;
+import org.ferrohsm.core.admin.FindingOperations.Measure;
+import org.ferrohsm.core.text.Printable;
 
 /** A finding with all its details, before it is known who reads it. */
 final class Observation {
@@ -25,6 +29,7 @@ final class Observation {
     private final Optional<Long> slot;
     private final Level level;
     private final String text;
+    private final List<Measure> measures = new ArrayList<>();
     private String subject = "";
     private String check;
     private String advice = "";
@@ -69,6 +74,12 @@ final class Observation {
         return this;
     }
 
+    /** Adds a figure that every monitor may know, as the metric {@code ferrohsm_NAME}. */
+    Observation measure(String name, String help, long value) {
+        measures.add(new Measure(name, help, value));
+        return this;
+    }
+
     /** A reader who may not know this detail gets the kind's summary. */
     Observation reveals(Detail what) {
         return reveals(what, kind.summary(), DOCTOR);
@@ -88,6 +99,18 @@ final class Observation {
 
     Optional<Long> slot() {
         return slot;
+    }
+
+    String subject() {
+        return subject;
+    }
+
+    String text() {
+        return text;
+    }
+
+    boolean hasMeasures() {
+        return !measures.isEmpty();
     }
 
     Level level() {
@@ -115,6 +138,16 @@ final class Observation {
     private Finding finding(Optional<Long> where, String name, String word, String words, String how, String line) {
         boolean isOk = level == Level.OK;
         String column = (where.map(number -> "slot:" + number + " ").orElse("") + word).strip();
-        return new Finding(kind.toString(), where, name, level, column, words, isOk ? "" : how, isOk ? "" : line, due);
+        return new Finding(
+                kind.toString(),
+                where,
+                Printable.line(name),
+                level,
+                column,
+                Printable.line(words),
+                isOk ? "" : Printable.line(how),
+                isOk ? "" : Printable.line(line),
+                due,
+                List.copyOf(measures));
     }
 }

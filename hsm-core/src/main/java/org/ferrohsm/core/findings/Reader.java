@@ -4,6 +4,7 @@ package org.ferrohsm.core.findings;
 
 import java.util.Optional;
 import org.ferrohsm.core.findings.Observation.Detail;
+import org.ferrohsm.core.session.Application;
 import org.ferrohsm.core.session.Session;
 
 /**
@@ -13,7 +14,7 @@ import org.ferrohsm.core.session.Session;
  * @param home the slot of their own token, if they may know of no other
  * @param session one of theirs in which somebody has logged in
  */
-record Reader(Detail detail, Optional<Long> home, Optional<Session> session) {
+record Reader(Application application, Detail detail, Optional<Long> home, Optional<Session> session) {
     /** Only officers may cause work that grows with the store, or calls to other machines. */
     boolean isThorough() {
         return detail == Detail.FILES;

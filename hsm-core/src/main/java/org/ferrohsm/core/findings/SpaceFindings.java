@@ -2,41 +2,78 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.findings;
 
-import java.io.IOException;
-import java.nio.file.FileStore;
-import java.nio.file.Files;
+import java.nio.file.Path;
 import org.ferrohsm.core.admin.FindingOperations.Level;
+import org.ferrohsm.core.boot.HsmRuntime;
+import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.store.api.Scopes;
+import org.ferrohsm.store.api.StoreException;
 
 /** The free space on the volume of a SQLite store. A database server watches its own. */
-final class SpaceFindings {
+public final class SpaceFindings {
     private static final long MIB = 1 << 20;
     private static final long ENOUGH = 10_240 * MIB;
-    private static final long FULL = MIB / 4;
+    private static final long NEARLY_NONE = MIB / 4;
+    private static final int PROBE_BYTES = 16 * 1024;
+    private static final String PROBE = "audit.probe";
 
     private SpaceFindings() {}
 
-    static void of(Examination examination) {
-        examination.runtime().config().storeFile().ifPresent(file -> {
-            try {
-                FileStore volume = Files.getFileStore(file);
-                of(examination, volume.getUsableSpace(), volume.getTotalSpace(), Files.size(file));
-            } catch (IOException e) {
-                examination
-                        .warning(FindingKind.DISK_SPACE, "the free space for " + file + " cannot be read")
-                        .reveals(Observation.Detail.FILES, "the store's free space cannot be read", "df");
-            }
-        });
+    /** Throws DEVICE_ERROR if the volume is so full that nothing can be recorded. */
+    public static void requireRoom(HsmRuntime runtime) {
+        // Unlike a FileStore, this does not read the table of mounts.
+        if (runtime.config()
+                .storeFile()
+                .filter(file -> isFull(runtime, file.toFile().getUsableSpace()))
+                .isPresent()) {
+            throw Fault.DEVICE_ERROR.because("the store's disk is full: run `ferrohsm doctor`");
+        }
     }
 
-    /** A backup is staged beside the store, so it needs room for a second copy. */
-    static void of(Examination examination, long free, long total, long store) {
-        String text = "the store has " + size(store) + ", and its disk has " + size(free) + " of free space";
-        Level level =
-                free < FULL ? Level.ERROR : free < store + Math.min(ENOUGH, total / 10) ? Level.WARNING : Level.OK;
-        examination
-                .add(FindingKind.DISK_SPACE, level, text + (level == Level.ERROR ? ", so nothing can be recorded" : ""))
-                .advice("enlarge the volume, or archive the log with `ferrohsm audit prune FILE` to another")
-                .command("ferrohsm audit prune FILE");
+    /** A backup is staged beside the store, so the volume needs room for a second copy. */
+    static void of(Examination examination) {
+        HsmRuntime runtime = examination.runtime();
+        runtime.config()
+                .storeFile()
+                .map(Path::toFile)
+                .filter(file -> file.getTotalSpace() > 0)
+                .ifPresent(file -> {
+                    long free = file.getUsableSpace();
+                    Level level =
+                            isFull(runtime, free) ? Level.ERROR : level(free, file.getTotalSpace(), file.length());
+                    examination
+                            .add(
+                                    FindingKind.DISK_SPACE,
+                                    level,
+                                    "the store has " + size(file.length()) + ", and its disk has " + size(free)
+                                            + " of free space"
+                                            + (level == Level.ERROR ? ": it is full, so no key can be used" : ""))
+                            .advice(
+                                    "enlarge the volume, or archive the log to another with `ferrohsm audit prune FILE`")
+                            .command("ferrohsm audit prune FILE")
+                            .measure("store_size_bytes", "The size of the store's file.", file.length())
+                            .measure("store_free_bytes", "The free space on the store's volume.", free);
+                });
+    }
+
+    static Level level(long free, long total, long store) {
+        return free < store + Math.min(ENOUGH, total / 10) ? Level.WARNING : Level.OK;
+    }
+
+    /** Archiving leaves room inside the file, which the volume does not show, so only a write can tell. */
+    private static boolean isFull(HsmRuntime runtime, long free) {
+        if (free >= NEARLY_NONE) {
+            return false;
+        }
+        try {
+            return runtime.store().write(tx -> {
+                tx.putEntry(Scopes.STORE, PROBE, new byte[PROBE_BYTES]);
+                tx.removeEntry(Scopes.STORE, PROBE);
+                return false;
+            });
+        } catch (StoreException e) {
+            return e.kind() == StoreException.Kind.FULL;
+        }
     }
 
     private static String size(long bytes) {

@@ -10,9 +10,12 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.function.LongFunction;
 import org.ferrohsm.audit.log.LogEntries;
 import org.ferrohsm.audit.record.AuditAction;
 import org.ferrohsm.audit.search.EventLog;
+import org.ferrohsm.core.admin.FindingOperations.Finding;
+import org.ferrohsm.core.admin.FindingOperations.FindingMessage;
 import org.ferrohsm.core.admin.WebhookFile;
 import org.ferrohsm.core.admin.WebhookOperations.Message;
 import org.ferrohsm.core.admin.WebhookOperations.Webhook;
@@ -37,6 +40,7 @@ public final class Webhooks {
     private final Clock clock;
     private final boolean isTrial;
     private final Map<String, Feed> feeds = new ConcurrentHashMap<>();
+    private final Map<String, FindingFeed> findingFeeds = new ConcurrentHashMap<>();
 
     private record Holder(TokenDescription token, WebhookRow row) {}
 
@@ -89,15 +93,30 @@ public final class Webhooks {
     }
 
     public Optional<Message> take(String credential, Webhook webhook) {
+        return sender(credential, webhook)
+                .flatMap(holder -> feed(holder.token.id(), holder.row).take(holder.token.label(), clock.millis()));
+    }
+
+    /** {@code findings} gives those for the token in a slot. */
+    public Optional<FindingMessage> takeFindings(
+            String credential, Webhook webhook, LongFunction<List<Finding>> findings) {
+        return sender(credential, webhook)
+                .flatMap(holder -> findingFeed(holder)
+                        .take(holder.token.label(), findings.apply(holder.token.slot()), clock.millis()));
+    }
+
+    public void deliveredFindings(String credential, long lease) {
+        findingFeed(holder(credential)).delivered(lease);
+    }
+
+    /** Empty if nothing is to be sent. */
+    private Optional<Holder> sender(String credential, Webhook webhook) {
         Holder holder = holder(credential);
         if (!holder.row.webhook().equals(webhook)) {
             throw Fault.ACTION_PROHIBITED.because(
                     "its URL or format is not the one that the token has: change them with `ferrohsm apply` or `ferrohsm webhook add`");
         }
-        if (isTrial) {
-            return Optional.empty();
-        }
-        return feed(holder.token.id(), holder.row).take(holder.token.label(), clock.millis());
+        return isTrial ? Optional.empty() : Optional.of(holder);
     }
 
     public void report(String credential, long lease, Optional<String> problem, long pause) {
@@ -114,6 +133,14 @@ public final class Webhooks {
                 .filter(holder -> MessageDigest.isEqual(holder.row.digest(), WebhookFile.digestOf(credential)))
                 .orElseThrow(() -> Fault.PIN_INCORRECT.because(
                         "the webhook has been removed or replaced: delete this file, or put the new one in its place"));
+    }
+
+    private FindingFeed findingFeed(Holder holder) {
+        return findingFeeds.compute(
+                Feed.entry(holder.token.id(), holder.row.webhook().name()),
+                (name, known) -> known != null && known.since() == holder.row.since()
+                        ? known
+                        : new FindingFeed(store, entries, holder.token.id(), holder.row));
     }
 
     private Feed feed(UUID token, WebhookRow row) {

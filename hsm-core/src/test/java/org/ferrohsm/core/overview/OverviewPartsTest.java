@@ -9,17 +9,10 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.ferrohsm.core.admin.OverviewOperations.Finding;
 import org.ferrohsm.core.admin.OverviewOperations.Group;
 import org.ferrohsm.core.admin.OverviewOperations.Membership;
 import org.ferrohsm.core.admin.OverviewOperations.Person;
 import org.ferrohsm.core.admin.OverviewOperations.Roster;
-import org.ferrohsm.core.admin.SealOperations.Recovery;
-import org.ferrohsm.core.admin.SealOperations.Seal;
-import org.ferrohsm.core.admin.SealOperations.Status;
-import org.ferrohsm.core.admin.WebhookOperations.Webhook;
-import org.ferrohsm.core.admin.WebhookOperations.WebhookStatus;
-import org.ferrohsm.core.ck.Ckf;
 import org.ferrohsm.core.governance.ActivePolicy;
 import org.ferrohsm.core.governance.people.Approver;
 import org.ferrohsm.core.governance.people.People;
@@ -68,43 +61,5 @@ class OverviewPartsTest {
                         new Membership(
                                 "carl", "cy", List.of("a", "b", "c", "d", "2 more"), Optional.of(6L), Optional.of(9L))),
                 MembershipHistory.of(log, People.NOBODY.plus(approver("ann", "ops"))));
-    }
-
-    @Test
-    void what_has_stopped_working_comes_before_warnings_and_no_finding_names_a_file() {
-        long now = 1_000_000;
-        List<Finding> findings = new Findings(now)
-                .seals(
-                        new Status(false, List.of(new Seal("chip", "tpm", "", 0, 0, 0))),
-                        List.of(new Recovery("chip", false, "this TPM", List.of("/etc/chip.blob"))),
-                        List.of("/etc/chip.blob can be read by all"))
-                .pins(3, Ckf.CKF_USER_PIN_LOCKED)
-                .webhooks(List.of(waiting("fresh", now - 1000), waiting("orphan", now - 600_000)))
-                .list();
-        assertEquals(
-                List.of(
-                        "ferrohsm token unlock --token slot:3",
-                        "ferrohsm webhook list",
-                        "ferrohsm seal add NAME",
-                        "ferrohsm seal add paper --threshold 2 --share a --share b --share c",
-                        "ferrohsm doctor"),
-                findings.stream().map(Finding::command).toList());
-        assertEquals(
-                List.of(true, true, false, false, false),
-                findings.stream().map(Finding::urgent).toList());
-        assertEquals(
-                List.of(),
-                findings.stream().filter(each -> each.text().contains("/etc")).toList());
-    }
-
-    private static WebhookStatus waiting(String name, long since) {
-        return new WebhookStatus(
-                new Webhook(name, "json", "chat", ""),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                1,
-                Optional.of(since),
-                0);
     }
 }

@@ -2,11 +2,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.admin;
 
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.core.fault.HsmException;
 
 /** The programs and people that can use a token through the HTTP service (docs/spec/service.md). */
 public interface ClientOperations {
@@ -136,6 +140,20 @@ public interface ClientOperations {
         /** The SHA-256 of the certificate, if this is a KMIP credential. */
         public Optional<String> kmipCertificate() {
             return account.map(KMIP::matcher).filter(Matcher::matches).map(parts -> parts.group(1));
+        }
+
+        private static final Pattern NAMED = Pattern.compile(" \\(it is \\w+ of the client \\S+, valid until ");
+
+        /** What a refusal because of its age says of it. */
+        public String namedAfterExpiry(String client) {
+            return " (it is " + id + " of the client " + client + ", valid until "
+                    + Instant.ofEpochMilli(expires).truncatedTo(ChronoUnit.SECONDS) + ")";
+        }
+
+        /** Whether a failure is such a refusal. It has no reason of its own, since earlier releases would not know that. */
+        public static boolean isExpiry(HsmException failure) {
+            return failure.fault() == Fault.PIN_INCORRECT
+                    && NAMED.matcher(String.valueOf(failure.getMessage())).find();
         }
 
         /** The account that must present it, whatever its kind. */

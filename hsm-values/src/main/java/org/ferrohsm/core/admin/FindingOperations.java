@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.core.admin;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
@@ -10,6 +11,9 @@ import java.util.Optional;
  * metrics and webhooks only print it. Times are in milliseconds since 1970.
  */
 public interface FindingOperations {
+    /** How long before a deadline it is a warning: whoever looks once a week still has 14 days. */
+    Duration NOTICE = Duration.ofDays(21);
+
     /** How something is. */
     enum Level {
         OK,
@@ -20,6 +24,9 @@ public interface FindingOperations {
         /** Clients are refused, or keys are in danger. {@code doctor} fails. */
         ERROR
     }
+
+    /** A figure behind a finding. {@code name} is that of its metric, without the prefix. */
+    record Measure(String name, String help, long value) {}
 
     /**
      * What was looked at, and how it is. Its kind, slot and subject stay the same for as long as its cause does.
@@ -40,9 +47,15 @@ public interface FindingOperations {
             String text,
             String advice,
             String command,
-            Optional<Long> due) {
+            Optional<Long> due,
+            List<Measure> measures) {
         public boolean isProblem() {
             return level != Level.OK;
+        }
+
+        /** Whether it is part of the verdict on a token that the reader knows, which {@link ProtectionOperations} has in full. */
+        public boolean isOwnVerdict() {
+            return kind.equals("protection") && slot.isPresent();
         }
 
         /** Whether something has already stopped working. */
@@ -50,6 +63,32 @@ public interface FindingOperations {
             return level.compareTo(Level.URGENT) >= 0;
         }
     }
+
+    /** What a file in a service's folder is. */
+    enum ServicePart {
+        /** The first certificate of its TLS chain. */
+        CERTIFICATE,
+        /** The same, if the service renews it. */
+        RENEWED_CERTIFICATE,
+        /** A CA in that chain, or its root. */
+        ISSUER,
+        /** A CA of clients' certificates. */
+        CLIENT_AUTHORITY,
+        /** A revocation list of such a CA. */
+        CLIENT_LIST
+    }
+
+    /** How long one is valid. {@code name} is its subject, or a list's issuer. */
+    record ServiceDeadline(ServicePart part, String name, long notBefore, long notAfter) {}
+
+    /**
+     * Findings for a webhook to post.
+     *
+     * @param id the same in every attempt
+     * @param token the token's label
+     * @param lease identifies this attempt
+     */
+    record FindingMessage(String id, String token, List<Finding> findings, long lease) {}
 
     /**
      * The findings of the store and all its tokens. For an officer, this reads every object and tries every seal and anchor.
@@ -64,4 +103,13 @@ public interface FindingOperations {
      * levels and its earliest deadline.
      */
     List<Finding> monitor(String credential);
+
+    /** Replaces what the calling service has said of its files. Only its own monitors and webhooks, and officers, are told of them. */
+    void reportService(List<ServiceDeadline> deadlines);
+
+    /** The findings that are due for a webhook, as {@link WebhookOperations#take} has it. Nobody else gets them for ten minutes. */
+    Optional<FindingMessage> take(String credential, WebhookOperations.Webhook webhook);
+
+    /** Says that a message has arrived. */
+    void delivered(String credential, long lease);
 }

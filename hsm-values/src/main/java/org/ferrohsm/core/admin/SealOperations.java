@@ -64,7 +64,14 @@ public interface SealOperations {
     record Check(String name, Health health, String detail) {}
 
     /** The root key. While it is {@code rotating}, the one before it is still valid, and about {@code done} of {@code total} rows have the new one. */
-    record RootStatus(long version, boolean rotating, long done, long total) {}
+    record RootStatus(long version, boolean rotating, long done, long total) {
+        /** Describes a rotation that has not ended. */
+        public String unfinished() {
+            return "rotation to root key " + version + " has re-encrypted "
+                    + (total == 0 ? "no" : done + " of about " + total) + " rows, and root key "
+                    + (version - 1) + " stays valid until it ends";
+        }
+    }
 
     /**
      * What a seal {@code needs} to open a backup, in words.

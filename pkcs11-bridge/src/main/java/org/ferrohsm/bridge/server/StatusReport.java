@@ -9,6 +9,9 @@ import java.net.UnixDomainSocketAddress;
 import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +24,9 @@ import org.ferrohsm.platform.Host;
 /** Where programs of this user find the tokens, and why; what {@code ferrohsm daemon --status} prints. */
 final class StatusReport {
     private static final Path CONNECTED = Path.of("/proc/net/unix");
+
+    /** As FAILURE_SECONDS in pkcs11-native/src/daemonlog.c: after that, programs try again. */
+    private static final Duration FAILURE_COUNTS = Duration.ofSeconds(30);
 
     private final HsmConfig config;
     private final boolean storeNamed;
@@ -37,7 +43,8 @@ final class StatusReport {
     List<String> lines() {
         List<String> lines = new ArrayList<>();
         lines.add("PKCS#11 programs find the tokens " + (Host.isLinux() ? place() : placeElsewhere()));
-        for (PrivateDaemons.Log daemon : daemons.of(config)) {
+        List<PrivateDaemons.Log> running = daemons.of(config);
+        for (PrivateDaemons.Log daemon : running) {
             lines.add("Process " + daemon.process() + " serves " + daemon.store() + starter(daemon)
                     + (Host.isLinux() ? "; " + connections(daemon) : "") + "; ends "
                     + config.daemon().lingerSeconds()
@@ -45,12 +52,22 @@ final class StatusReport {
             PrivateDaemonState.read(daemon.beside(PrivateDaemon.STATE))
                     .ifPresent(state -> lines.add(state.describe(PrivateDaemon.uptime())));
         }
-        for (PrivateDaemons.Log failure : daemons.failures(config)) {
-            int last = failure.words().size() - 1;
-            lines.add("A daemon could not start: "
-                    + (last < 0 ? "it ended at once" : failure.words().get(last)) + " (" + failure.log() + ")");
+        if (running.stream().noneMatch(PrivateDaemons.Log::serves)) {
+            daemons.failures(config).forEach(failure -> lines.add(failure(failure, Instant.now())));
         }
         return lines;
+    }
+
+    /** Nothing tells whether the cause of an older failure still holds, so it is not given as the present state. */
+    static String failure(PrivateDaemons.Log failure, Instant now) {
+        Instant time = Instant.ofEpochMilli(failure.log().toFile().lastModified());
+        if (Duration.between(time, now).abs().compareTo(FAILURE_COUNTS) > 0) {
+            return "The next program starts a daemon anew; the attempt of " + time.truncatedTo(ChronoUnit.SECONDS)
+                    + " has left " + failure.log();
+        }
+        int last = failure.words().size() - 1;
+        return "A daemon could not start: "
+                + (last < 0 ? "it ended at once" : failure.words().get(last)) + " (" + failure.log() + ")";
     }
 
     /** Whether programs would fail to connect. */

@@ -4,18 +4,13 @@ package org.ferrohsm.rest.api;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.security.cert.X509Certificate;
-import java.time.Clock;
-import java.time.Duration;
-import java.time.Instant;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.ferrohsm.core.admin.ClientKeyOperations;
+import org.ferrohsm.core.admin.FindingOperations;
+import org.ferrohsm.core.admin.FindingOperations.ServiceDeadline;
 import org.ferrohsm.core.admin.OverviewOperations;
-import org.ferrohsm.core.admin.OverviewOperations.Finding;
 import org.ferrohsm.core.admin.OverviewOperations.KeyView;
 import org.ferrohsm.core.admin.OverviewOperations.SystemView;
 import org.ferrohsm.core.admin.ProtectionOperations;
@@ -29,12 +24,10 @@ import org.ferrohsm.rest.http.Router;
 /** What an operator needs when something is wrong: the findings, all about a key, and the emergency stop. */
 public record OperatorRoutes(
         OverviewOperations overview,
+        FindingOperations findings,
         ProtectionOperations protection,
         ClientKeyOperations keys,
-        Supplier<Optional<X509Certificate>> certificate,
-        Clock clock) {
-    private static final Duration EXPIRES_SOON = Duration.ofDays(14);
-
+        Supplier<Optional<ServiceDeadline>> certificate) {
     public void addTo(Router router) {
         router.add("GET", "/api/v1/system", this::system);
         router.add("GET", "/api/v1/keys/{label}/overview", this::key);
@@ -43,19 +36,12 @@ public record OperatorRoutes(
 
     private Reply system(Exchange call) {
         SystemView system = overview.system(call.credential());
-        List<Finding> findings = new ArrayList<>(system.findings());
         ObjectNode view = Json.object()
                 .put(
                         "version",
                         Objects.toString(OperatorRoutes.class.getPackage().getImplementationVersion(), "unknown"));
         system.lastBackup().ifPresent(time -> view.put("lastBackup", Json.time(time)));
-        certificate.get().ifPresent(inUse -> {
-            view.put(
-                    "certificateExpires",
-                    Json.time(inUse.getNotAfter().toInstant().toEpochMilli()));
-            certificateFinding(inUse)
-                    .ifPresent(finding -> findings.add(finding.urgent() ? 0 : findings.size(), finding));
-        });
+        certificate.get().ifPresent(first -> view.put("certificateExpires", Json.time(first.notAfter())));
         view.putPOJO(
                 "protection",
                 Report.of(() -> protection.monitor(call.credential())).fields());
@@ -63,26 +49,22 @@ public record OperatorRoutes(
         return Reply.json(view.set(
                 "findings",
                 Json.array(
-                        findings,
-                        finding -> Json.object()
-                                .put("urgent", finding.urgent())
-                                .put("text", finding.text())
-                                .put("command", finding.command()))));
+                        findings.monitor(call.credential()).stream()
+                                .filter(each -> each.isProblem() && !each.isOwnVerdict())
+                                .toList(),
+                        OperatorRoutes::finding)));
     }
 
-    /** A short-lived certificate is always about to expire, so it counts only in the last quarter of its life. */
-    private Optional<Finding> certificateFinding(X509Certificate inUse) {
-        Instant end = inUse.getNotAfter().toInstant();
-        Duration life = Duration.between(inUse.getNotBefore().toInstant(), end);
-        Duration left = Duration.between(clock.instant(), end);
-        String when = left.isNegative() ? "has expired" : "expires within " + EXPIRES_SOON.toDays() + " days";
-        return left.compareTo(EXPIRES_SOON) >= 0 || left.compareTo(life.dividedBy(4)) >= 0
-                ? Optional.empty()
-                : Optional.of(new Finding(
-                        left.isNegative(),
-                        "the TLS certificate " + when
-                                + ": replace `tls.crt` and `tls.key` in the service's folder, or see in its log why ACME has not",
-                        "journalctl -u ferrohsm-serve"));
+    private static JsonNode finding(FindingOperations.Finding finding) {
+        ObjectNode view = Json.object()
+                .put("urgent", finding.isUrgent())
+                .put("text", finding.text())
+                .put("command", finding.command())
+                .put("kind", finding.kind())
+                .put("subject", finding.subject())
+                .put("advice", finding.advice());
+        finding.due().ifPresent(time -> view.put("due", Json.time(time)));
+        return view;
     }
 
     private static JsonNode seal(Seal seal) {

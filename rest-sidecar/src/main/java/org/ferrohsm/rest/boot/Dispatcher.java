@@ -55,6 +55,7 @@ record Dispatcher(
         if (problem.status() >= 500) {
             log.failed(id, failure);
         }
+        log.refused(failure);
         metrics.failed(problem);
         Reply reply = Vault.serves(exchange)
                 ? Vault.error(problem)

@@ -7,6 +7,7 @@ import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Clock;
+import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -20,6 +21,9 @@ import org.ferrohsm.core.admin.AuthorityOperations;
 import org.ferrohsm.core.admin.ClientKeyOperations;
 import org.ferrohsm.core.admin.ClientOperations;
 import org.ferrohsm.core.admin.CosignerOperations;
+import org.ferrohsm.core.admin.FindingOperations;
+import org.ferrohsm.core.admin.FindingOperations.ServiceDeadline;
+import org.ferrohsm.core.admin.FindingOperations.ServicePart;
 import org.ferrohsm.core.admin.IssuerOperations;
 import org.ferrohsm.core.admin.KmipOperations;
 import org.ferrohsm.core.admin.OverviewOperations;
@@ -154,9 +158,15 @@ final class Service implements AutoCloseable {
         clientKeys = calls.watch(ClientKeyOperations.class, hsm.clientKeys());
         IssuerOperations issuers = calls.watch(IssuerOperations.class, hsm.issuers());
         CallerChecks callers = new CallerChecks(calls.watch(ClientOperations.class, hsm.clients()), nanos);
-        clients = new CertificateClients(settings.clientsFolder(), callers);
+        clients = new CertificateClients(settings.clientsFolder(), callers, log);
         jwts = new JwtClients(settings.clientsFolder(), issuers, callers, settings.proxies(), log, clock, nanos);
-        health = new Health(service, calls.watch(SealOperations.class, hsm.seals()), log, nanos);
+        FindingOperations findings = calls.watch(FindingOperations.class, hsm.findings());
+        health = new Health(
+                service,
+                calls.watch(SealOperations.class, hsm.seals()),
+                () -> findings.reportService(deadlines()),
+                log,
+                nanos);
         Optional<Traces> traces = spans.map(exporter -> new Traces(exporter, service, clock));
         CosignerOperations cosigners = calls.watch(CosignerOperations.class, hsm.cosigners());
         AuthorityOperations authorities = calls.watch(AuthorityOperations.class, hsm.authorities());
@@ -165,13 +175,22 @@ final class Service implements AutoCloseable {
         StoreOperations store = calls.watch(StoreOperations.class, hsm.store());
         UnsavedChanges unsaved = new UnsavedChanges(store, log);
         metrics = new Metrics(
-                service, cosigners, authorities, protection, store, operations, health, certificate::inUse, clock);
+                service,
+                cosigners,
+                authorities,
+                protection,
+                store,
+                findings,
+                operations,
+                health,
+                certificate::firstDeadline,
+                clock);
         addRoutes(issuers, unsaved);
-        addOverview(calls.watch(OverviewOperations.class, hsm.overview()), protection);
+        addOverview(calls.watch(OverviewOperations.class, hsm.overview()), findings, protection);
         new PeopleRoutes(calls.watch(PeopleOperations.class, hsm.people()), url).addTo(router);
         new BackupRoutes(store, hsm.store(), url).addTo(router);
         WebhookOperations feeds = calls.watch(WebhookOperations.class, hsm.webhooks());
-        webhooks = new WebhookSender(settings.clientsFolder(), feeds, url, settings.proxies(), log, clock);
+        webhooks = new WebhookSender(settings.clientsFolder(), feeds, findings, url, settings.proxies(), log, clock);
         new WebhookRoutes(feeds).addTo(router);
         new CosignerRoutes(cosigners, capacity.largestUpload()).addTo(router);
         dispatcher = new Dispatcher(
@@ -244,14 +263,14 @@ final class Service implements AutoCloseable {
         StaticFiles.addTo(router);
     }
 
-    private void addOverview(OverviewOperations overview, ProtectionOperations protection) {
+    private void addOverview(OverviewOperations overview, FindingOperations findings, ProtectionOperations protection) {
         new ApprovalRoutes(overview, new RequestRoutes(service)).addTo(router);
         new AccessRoutes(
                         overview,
                         () -> Stream.concat(jwts.identities(), clients.identities())
                                 .toList())
                 .addTo(router);
-        new OperatorRoutes(overview, protection, clientKeys, certificate::inUse, clock).addTo(router);
+        new OperatorRoutes(overview, findings, protection, clientKeys, certificate::firstDeadline).addTo(router);
     }
 
     void warmUp() throws IOException {
@@ -358,11 +377,25 @@ final class Service implements AutoCloseable {
         }
         clients.outdatedLists(clock.instant())
                 .forEach(issuer -> log.say("the revocation list of " + issuer + " is out of date: replace it"));
+        certificate
+                .firstDeadline()
+                .filter(first -> first.notAfter() <= clock.millis())
+                .ifPresent(first -> log.say("clients refuse " + certificate.file() + ", because the certificate "
+                        + first.name() + " expired at " + Instant.ofEpochMilli(first.notAfter())));
         jwts.reload();
         webhooks.refresh();
         acme.ifPresent(AcmeRenewal::refresh);
         spans.ifPresent(SpanExporter::exportInBackground);
         health.check();
+    }
+
+    private List<ServiceDeadline> deadlines() {
+        Stream<ServiceDeadline> chain = certificate.deadlines().stream()
+                .map(each -> each.part() == ServicePart.CERTIFICATE && (acme.isPresent() || certificate.isOwn())
+                        ? new ServiceDeadline(
+                                ServicePart.RENEWED_CERTIFICATE, each.name(), each.notBefore(), each.notAfter())
+                        : each);
+        return Stream.concat(chain, clients.deadlines()).toList();
     }
 
     /** With ACME, it only stands in until the first one arrives. */

@@ -18,11 +18,14 @@ import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BinaryOperator;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -30,6 +33,9 @@ import java.util.stream.Stream;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509TrustManager;
 import org.ferrohsm.core.admin.ClientOperations.Identity;
+import org.ferrohsm.core.admin.FindingOperations.ServiceDeadline;
+import org.ferrohsm.core.admin.FindingOperations.ServicePart;
+import org.ferrohsm.core.admin.ServiceFiles;
 import org.ferrohsm.core.text.PemBlock;
 import org.ferrohsm.core.text.SmallText;
 import org.ferrohsm.rest.http.Causes;
@@ -37,6 +43,7 @@ import org.ferrohsm.rest.http.Exchange;
 import org.ferrohsm.rest.http.Principal;
 import org.ferrohsm.rest.http.Problem;
 import org.ferrohsm.rest.tls.Pem;
+import org.ferrohsm.rest.watch.Log;
 
 /** The credentials that the service keeps for holders of client certificates, and the revocation lists beside them. */
 public final class CertificateClients {
@@ -46,7 +53,13 @@ public final class CertificateClients {
     /** The tags of GeneralName in RFC 5280. */
     private static final Map<Integer, String> KINDS = Map.of(1, "email:", 2, "dns:", 6, "uri:");
 
+    private static final int MOST_DEADLINES = 32;
+
     private record Binding(String name, String credential, X509TrustManager authority) {
+        String client() {
+            return credential.replaceFirst("^fhsc_[0-9]+_(.+)_[0-9a-f]+$|^.*$", "$1");
+        }
+
         boolean trusts(List<X509Certificate> chain) {
             try {
                 authority.checkClientTrusted(chain.toArray(X509Certificate[]::new), "UNKNOWN");
@@ -63,11 +76,13 @@ public final class CertificateClients {
 
     private final Path folder;
     private final CallerChecks callers;
+    private final Log log;
     private volatile Loaded loaded = Loaded.NOTHING;
 
-    public CertificateClients(Path folder, CallerChecks callers) {
+    public CertificateClients(Path folder, CallerChecks callers, Log log) {
         this.folder = folder;
         this.callers = callers;
+        this.log = log;
     }
 
     /** Reads the folder again. If a file cannot be read, no certificate is accepted, since it might be a revocation. */
@@ -93,6 +108,29 @@ public final class CertificateClients {
                 .toList();
     }
 
+    /** The first ones of the clients' CAs and their lists. Of CAs with one name, the one that lasts longest replaces the others. */
+    public Stream<ServiceDeadline> deadlines() {
+        Loaded now = loaded;
+        Stream<ServiceDeadline> authorities = now.bindings.stream()
+                .flatMap(binding -> Stream.of(binding.authority.getAcceptedIssuers()))
+                .map(authority -> ServiceFiles.of(ServicePart.CLIENT_AUTHORITY, authority));
+        Stream<ServiceDeadline> lists = now.revoked.stream()
+                .map(X509CRL.class::cast)
+                .filter(list -> list.getNextUpdate() != null)
+                .map(list -> new ServiceDeadline(
+                        ServicePart.CLIENT_LIST,
+                        list.getIssuerX500Principal().getName(),
+                        list.getThisUpdate().toInstant().toEpochMilli(),
+                        list.getNextUpdate().toInstant().toEpochMilli()));
+        Comparator<ServiceDeadline> byEnd = Comparator.comparing(ServiceDeadline::notAfter);
+        return Stream.concat(authorities, lists)
+                .collect(Collectors.toMap(each -> each.part() + each.name(), each -> each, BinaryOperator.maxBy(byEnd)))
+                .values()
+                .stream()
+                .sorted(byEnd)
+                .limit(MOST_DEADLINES);
+    }
+
     /** The one client that a request's certificate identifies. */
     public Principal caller(Exchange exchange) {
         // A browser would present its certificate for any site that asks it to.
@@ -104,7 +142,7 @@ public final class CertificateClients {
         Loaded now = loaded;
         Set<String> names = names(chain.get(0));
         List<Binding> found = now.bindings.stream()
-                .filter(binding -> names.contains(binding.name) && binding.trusts(chain))
+                .filter(binding -> names.contains(binding.name) && isCurrent(chain, binding) && binding.trusts(chain))
                 .toList();
         if (found.isEmpty()
                 || now.revoked.stream().anyMatch(list -> chain.stream().anyMatch(list::isRevoked))) {
@@ -121,10 +159,22 @@ public final class CertificateClients {
         return new Principal(binding.credential, Optional.empty());
     }
 
+    /** A trust manager does not check the dates of a certificate that is its own anchor, nor say which one has expired. */
+    private boolean isCurrent(List<X509Certificate> chain, Binding binding) {
+        Instant now = Instant.now();
+        Predicate<X509Certificate> isOutside =
+                each -> now.isAfter(each.getNotAfter().toInstant())
+                        || now.isBefore(each.getNotBefore().toInstant());
+        if (!isOutside.test(chain.get(0)) && (chain.stream().noneMatch(isOutside) || binding.trusts(chain))) {
+            return true;
+        }
+        log.sayRarely("refused a certificate that names the client " + binding.client() + ", because "
+                + (isOutside.test(chain.get(0)) ? "it" : "a CA in its chain") + " has expired or is not valid yet");
+        return false;
+    }
+
     private static Set<String> names(X509Certificate certificate) {
         try {
-            // A trust manager does not check the dates of a certificate that is its own anchor.
-            certificate.checkValidity();
             return Stream.ofNullable(certificate.getSubjectAlternativeNames())
                     .flatMap(Collection::stream)
                     .filter(name -> KINDS.containsKey((Integer) name.get(0)))

@@ -170,6 +170,7 @@ public final class KmipServer implements TlsListener.Protocol {
 
     private KmipException translate(RuntimeException failure) {
         Problem problem = health.explain(Problem.of(failure));
+        log.refused(failure);
         metrics.failed(problem);
         if (problem.status() >= 500) {
             log.failed(UUID.randomUUID(), failure);

@@ -15,11 +15,14 @@ import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509TrustManager;
+import org.ferrohsm.core.admin.FindingOperations.ServiceDeadline;
+import org.ferrohsm.core.admin.ServiceFiles;
 import org.ferrohsm.core.text.PemBlock;
 import org.ferrohsm.rest.http.Causes;
 
@@ -30,6 +33,7 @@ public final class ServerCertificate {
     private final OwnCertificate own;
     private byte[] loaded = new byte[0];
     private volatile Optional<X509Certificate> inUse = Optional.empty();
+    private volatile List<ServiceDeadline> deadlines = List.of();
 
     public ServerCertificate(Path folder) {
         certificateFile = folder.resolve("tls.crt");
@@ -43,6 +47,16 @@ public final class ServerCertificate {
 
     public Optional<X509Certificate> inUse() {
         return inUse;
+    }
+
+    /** Those of the chain in use, and of its root. The first is that of the service's own certificate. */
+    public List<ServiceDeadline> deadlines() {
+        return deadlines;
+    }
+
+    /** The one of them that ends first. */
+    public Optional<ServiceDeadline> firstDeadline() {
+        return deadlines.stream().min(Comparator.comparing(ServiceDeadline::notAfter));
     }
 
     /** Issues a certificate from the service's own CA if there is neither a certificate nor a key. */
@@ -99,6 +113,7 @@ public final class ServerCertificate {
             context.init(PemKeys.managers(chain, keyFile), new TrustManager[] {new CheckedLater()}, null);
             loaded = content;
             inUse = Optional.of(chain.get(0));
+            deadlines = ServiceFiles.ofChain(chain, certificateFile.resolveSibling(""));
             return Optional.of(context);
         } catch (GeneralSecurityException | IOException | IllegalArgumentException e) {
             throw new IOException("cannot use " + certificateFile + " with tls.key: " + Causes.of(e), e);

@@ -24,13 +24,16 @@ public final class Health {
 
     private final ServiceOperations service;
     private final SealOperations seals;
+    private final Runnable report;
     private final Log log;
     private final LongSupplier nanos;
     private volatile Finding last;
 
-    public Health(ServiceOperations service, SealOperations seals, Log log, LongSupplier nanos) {
+    /** {@code report} tells the daemon of the service's deadlines, which fails with a daemon of an earlier release. */
+    public Health(ServiceOperations service, SealOperations seals, Runnable report, Log log, LongSupplier nanos) {
         this.seals = seals;
         this.service = service;
+        this.report = report;
         this.log = log;
         this.nanos = nanos;
         last = new Finding(nanos.getAsLong() - VALID_NANOS, Optional.empty());
@@ -46,6 +49,7 @@ public final class Health {
 
     public void check() {
         try {
+            report.run();
             service.checkReady();
             if (last.problem.isPresent()) {
                 log.say("ready again");

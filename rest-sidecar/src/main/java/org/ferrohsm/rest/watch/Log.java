@@ -9,6 +9,7 @@ import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import org.ferrohsm.core.admin.ClientOperations.CredentialInfo;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.text.Printable;
 import org.ferrohsm.rest.http.Problem;
@@ -43,6 +44,13 @@ public final class Log {
         String line = text.substring(0, Math.min(text.length(), LONGEST_RARE));
         if (isNew(line, lastSaidRarely, MAX_RARE)) {
             write(line);
+        }
+    }
+
+    /** Names a client that is refused because its credential has expired. */
+    public void refused(RuntimeException failure) {
+        if (failure instanceof HsmException known && CredentialInfo.isExpiry(known)) {
+            sayRarely("refused a call: " + known.getMessage());
         }
     }
 

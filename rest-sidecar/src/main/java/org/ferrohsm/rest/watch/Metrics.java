@@ -13,10 +13,7 @@ import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.security.cert.X509Certificate;
 import java.time.Clock;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -27,6 +24,8 @@ import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import org.ferrohsm.core.admin.AuthorityOperations;
 import org.ferrohsm.core.admin.CosignerOperations;
+import org.ferrohsm.core.admin.FindingOperations;
+import org.ferrohsm.core.admin.FindingOperations.ServiceDeadline;
 import org.ferrohsm.core.admin.ProtectionOperations;
 import org.ferrohsm.core.admin.ServiceOperations;
 import org.ferrohsm.core.admin.ServiceOperations.AnchorState;
@@ -61,8 +60,9 @@ public final class Metrics {
     private final RevocationMetrics lists;
     private final ProtectionMetrics protection;
     private final BackupMetrics backups;
+    private final FindingMetrics findings;
     private final Health health;
-    private final Supplier<Optional<X509Certificate>> certificate;
+    private final Supplier<Optional<ServiceDeadline>> certificate;
     private final Clock clock;
 
     public Metrics(
@@ -71,15 +71,17 @@ public final class Metrics {
             AuthorityOperations authorities,
             ProtectionOperations protection,
             StoreOperations store,
+            FindingOperations findings,
             OperationMetrics operations,
             Health health,
-            Supplier<Optional<X509Certificate>> certificate,
+            Supplier<Optional<ServiceDeadline>> certificate,
             Clock clock) {
         this.service = service;
         this.cosigners = new CosignerMetrics(cosigners);
         this.lists = new RevocationMetrics(authorities, clock);
         this.protection = new ProtectionMetrics(protection);
         this.backups = new BackupMetrics(store, clock);
+        this.findings = new FindingMetrics(findings, clock);
         this.health = health;
         this.operations = operations;
         refused.initLabelValues("credential");
@@ -182,11 +184,7 @@ public final class Metrics {
         all.addAll(cosigners.collect(call.credential()));
         all.addAll(lists.collect(call.credential()));
         all.addAll(protection.collect(call.credential()));
-        status.nextExpiry()
-                .ifPresent(time -> all.add(gauge(
-                        "credential_expiry_seconds",
-                        "Time until the next client is left without a valid credential.",
-                        -age(time))));
+        all.addAll(findings.collect(call.credential()));
         certificate.get().ifPresent(present -> all.addAll(certificateGauges(present)));
         all.addAll(sealGauges(call));
         ByteArrayOutputStream text = new ByteArrayOutputStream();
@@ -198,18 +196,16 @@ public final class Metrics {
         return Reply.of(PrometheusTextFormatWriter.CONTENT_TYPE, text.toByteArray());
     }
 
-    private List<GaugeSnapshot> certificateGauges(X509Certificate present) {
-        Instant end = present.getNotAfter().toInstant();
+    private List<GaugeSnapshot> certificateGauges(ServiceDeadline first) {
         return List.of(
                 gauge(
                         "certificate_expiry_seconds",
-                        "Time until the TLS certificate expires.",
-                        -age(end.toEpochMilli())),
+                        "Time until the first certificate of the TLS chain expires.",
+                        -age(first.notAfter())),
                 gauge(
                         "certificate_lifetime_seconds",
-                        "The whole validity of the TLS certificate.",
-                        Duration.between(present.getNotBefore().toInstant(), end)
-                                .toSeconds()));
+                        "The whole validity of that certificate.",
+                        TimeUnit.MILLISECONDS.toSeconds(first.notAfter() - first.notBefore())));
     }
 
     private List<GaugeSnapshot> sealGauges(Exchange call) {

@@ -5,11 +5,13 @@ package org.ferrohsm.rest.webhook;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
@@ -17,6 +19,8 @@ import java.util.stream.Collectors;
 import org.ferrohsm.core.admin.AuditEvents.Event;
 import org.ferrohsm.core.admin.AuditEvents.EventRecord;
 import org.ferrohsm.core.admin.AuditEvents.Phrase;
+import org.ferrohsm.core.admin.FindingOperations.Finding;
+import org.ferrohsm.core.admin.FindingOperations.FindingMessage;
 import org.ferrohsm.core.admin.JobOrigin;
 import org.ferrohsm.core.admin.ServiceOperations.RecordDetail;
 import org.ferrohsm.core.admin.WebhookOperations.Message;
@@ -32,14 +36,62 @@ import org.ferrohsm.rest.http.Json;
 record Payloads(String base) {
     private static final int LONGEST_TEXT = 200;
     private static final int LINES_IN_SUMMARY = 5;
+    private static final int FINDINGS_IN_CHAT = 10;
+
+    /** What a message in a chat says. {@code links} has each link's address by its text. */
+    private record Chat(String title, List<List<Phrase>> lines, Map<String, String> links) {}
 
     JsonNode of(String format, Message message) {
+        return chat(format, new Chat(title(message), lines(message), links(message)))
+                .orElseGet(() -> json(message));
+    }
+
+    JsonNode of(String format, FindingMessage message, Instant now) {
+        List<Finding> findings = message.findings();
+        String title = findings.size() + (findings.size() == 1 ? " finding" : " findings");
+        String page = base + "/#/status";
+        List<List<Phrase>> lines = new ArrayList<>();
+        lines.add(List.of(Phrase.words(title + " for the token "), Phrase.name(message.token())));
+        findings.stream()
+                .limit(FINDINGS_IN_CHAT)
+                .forEach(each -> lines.add(List.of(
+                        Phrase.words(each.isUrgent() ? "Urgent: " : "Warning: "),
+                        Phrase.name(each.text()),
+                        Phrase.words(". Run "),
+                        Phrase.name(each.command()))));
+        if (findings.size() > FINDINGS_IN_CHAT) {
+            lines.add(List.of(Phrase.words("and " + (findings.size() - FINDINGS_IN_CHAT) + " more")));
+        }
+        return chat(format, new Chat(title, lines, Map.of("Open the Status page", page)))
+                .orElseGet(() -> Json.object()
+                        .put("type", "findings")
+                        .put("timestamp", Json.time(now.toEpochMilli()))
+                        .set(
+                                "data",
+                                Json.object()
+                                        .put("token", message.token())
+                                        .put("url", page)
+                                        .set("findings", Json.array(findings, Payloads::json))));
+    }
+
+    private static Optional<JsonNode> chat(String format, Chat chat) {
         return switch (format) {
-            case "slack" -> slack(message);
-            case "teams" -> teams(message);
-            case "mattermost" -> mattermost(message);
-            default -> json(message);
+            case "slack" -> Optional.of(slack(chat));
+            case "teams" -> Optional.of(teams(chat));
+            case "mattermost" -> Optional.of(mattermost(chat));
+            default -> Optional.empty();
         };
+    }
+
+    private static JsonNode json(Finding finding) {
+        ObjectNode fields = Json.object()
+                .put("kind", finding.kind())
+                .put("subject", finding.subject())
+                .put("level", finding.level().name().toLowerCase(Locale.ROOT))
+                .put("text", finding.text())
+                .put("command", finding.command());
+        finding.due().ifPresent(time -> fields.put("due", Json.time(time)));
+        return fields;
     }
 
     private JsonNode json(Message message) {
@@ -105,18 +157,18 @@ record Payloads(String base) {
         return links;
     }
 
-    private String links(Message message, BiFunction<String, String, String> markup) {
-        return links(message).entrySet().stream()
+    private static String links(Chat chat, BiFunction<String, String, String> markup) {
+        return chat.links.entrySet().stream()
                 .map(link -> markup.apply(link.getKey(), link.getValue()))
                 .collect(Collectors.joining(" \u00b7 "));
     }
 
     /** Slack reads {@code text}, which its notifications show, as markup. So that has only our own words. */
-    private JsonNode slack(Message message) {
+    private static JsonNode slack(Chat chat) {
         ObjectNode payload =
-                Json.object().put("text", "FerroHSM: " + title(message)).put("unfurl_links", false);
+                Json.object().put("text", "FerroHSM: " + chat.title).put("unfurl_links", false);
         ArrayNode blocks = payload.putArray("blocks");
-        for (List<Phrase> line : lines(message)) {
+        for (List<Phrase> line : chat.lines) {
             blocks.addObject()
                     .put("type", "section")
                     .putObject("text")
@@ -128,12 +180,12 @@ record Payloads(String base) {
                 .put("type", "section")
                 .putObject("text")
                 .put("type", "mrkdwn")
-                .put("text", links(message, (title, url) -> "<" + url + "|" + title + ">"));
+                .put("text", links(chat, (title, url) -> "<" + url + "|" + title + ">"));
         return payload;
     }
 
     /** A TextRun, unlike a TextBlock, is not Markdown. */
-    private JsonNode teams(Message message) {
+    private static JsonNode teams(Chat chat) {
         ObjectNode payload = Json.object().put("type", "message");
         ObjectNode card = payload.putArray("attachments")
                 .addObject()
@@ -144,7 +196,7 @@ record Payloads(String base) {
                 .put("type", "AdaptiveCard")
                 .put("version", "1.2");
         ArrayNode body = card.putArray("body");
-        for (List<Phrase> line : lines(message)) {
+        for (List<Phrase> line : chat.lines) {
             body.addObject()
                     .put("type", "RichTextBlock")
                     .putArray("inlines")
@@ -153,22 +205,21 @@ record Payloads(String base) {
                     .put("text", plain(line));
         }
         ArrayNode actions = card.putArray("actions");
-        links(message)
-                .forEach((title, url) -> actions.addObject()
-                        .put("type", "Action.OpenUrl")
-                        .put("title", title)
-                        .put("url", url));
+        chat.links.forEach((title, url) -> actions.addObject()
+                .put("type", "Action.OpenUrl")
+                .put("title", title)
+                .put("url", url));
         return payload;
     }
 
     /** Mattermost has no plain text, but leaves code spans alone, apart from Slack's angle brackets. */
-    private JsonNode mattermost(Message message) {
-        String text = lines(message).stream()
+    private static JsonNode mattermost(Chat chat) {
+        String text = chat.lines.stream()
                 .map(line -> line.stream()
                         .map(phrase -> phrase.kind() == Phrase.Kind.WORDS ? phrase.text() : "`" + inert(phrase) + "`")
                         .collect(Collectors.joining()))
                 .collect(Collectors.joining("\n"));
-        return Json.object().put("text", text + "\n" + links(message, (title, url) -> "[" + title + "](" + url + ")"));
+        return Json.object().put("text", text + "\n" + links(chat, (title, url) -> "[" + title + "](" + url + ")"));
     }
 
     /** A heading, then the sentence or, for a summary, the most urgent ones. */

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.rest.webhook;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -10,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -19,6 +21,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.ferrohsm.core.admin.FindingOperations;
 import org.ferrohsm.core.admin.WebhookFile;
 import org.ferrohsm.core.admin.WebhookOperations;
 import org.ferrohsm.core.admin.WebhookOperations.Message;
@@ -35,15 +38,18 @@ public final class WebhookSender implements AutoCloseable {
     /** Well within the lease of 30 seconds. */
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
+    private static final Duration BETWEEN_LOOKS = Duration.ofMinutes(1);
     private static final int LONGEST_FILE = 16_384;
 
     private final Path folder;
     private final WebhookOperations daemon;
+    private final FindingOperations findings;
     private final Payloads payloads;
     private final HttpSender http;
     private final Log log;
     private final Clock clock;
     private final Map<Path, CompletableFuture<Void>> running = new ConcurrentHashMap<>();
+    private final Map<Path, Instant> lastLook = new ConcurrentHashMap<>();
     private final ExecutorService threads = Executors.newCachedThreadPool(work -> {
         Thread thread = new Thread(work, "ferrohsm-webhook");
         thread.setDaemon(true);
@@ -51,9 +57,17 @@ public final class WebhookSender implements AutoCloseable {
     });
 
     /** {@code url} is the service's own. */
-    public WebhookSender(Path folder, WebhookOperations daemon, String url, Proxies proxies, Log log, Clock clock) {
+    public WebhookSender(
+            Path folder,
+            WebhookOperations daemon,
+            FindingOperations findings,
+            String url,
+            Proxies proxies,
+            Log log,
+            Clock clock) {
         this.folder = folder;
         this.daemon = daemon;
+        this.findings = findings;
         this.payloads = new Payloads(url);
         this.http = new HttpSender(TIMEOUT, null, proxies);
         this.log = log;
@@ -86,16 +100,29 @@ public final class WebhookSender implements AutoCloseable {
             while (!threads.isShutdown()) {
                 Optional<Message> message = daemon.take(file.credential(), file.webhook());
                 if (message.isEmpty()) {
+                    sendFindings(path, file);
                     return;
                 }
-                Attempt attempt = post(file, message.get());
-                attempt.problem.ifPresent(
-                        why -> log.say("the webhook " + file.webhook().name() + " failed: " + why));
+                Attempt attempt = post(file, message.get().id(), payloads.of(file.format(), message.get()));
                 daemon.report(file.credential(), message.get().lease(), attempt.problem, attempt.pause.toMillis());
             }
         } catch (IOException | RuntimeException e) {
             log.say("nothing is sent for " + path + ": " + Causes.of(e));
         }
+    }
+
+    private void sendFindings(Path path, WebhookFile file) {
+        Instant now = clock.instant();
+        Instant last = lastLook.get(path);
+        if (last != null && Duration.between(last, now).abs().compareTo(BETWEEN_LOOKS) < 0) {
+            return;
+        }
+        lastLook.put(path, now);
+        findings.take(file.credential(), file.webhook())
+                .filter(message -> post(file, message.id(), payloads.of(file.format(), message, now))
+                        .problem
+                        .isEmpty())
+                .ifPresent(message -> findings.delivered(file.credential(), message.lease()));
     }
 
     private static WebhookFile read(Path path) throws IOException {
@@ -111,10 +138,15 @@ public final class WebhookSender implements AutoCloseable {
     /** {@code pause} is what the receiver has asked for. */
     private record Attempt(Optional<String> problem, Duration pause) {}
 
-    private Attempt post(WebhookFile file, Message message) {
-        byte[] body = payloads.of(file.format(), message).toString().getBytes(StandardCharsets.UTF_8);
-        Map<String, String> headers = new HashMap<>(Signatures.headers(
-                file.signingKey(), message.id(), clock.instant().getEpochSecond(), body));
+    private Attempt post(WebhookFile file, String id, JsonNode payload) {
+        Attempt attempt = send(file, id, payload.toString().getBytes(StandardCharsets.UTF_8));
+        attempt.problem.ifPresent(why -> log.say("the webhook " + file.webhook().name() + " failed: " + why));
+        return attempt;
+    }
+
+    private Attempt send(WebhookFile file, String id, byte[] body) {
+        Map<String, String> headers = new HashMap<>(
+                Signatures.headers(file.signingKey(), id, clock.instant().getEpochSecond(), body));
         headers.put("Content-Type", "application/json");
         Endpoint endpoint = Endpoint.of(file.url());
         endpoint.authorization().ifPresent(value -> headers.put("Authorization", value));

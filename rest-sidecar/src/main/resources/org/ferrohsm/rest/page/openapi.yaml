@@ -1797,7 +1797,7 @@ components:
         version: {type: string}
         seals: {type: array, items: {$ref: '#/components/schemas/Seal'}}
         lastBackup: {type: string, format: date-time}
-        certificateExpires: {type: string, format: date-time}
+        certificateExpires: {type: string, format: date-time, description: "The earliest end in the TLS chain."}
         findings: {type: array, items: {$ref: '#/components/schemas/Finding'}}
         protection: {$ref: '#/components/schemas/Protection'}
     Protection:
@@ -1838,6 +1838,10 @@ components:
         urgent: {type: boolean, description: "Whether something has already stopped working."}
         text: {type: string}
         command: {type: string}
+        kind: {type: string, description: "One of those in docs/reference/findings.md."}
+        subject: {type: string, description: "Which one of its kind it is about; can be empty."}
+        advice: {type: string, description: "What to do, in words; can be empty."}
+        due: {type: string, format: date-time, description: "When its subject ends, or has ended."}
     KeyOverview:
       type: object
       required: [rules, arrivals]

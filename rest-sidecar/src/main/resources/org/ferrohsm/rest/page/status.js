@@ -8,7 +8,7 @@ import { isPerson } from './session.js';
 import { capital, count, sentence } from './words.js';
 
 /**
- * @typedef {{ urgent: boolean, text: string, command: string }} Finding
+ * @typedef {{ urgent: boolean, text: string, advice?: string, command: string }} Finding
  * @typedef {{ keys: string, verdict: keyof typeof VERDICTS, gaps: { problem: string, remedy: string }[] }} Verdict
  * @typedef {{ verdicts: Verdict[], binding: boolean, remarks: string[] }} Protection
  * @typedef {{ name: string, type: string, threshold?: number, shares?: number }} Seal
@@ -42,9 +42,9 @@ const protection = ({ verdicts, binding, remarks }) => verdicts.length > 0 && se
   remarks.map(remark => h('p.quiet.fine', plain(remark))));
 
 /** @param {Finding} finding */
-const finding = ({ urgent, text, command: remedy }) => h('li',
+const finding = ({ urgent, text, advice, command: remedy }) => h('li',
   h('div', urgent ? badge('failed', 'Failing') : badge('pending', 'Warning', 'warning')),
-  h('div', sentence(capital(text)), '.', command(remedy)));
+  h('div', sentence(capital(text)), '.', advice && [' ', sentence(capital(advice)), '.'], command(remedy)));
 
 /** @param {Seal} seal */
 const seal = ({ name, type, threshold, shares }) => h('div', name, ' ', h('span.quiet', shares ? `(${threshold} of ${shares} shares)` : `(${type})`));

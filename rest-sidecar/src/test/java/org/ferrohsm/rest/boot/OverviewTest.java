@@ -194,16 +194,32 @@ class OverviewTest extends OverviewSite {
         });
         assertTrue(all.get("system").json().has("lastBackup"));
         site.admin.clients().put(site.so, Site.ownedByOlga("brief", "*", Right.SIGN), false);
-        site.admin.clients().createCredential(site.so, "brief", false, 20, Optional.empty());
+        site.admin.clients().createCredential(site.so, "brief", false, 25, Optional.empty());
         List<String> before = findings(all);
         assertFalse(before.toString().matches(".*(last backup|backed up|credential).*"), before.toString());
 
         site.pass(Duration.ofDays(7));
-        assertTrue(findings(all).contains("the last credential of the client \"brief\" expires within 14 days"));
+        assertTrue(findings(all).toString().contains("the last API token of the client \"brief\" expires at"));
         site.pass(Duration.ofDays(33));
-        assertEquals(
-                "the last credential of a client has expired", findings(monitor).get(0));
+        assertTrue(findings(monitor).get(0).startsWith("the last API token of a client expired at"));
         assertTrue(findings(monitor).contains("the last backup is 40 days old"));
+    }
+
+    @Test
+    void an_expired_credential_stays_in_the_metrics_and_its_first_refusal_is_logged_with_its_client() {
+        site.admin.clients().put(site.so, Site.ownedByOlga("brief", "*", Right.SIGN), false);
+        Web brief = site.with(site.admin
+                .clients()
+                .createCredential(site.so, "brief", false, 1, Optional.empty())
+                .secret());
+        site.pass(Duration.ofDays(1).minusMinutes(1));
+        brief.get("keys").expect(200);
+        site.pass(Duration.ofMinutes(2));
+        brief.get("keys").expect(401);
+        assertTrue(site.log.toString().contains("of the client brief, valid until"), site.log.toString());
+        String metrics = all.get("/metrics").body();
+        assertTrue(metrics.contains("ferrohsm_credential_expiry_seconds -60.0"), metrics);
+        assertTrue(metrics.contains("ferrohsm_findings{kind=\"credential\",level=\"error\"} 1.0"), metrics);
     }
 
     @Test

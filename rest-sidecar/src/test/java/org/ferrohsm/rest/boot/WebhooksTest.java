@@ -19,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
@@ -64,6 +65,7 @@ class WebhooksTest {
     }
 
     private final List<Post> posts = new CopyOnWriteArrayList<>();
+    private final List<Post> findingPosts = new CopyOnWriteArrayList<>();
     private final AtomicInteger status = new AtomicInteger(200);
     private HttpServer receiver;
     private Path folder;
@@ -76,10 +78,13 @@ class WebhooksTest {
     void open(@TempDir Path home) throws IOException {
         receiver = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         receiver.createContext("/", exchange -> {
-            posts.add(new Post(
-                    exchange.getRequestURI().getPath(),
-                    exchange.getRequestHeaders(),
-                    exchange.getRequestBody().readAllBytes()));
+            boolean isFinding =
+                    exchange.getRequestHeaders().getFirst("webhook-id").contains("_findings_");
+            (isFinding ? findingPosts : posts)
+                    .add(new Post(
+                            exchange.getRequestURI().getPath(),
+                            exchange.getRequestHeaders(),
+                            exchange.getRequestBody().readAllBytes()));
             exchange.getResponseHeaders().add("Location", "/elsewhere");
             exchange.sendResponseHeaders(status.get(), -1);
             exchange.close();
@@ -173,6 +178,57 @@ class WebhooksTest {
                 "all signed with release, approved by ann and bob",
                 all.get("audit/events?key=release&person=olga&outcome=done&kind=requests")
                         .text("items/0/sentence"));
+    }
+
+    /** The findings of credentials that are sent after some time. */
+    private List<String> findingsAfter(Duration time) {
+        site.pass(time);
+        findingPosts.clear();
+        send();
+        List<String> told = new ArrayList<>();
+        findingPosts.forEach(post -> post.json().at("/data/findings").forEach(each -> {
+            if (each.get("kind").asText().equals("credential")) {
+                told.add(each.get("level").asText() + " " + each.get("subject").asText());
+            }
+        }));
+        return told;
+    }
+
+    @Test
+    void a_finding_that_lasts_is_told_once_again_each_week_and_when_it_gets_worse() throws IOException {
+        add("json");
+        site.admin.clients().put(site.so, Site.ownedByOlga("shop", "*", Right.SIGN), false);
+        site.admin.clients().createCredential(site.so, "shop", false, 10, Optional.empty());
+        Duration minute = Duration.ofMinutes(1);
+        assertEquals(List.of(), findingsAfter(minute));
+        status.set(503);
+        assertEquals(List.of("warning shop api-token"), findingsAfter(minute));
+        String id = findingPosts.get(0).id();
+        status.set(200);
+        assertEquals(List.of(), findingsAfter(minute));
+        assertEquals(List.of("warning shop api-token"), findingsAfter(Duration.ofMinutes(10)));
+        assertEquals(id, findingPosts.get(0).id());
+
+        assertEquals(List.of(), findingsAfter(Duration.ofDays(6)));
+        assertEquals(List.of("warning shop api-token"), findingsAfter(Duration.ofDays(1)));
+        assertEquals(List.of(), findingsAfter(Duration.ofDays(4)));
+        assertEquals(List.of("error shop api-token"), findingsAfter(minute));
+        site.admin.clients().createCredential(site.so, "shop", false, 90, Optional.empty());
+        assertEquals(List.of(), findingsAfter(Duration.ofDays(8)));
+    }
+
+    @Test
+    void each_chat_gets_a_finding_with_its_command() throws IOException {
+        for (String format : List.of("slack", "teams", "mattermost")) {
+            add(format);
+        }
+        send();
+        findingsAfter(Duration.ofMinutes(1));
+        assertEquals(3, findingPosts.size());
+        for (Post post : findingPosts) {
+            String body = post.json().toString();
+            assertTrue(body.contains("never been backed up") && body.contains("ferrohsm backup create FILE"), body);
+        }
     }
 
     @Test

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import org.ferrohsm.core.admin.ClientOperations.Right;
 import org.ferrohsm.core.admin.FindingOperations;
-import org.ferrohsm.core.admin.FindingOperations.Finding;
+import org.ferrohsm.core.admin.WebhookOperations;
 import org.ferrohsm.core.findings.FindingList;
 import org.ferrohsm.crypto.engine.RunningCall;
 
@@ -15,7 +15,7 @@ record LocalFindings(LocalAdministration hsm) implements FindingOperations {
     @Override
     public List<Finding> examine(Optional<Long> session) {
         RunningCall.slow();
-        return new FindingList(hsm.runtime()).examine(hsm.application().caller(), session.map(hsm::session));
+        return list().examine(session.map(hsm::session));
     }
 
     @Override
@@ -26,6 +26,26 @@ record LocalFindings(LocalAdministration hsm) implements FindingOperations {
             viewer.require(Right.MONITOR);
             return new Monitor(viewer.slot(), viewer.has(Right.REVIEW));
         });
-        return new FindingList(hsm.runtime()).monitor(monitor.slot, monitor.seesNames);
+        return list().monitor(monitor.slot, monitor.seesNames);
+    }
+
+    @Override
+    public void reportService(List<ServiceDeadline> deadlines) {
+        hsm.services().deadlines().report(hsm.application(), deadlines);
+    }
+
+    /** A webhook is told the names in its token's requests too. */
+    @Override
+    public Optional<FindingMessage> take(String credential, WebhookOperations.Webhook webhook) {
+        return hsm.services().webhooks().takeFindings(credential, webhook, slot -> list().monitor(slot, true));
+    }
+
+    @Override
+    public void delivered(String credential, long lease) {
+        hsm.services().webhooks().deliveredFindings(credential, lease);
+    }
+
+    private FindingList list() {
+        return new FindingList(hsm.runtime(), hsm.application());
     }
 }

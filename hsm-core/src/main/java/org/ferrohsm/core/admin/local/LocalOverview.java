@@ -17,24 +17,27 @@ import org.ferrohsm.core.admin.KeyAction.ChangeState;
 import org.ferrohsm.core.admin.KeyOperations.Transition;
 import org.ferrohsm.core.admin.KeyRequest;
 import org.ferrohsm.core.admin.OverviewOperations;
+import org.ferrohsm.core.admin.OverviewOperations.Approval;
+import org.ferrohsm.core.admin.OverviewOperations.ApprovalPage;
+import org.ferrohsm.core.admin.OverviewOperations.ChangeView;
 import org.ferrohsm.core.admin.OverviewOperations.HeldKey;
-import org.ferrohsm.core.admin.SealOperations;
+import org.ferrohsm.core.admin.OverviewOperations.KeyView;
+import org.ferrohsm.core.admin.OverviewOperations.Memberships;
+import org.ferrohsm.core.admin.OverviewOperations.PolicyView;
+import org.ferrohsm.core.admin.OverviewOperations.Roster;
+import org.ferrohsm.core.admin.OverviewOperations.SystemView;
 import org.ferrohsm.core.admin.ServiceOperations.KeyInfo;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.fault.Reason;
-import org.ferrohsm.core.governance.ActivePolicy;
 import org.ferrohsm.core.governance.approval.RequestWording;
 import org.ferrohsm.core.governance.policy.PolicyWording;
 import org.ferrohsm.core.keyring.KeyOverview;
-import org.ferrohsm.core.maintenance.SealService;
-import org.ferrohsm.core.overview.Findings;
 import org.ferrohsm.core.overview.MembershipHistory;
 import org.ferrohsm.core.overview.Rosters;
 import org.ferrohsm.core.protection.PolicyFailures;
 import org.ferrohsm.core.service.GovernanceService;
 import org.ferrohsm.core.token.BackupHistory;
-import org.ferrohsm.core.token.OpenPgpExpiries;
 
 /** The calls of the service's pages in this process. */
 record LocalOverview(LocalAdministration hsm) implements OverviewOperations {
@@ -108,43 +111,14 @@ record LocalOverview(LocalAdministration hsm) implements OverviewOperations {
 
     @Override
     public SystemView system(String credential) {
-        Findings findings = new Findings(hsm.services().approvals().clock().millis());
-        Optional<Long> backup = hsm.asViewer(credential, caller -> {
-            caller.require(Right.MONITOR);
-            examineToken(caller, findings);
-            findings.unsaved(
-                    UnsavedViews.of(hsm.runtime(), token -> token.equals(caller.token()) && caller.has(Right.REVIEW)));
-            return caller.store().read(BackupHistory::newest);
-        });
-        // A seal's key service may have to be asked, and nothing of the caller's is held meanwhile.
-        SealService seals = hsm.runtime().seals();
-        SealOperations.Status status = seals.status();
-        findings.backup(backup)
-                .sealStates(seals.states())
-                .seals(status, seals.recovery(), seals.warnings())
-                .root(seals.rotation().status())
-                .log(hsm.services().log().status())
-                .cosigners(hsm.runtime().cosigners().front().links().health());
-        return new SystemView(status.seals(), backup, findings.list());
-    }
-
-    private void examineToken(Viewer caller, Findings findings) {
-        UUID token = caller.token();
-        List<ClientInfo> clients = hsm.services().clients().list(token);
-        findings.pins(
-                        caller.slot(),
-                        hsm.runtime()
-                                .slots()
-                                .tokenInfo(hsm.application(), caller.slot())
-                                .flags())
-                .webhooks(hsm.services().webhooks().list(token))
-                .openPgp(caller.store().read(tx -> OpenPgpExpiries.watched(tx, token)))
-                .reviews(governance().requests(token))
-                .clients(clients, caller.has(Right.REVIEW))
-                .signIns(governance().people(token), clients);
-        Optional<ActivePolicy> policy = governance().activePolicy(token);
-        policy.ifPresent(
-                activePolicy -> findings.policy(activePolicy.policy(), Rosters.of(activePolicy.people(), policy)));
+        List<Finding> findings = new LocalFindings(hsm)
+                .monitor(credential).stream()
+                        .filter(each -> each.isProblem() && !each.isOwnVerdict())
+                        .map(each -> new Finding(each.isUrgent(), each.text(), each.command()))
+                        .toList();
+        Optional<Long> backup =
+                hsm.asViewer(credential, caller -> caller.store().read(BackupHistory::newest));
+        return new SystemView(hsm.runtime().seals().status().seals(), backup, findings);
     }
 
     @Override

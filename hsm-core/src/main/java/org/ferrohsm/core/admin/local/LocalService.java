@@ -35,8 +35,11 @@ import org.ferrohsm.core.admin.ServiceOperations.RecordInfo;
 import org.ferrohsm.core.admin.ServiceOperations.RecordPage;
 import org.ferrohsm.core.admin.ServiceOperations.RequestInfo;
 import org.ferrohsm.core.admin.ServiceOperations.RequestPage;
+import org.ferrohsm.core.admin.ServiceOperations.SealState;
 import org.ferrohsm.core.admin.ServiceOperations.TokenStatus;
 import org.ferrohsm.core.admin.ServiceOperations.TraceRecord;
+import org.ferrohsm.core.admin.ServiceOperations.VoteComment;
+import org.ferrohsm.core.findings.SpaceFindings;
 import org.ferrohsm.core.governance.ActivePolicy;
 import org.ferrohsm.core.governance.change.RequestFile;
 import org.ferrohsm.core.maintenance.SealService;
@@ -53,6 +56,7 @@ record LocalService(LocalAdministration hsm) implements OlderOperations.Service 
             hsm.runtime().anchoring().requireRunning(tx);
             return tx.lastAudit();
         });
+        SpaceFindings.requireRoom(hsm.runtime());
         hsm.services().logins().endOld();
         EngineChecks.signAndVerify(hsm.runtime().engines(), WebSignature.ES256);
     }
@@ -232,7 +236,9 @@ record LocalService(LocalAdministration hsm) implements OlderOperations.Service 
                     hsm.services().log().status(),
                     pending.size(),
                     pending.stream().findFirst(),
-                    hsm.services().clients().nextExpiry(caller.token()),
+                    hsm.services().deadlines().clients().of(caller.token()).credentials().stream()
+                            .findFirst()
+                            .map(first -> first.credential().expires()),
                     hsm.services().directory().list(caller.token()));
         });
     }

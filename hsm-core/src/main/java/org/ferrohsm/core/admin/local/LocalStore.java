@@ -12,6 +12,7 @@ import org.ferrohsm.core.admin.StoreOperations;
 import org.ferrohsm.core.boot.HsmConfig;
 import org.ferrohsm.core.config.ConfigKey;
 import org.ferrohsm.core.config.IneffectiveSetting;
+import org.ferrohsm.core.findings.UnsavedViews;
 import org.ferrohsm.core.maintenance.StagedBackups;
 import org.ferrohsm.core.service.Gate;
 import org.ferrohsm.core.token.Transactions;

@@ -3,8 +3,10 @@
 package org.ferrohsm.core.admin.local;
 
 import java.lang.reflect.Method;
+import java.util.List;
 import org.ferrohsm.core.admin.Administration;
 import org.ferrohsm.core.boot.HsmHost;
+import org.ferrohsm.core.findings.FindingList;
 import org.ferrohsm.core.secret.SecretBytes;
 import org.ferrohsm.core.session.Caller;
 
@@ -23,6 +25,8 @@ public record SealedAdministration(HsmHost host, Caller caller) {
                 caller.requireOfficer("check the seals");
                 yield host.check();
             }
+            case "FindingOperations.examine" ->
+                FindingList.ofSealedStore(caller.isOfficer() ? host.check() : List.of(), HsmHost.sealed());
             default -> throw HsmHost.sealed();
         };
     }

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: The FerroHSM authors
 // SPDX-License-Identifier: Apache-2.0
-package org.ferrohsm.core.admin.local;
+package org.ferrohsm.core.findings;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -15,11 +15,11 @@ import org.ferrohsm.core.token.KeySaving;
 import org.ferrohsm.platform.Durable;
 
 /** Says what is in no backup, and how the places of {@code backup.to} are. */
-final class UnsavedViews {
+public final class UnsavedViews {
     private UnsavedViews() {}
 
     /** Names only the keys of the tokens that the caller may see. */
-    static Unsaved of(HsmRuntime runtime, Predicate<UUID> sees) {
+    public static Unsaved of(HsmRuntime runtime, Predicate<UUID> sees) {
         KeySaving saving = runtime.backups().saving();
         KeySaving.Count count = saving.count();
         Optional<Path> store = runtime.config().storeFile();
