@@ -128,6 +128,10 @@ cross-test ruby        ruby
 cross-test llvm-objdump llvm
 large /usr/bin/time    time
 packages debootstrap   debootstrap
+systemd debootstrap    debootstrap
+systemd qemu-system-x86_64 qemu-system-x86
+systemd systemd-nspawn systemd-container
+systemd /sbin/mke2fs   e2fsprogs
 packages podman        podman
 packages runc          runc
 image dpkg-deb         dpkg

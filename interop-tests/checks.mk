@@ -336,6 +336,11 @@ packages.needs = release image
 packages.packages = packages
 packages.run = interop-tests/packages/run.sh target/release $(FROM) && interop-tests/packages/image.sh
 
+systemd.about = as root: sets a server up under systemd in QEMU (or MACHINE=container), reboots, restores, joins and upgrades (FROM earlier packages)
+systemd.needs = deb
+systemd.packages = systemd
+systemd.run = interop-tests/systemd/run.sh target/deb $(FROM)
+
 reproducible.about = builds the release a second time, in another folder, and compares the two
 reproducible.needs = release
 reproducible.run = scripts/reproducible.sh target/release

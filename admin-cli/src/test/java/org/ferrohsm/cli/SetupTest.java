@@ -54,6 +54,20 @@ class SetupTest extends CliTest {
     }
 
     @Test
+    void on_a_server_only_the_job_and_the_approvers_may_ask_for_a_signature() throws IOException {
+        Files.createFile(operator.configuration().resolveSibling("server-init.state"));
+        assertEquals(0, setup(USUAL + " --ci token --ci-owner dev").code());
+        JsonNode rules =
+                new ObjectMapper().readTree(file("policy.json").toFile()).get("rules");
+        for (int rule = 0; rule < 2; rule++) {
+            assertEquals(
+                    "[\"client:ci\",\"ann\",\"bob\",\"eve\"]",
+                    rules.get(rule).get("accounts").toString());
+        }
+        assertApplyAccepts();
+    }
+
+    @Test
     void it_asks_again_after_each_answer_that_will_not_do() throws IOException {
         operator.types("", "acme", "http://hsm.example.org", "HSM.example.org")
                 .types("ann", "Ann, Bob", "ann bob, eve", "")

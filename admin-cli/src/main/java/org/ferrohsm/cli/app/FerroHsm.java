@@ -28,6 +28,7 @@ import org.ferrohsm.cli.key.KeyCommand;
 import org.ferrohsm.cli.kubernetes.KubernetesCommand;
 import org.ferrohsm.cli.openpgp.OpenPgpCommand;
 import org.ferrohsm.cli.output.ExitCode;
+import org.ferrohsm.cli.server.ServerCommand;
 import org.ferrohsm.cli.setup.Setup;
 import org.ferrohsm.cli.store.BackupCommand;
 import org.ferrohsm.cli.store.SealCommand;
@@ -69,6 +70,7 @@ public final class FerroHsm {
             new BackupCommand(),
             new StoreCommand(),
             new ImportCommand(),
+            new ServerCommand(Doctor::new),
             new KubernetesCommand());
 
     @Mixin

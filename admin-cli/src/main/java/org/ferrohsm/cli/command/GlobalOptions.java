@@ -61,6 +61,10 @@ public final class GlobalOptions {
         return json ? OutputFormat.json : output;
     }
 
+    public boolean namesConfiguration() {
+        return config != null;
+    }
+
     /** Names the configuration and the store in an environment, as their variables do. */
     public void describe(Map<String, String> environment) {
         if (config != null) {

@@ -2,16 +2,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.ferrohsm.cli.kubernetes;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.util.Comparator;
-import java.util.HexFormat;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -21,17 +15,14 @@ import java.util.stream.Stream;
 import org.ferrohsm.cli.command.Hsm;
 import org.ferrohsm.cli.output.CliException;
 import org.ferrohsm.cli.output.ExitCode;
+import org.ferrohsm.cli.store.SealSecrets;
+import org.ferrohsm.cli.store.StoreRestore;
 import org.ferrohsm.core.backup.restore.Selection;
 import org.ferrohsm.core.boot.BackupPlaces;
 import org.ferrohsm.core.boot.HsmConfig;
-import org.ferrohsm.core.boot.HsmRestore;
 import org.ferrohsm.core.boot.HsmSeals;
 import org.ferrohsm.core.config.ConfigKey;
 import org.ferrohsm.core.fault.HsmException;
-import org.ferrohsm.core.seal.SealKeySource;
-import org.ferrohsm.core.seal.SecretLines;
-import org.ferrohsm.core.seal.provider.Ceremony;
-import org.ferrohsm.core.seal.slip39.Slip39;
 import org.ferrohsm.core.secret.SecretBytes;
 
 /**
@@ -39,8 +30,7 @@ import org.ferrohsm.core.secret.SecretBytes;
  * several pods at once: a seal's secret is in Kubernetes before any store depends on it.
  */
 record StorePreparation(Release release, HsmConfig config, Folders folders, Consumer<String> log) {
-    private static final String CREDENTIAL = "ferrohsm.seal";
-    private static final int CREDENTIAL_LENGTH = 32;
+    private static final String CREDENTIAL = SealSecrets.CREDENTIAL;
 
     void run(Plan plan) {
         new NameRecord(release, plan.platform()).requireUnchanged();
@@ -110,7 +100,7 @@ record StorePreparation(Release release, HsmConfig config, Folders folders, Cons
         Cluster.Name name = release.secret(seal.secret());
         boolean isNeeded = seal.type().equals("credential");
         Resource secret = isNeeded && isNewStore && !seal.secret().provided()
-                ? release.createOnce(name, () -> Map.of(CREDENTIAL, newCredential()))
+                ? release.createOnce(name, () -> Map.of(CREDENTIAL, SealSecrets.newCredential()))
                 : release.read(name);
         byte[] credential = secret.bytes(CREDENTIAL);
         if (credential.length > 0) {
@@ -121,13 +111,6 @@ record StorePreparation(Release release, HsmConfig config, Folders folders, Cons
                     "the seal is missing: create the " + name + " with your copy of " + CREDENTIAL
                             + ", or set seal.type to another seal of this store");
         }
-    }
-
-    /** As text, so that it survives a password manager and a printer. */
-    private static byte[] newCredential() {
-        byte[] random = new byte[CREDENTIAL_LENGTH];
-        new SecureRandom().nextBytes(random);
-        return HexFormat.of().formatHex(random).getBytes(UTF_8);
     }
 
     private void create(Plan.Seal seal) {
@@ -148,25 +131,13 @@ record StorePreparation(Release release, HsmConfig config, Folders folders, Cons
 
     private static Map<String, byte[]> newShares(Plan.Seal seal) {
         Map<String, byte[]> data = new TreeMap<>();
-        try (SecretLines shares = Slip39.generate(seal.threshold(), seal.shares(), new SecureRandom())) {
-            for (int i = 0; i < seal.shares(); i++) {
-                ByteArrayOutputStream share = new ByteArrayOutputStream();
-                shares.write(i, share);
-                data.put("share-" + (i + 1), share.toByteArray());
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        SealSecrets.newShares(seal.threshold(), seal.shares())
+                .forEach(share -> data.put("share-" + (data.size() + 1), share));
         return data;
     }
 
     private static SecretBytes lines(Resource shares) {
-        ByteArrayOutputStream all = new ByteArrayOutputStream();
-        shares.data().values().forEach(share -> {
-            all.writeBytes(share);
-            all.write('\n');
-        });
-        return SecretBytes.adopt(all.toByteArray());
+        return SealSecrets.lines(shares.data().values());
     }
 
     /** {@code backup} is a place, or the name of a file in the claim. */
@@ -176,37 +147,21 @@ record StorePreparation(Release release, HsmConfig config, Folders folders, Cons
         if (!isPlace && !Files.isRegularFile(file)) {
             throw new CliException(ExitCode.NOT_FOUND, "restore.claim has no file " + backup + "; " + newestBackups());
         }
-        release.note(Map.of(Status.RESTORING, backup));
-        try (Ceremony ceremony = new Ceremony(config.seals(), System::nanoTime);
-                SecretBytes shares = lines(release.read(release.secret("shares")))) {
-            HsmRestore restore = new HsmRestore(config, Hsm.actor());
-            SealKeySource seals = ceremony.with(shares, "");
-            if (isPlace) {
-                restorePlace(restore, backup, seals);
-                return;
-            }
-            HsmRestore.Restored restored = restore.restore(file, seals, (done, total) -> {});
-            log.accept("Restored the store as it was at " + restored.manifest().madeAt()
-                    + ". Repeat any later revocation, suspension or destruction."
-                    + " The audit log up to the backup is in " + restored.oldLog() + ".");
-        } catch (HsmException e) {
-            throw Hsm.openFailure(e);
+        if (backup.startsWith("/") && !Files.isDirectory(file)) {
+            throw new CliException(ExitCode.NOT_FOUND, "the place " + backup + " does not exist: mount its volume");
         }
-    }
-
-    private void restorePlace(HsmRestore restore, String place, SealKeySource seals) {
-        HsmRestore.Restored restored = restore.restore(
-                        BackupPlaces.of(config, place),
-                        Selection.LATEST,
-                        seals,
-                        config.storeFile()
-                                .map(Path::getParent)
-                                .filter(Files::isDirectory)
-                                .orElseGet(() -> Path.of(System.getProperty("java.io.tmpdir"))),
-                        (done, total) -> {})
-                .restored();
-        log.accept("Restored the store from " + place + ", up to record " + (restored.firstLost() - 1)
-                + ". The audit log up to there is in " + restored.oldLog() + ".");
+        release.note(Map.of(Status.RESTORING, backup));
+        StoreRestore restore = new StoreRestore(config, isPlace ? backup : file.toString(), Selection.LATEST, false);
+        try (SecretBytes shares = lines(release.read(release.secret("shares")))) {
+            restore.run(
+                    shares,
+                    config.storeFile()
+                            .map(Path::getParent)
+                            .filter(Files::isDirectory)
+                            .orElseGet(() -> Path.of(System.getProperty("java.io.tmpdir"))),
+                    (done, total) -> {});
+        }
+        restore.lines().forEach(log);
     }
 
     private String newestBackups() {

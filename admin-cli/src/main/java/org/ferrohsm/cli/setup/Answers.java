@@ -23,7 +23,6 @@ import java.util.stream.Stream;
 import org.ferrohsm.cli.input.TokenChoice;
 import org.ferrohsm.cli.input.Unreadable;
 import org.ferrohsm.cli.output.PlainText;
-import org.ferrohsm.cli.remote.ServiceClient;
 import org.ferrohsm.core.access.Names;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.http.WebDocument;
@@ -35,6 +34,7 @@ import picocli.CommandLine.Option;
 final class Answers {
     static final String CHAT_FILE = "chat.url";
 
+    private static final String ANYONE = "anyone";
     private static final int LONGEST_LABEL = 32;
     private static final int LARGEST_QUORUM = 16;
 
@@ -63,6 +63,15 @@ final class Answers {
     @Option(names = "--auditors", paramLabel = "NAMES", description = "who can read the audit log on the pages")
     @Nullable
     String auditors;
+
+    @Option(
+            names = "--requesters",
+            paramLabel = "NAMES",
+            description =
+                    "who may ask for a signature under a PIN of their own, besides the job; or anyone, also under"
+                            + " the shared PIN (default: the approvers on a machine that `server init` has set up, else anyone)")
+    @Nullable
+    String requesters;
 
     @Option(names = "--quorum", paramLabel = "N", description = "how many of each group must approve (default: 2)")
     int quorum = 2;
@@ -148,7 +157,7 @@ final class Answers {
         return name != null && approvers != null && (url != null || !configuredUrl.isEmpty());
     }
 
-    Plan collect(Questions questions, String configuredUrl, Path folder) {
+    Plan collect(Questions questions, String configuredUrl, boolean isServer, Path folder) {
         if (quorum < 2 || quorum > LARGEST_QUORUM) {
             throw wrong("--quorum must be from 2 to " + LARGEST_QUORUM + ": with 1, a single person could use the key");
         }
@@ -158,7 +167,7 @@ final class Answers {
                 url,
                 "Address of the service, such as https://hsm.example.org:8443",
                 configuredUrl.isEmpty() ? null : configuredUrl,
-                Answers::address);
+                ServiceAddress::read);
         List<String> release = questions.ask(
                 "--approvers", approvers, "Who approves releases? Any " + quorum + " of", null, this::group);
         List<String> admins = questions.ask(
@@ -175,6 +184,7 @@ final class Answers {
                 release,
                 admins,
                 readers,
+                requesters(isServer ? release : List.of()),
                 publicKeys(Stream.of(release, admins, readers).flatMap(List::stream), folder),
                 questions.ask(
                         "--signs",
@@ -191,6 +201,17 @@ final class Answers {
                         "To add a JWT issuer, name its audience (Enter skips)",
                         "",
                         Answers::audience));
+    }
+
+    private List<String> requesters(List<String> byDefault) {
+        if (requesters == null) {
+            return byDefault;
+        }
+        List<String> names = names(requesters);
+        if (names.isEmpty() || (names.size() > 1 && names.contains(ANYONE))) {
+            throw wrong("--requesters takes one or more names, or else " + ANYONE);
+        }
+        return names.contains(ANYONE) ? List.of() : names;
     }
 
     private static Optional<String> audience(String text) {
@@ -324,16 +345,6 @@ final class Answers {
             throw wrong("a token's label has 1 to " + LONGEST_LABEL + " bytes, and does not look like slot:N");
         }
         return text;
-    }
-
-    private static URI address(String text) {
-        String whole = text.contains("://") ? text : "https://" + text;
-        String origin = ServiceClient.originOf(whole);
-        if (!whole.replaceFirst("/+$", "").equalsIgnoreCase(origin)) {
-            throw wrong("the address can have no path: use " + origin);
-        }
-        // Browsers leave the usual port out, and a passkey is bound to their spelling.
-        return URI.create(origin.replaceFirst("^(https://.*):443$", "$1"));
     }
 
     private List<String> group(String text) {

@@ -8,6 +8,8 @@ import com.fasterxml.jackson.core.util.Separators;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The policy, and the file for {@code apply}. */
 final class Documents {
@@ -25,9 +27,9 @@ final class Documents {
               "administration": {"approvals": [{"group": "admins", "count": %1$d}]},
               "rules": [
                 {"name": "release", "keys": {"tags": ["release"]}, "operations": ["sign"], "formats": ["bare"],
-                 "approvals": [{"group": "release", "count": %1$d}], "passkeys": "allow"},
+                 "approvals": [{"group": "release", "count": %1$d}], "passkeys": "allow"%3$s},
                 {"name": "release-openpgp", "keys": {"tags": ["release-openpgp"]}, "operations": ["sign"], "formats": ["openpgp"],
-                 "approvals": [{"group": "release", "count": %1$d}], "passkeys": "allow"},
+                 "approvals": [{"group": "release", "count": %1$d}], "passkeys": "allow"%3$s},
                 {"name": "release-only-signs", "keys": {"tags": ["release", "release-openpgp"]}, "effect": "deny",
                  "operations": ["export", "decrypt", "unwrap", "derive", "decapsulate", "digest"]},
                 {"name": "release-stays", "keys": {"tags": ["release", "release-openpgp"]}, "operations": ["destroy"],
@@ -52,7 +54,15 @@ final class Documents {
 
     static String policy(Plan plan) {
         return POLICY_TEXT.formatted(
-                plan.quorum(), plan.hasAuthority() ? AUTHORITY_RULES.formatted(plan.quorum()) : "");
+                plan.quorum(), plan.hasAuthority() ? AUTHORITY_RULES.formatted(plan.quorum()) : "", accounts(plan));
+    }
+
+    /** Otherwise an approver could ask under the shared PIN, and then vote on that request. */
+    private static String accounts(Plan plan) {
+        return plan.requesters().isEmpty()
+                ? ""
+                : Stream.concat(plan.ci().map(job -> "client:" + CiJob.CLIENT).stream(), plan.requesters().stream())
+                        .collect(Collectors.joining("\", \"", ",\n     \"accounts\": [\"", "\"]"));
     }
 
     static String applyFile(Plan plan) {

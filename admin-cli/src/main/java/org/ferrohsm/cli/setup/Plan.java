@@ -12,6 +12,7 @@ import java.util.Set;
 /**
  * The answers to {@code setup}'s questions.
  *
+ * @param requesters the people who may ask for a signature besides the job; empty for anyone
  * @param publicKeys the files of those people who need no invitation
  * @param issuerAudience whom the JWTs of the issuer are for; empty for no issuer
  */
@@ -22,6 +23,7 @@ record Plan(
         List<String> approvers,
         List<String> administrators,
         List<String> auditors,
+        List<String> requesters,
         Map<String, String> publicKeys,
         Set<Product> products,
         Optional<CiJob> ci,

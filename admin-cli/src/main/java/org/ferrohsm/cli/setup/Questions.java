@@ -10,14 +10,14 @@ import org.ferrohsm.cli.output.ExitCode;
 import org.jspecify.annotations.Nullable;
 
 /** Takes each answer from its option, or else from the terminal, where a wrong one can be typed again. */
-record Questions(Invocation invocation, boolean interactive) {
+public record Questions(Invocation invocation, boolean interactive) {
     /** An answer that cannot be used. */
-    static CliException wrong(String why) {
+    public static CliException wrong(String why) {
         return new CliException(ExitCode.USAGE, why);
     }
 
     /** {@code fallback} is null if there has to be an answer. {@code reader} throws {@link #wrong}. */
-    <T> T ask(
+    public <T> T ask(
             String option,
             @Nullable String given,
             String question,

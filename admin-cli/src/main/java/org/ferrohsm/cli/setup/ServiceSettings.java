@@ -36,7 +36,7 @@ record ServiceSettings(URI url, HsmConfig config, Path file) {
     }
 
     boolean isLocal() {
-        return url.getHost().matches("localhost|127\\.0\\.0\\.1");
+        return ServiceAddress.isLocal(url);
     }
 
     /** Whether the configuration already has the address. */
@@ -70,7 +70,7 @@ record ServiceSettings(URI url, HsmConfig config, Path file) {
     private Map<ConfigKey, String> values() {
         Map<ConfigKey, String> values = new EnumMap<>(ConfigKey.class);
         int port = url.getPort() < FIRST_UNPRIVILEGED ? USUAL_PORT : url.getPort();
-        values.put(ConfigKey.SERVE_LISTEN, url.getScheme() + (isLocal() ? "://127.0.0.1:" : "://0.0.0.0:") + port);
+        values.put(ConfigKey.SERVE_LISTEN, ServiceAddress.listener(url, port));
         values.put(ConfigKey.SERVE_URL, url.toString());
         if (file.equals(MACHINE)) {
             // The folder that the systemd unit gives the service.

@@ -59,7 +59,7 @@ public final class Setup extends Verb {
                 invocation.terminal().isWatched()
                         && !invocation.terminal().isShell()
                         && !answers.areComplete(configured));
-        Plan plan = answers.collect(questions, configured, folder);
+        Plan plan = answers.collect(questions, configured, InitMarker.isBeside(config), folder);
         ServiceSettings settings = new ServiceSettings(plan.url(), config, config.fileToEdit());
         Map<String, String> files = new LinkedHashMap<>();
         files.put(Documents.APPLY, Documents.applyFile(plan));
@@ -156,7 +156,8 @@ public final class Setup extends Verb {
             steps.add("Put the lines of " + folder.resolve(SETTINGS)
                     + " into the configuration of the service's machine.");
         }
-        if (!settings.isLocal()) {
+        boolean isServing = settings.areInForce() && InitMarker.isBeside(settings.config());
+        if (!settings.isLocal() && !isServing) {
             steps.add(
                     "Give the service a certificate that browsers trust: tls.crt and tls.key in serve.folder, or serve.acme.");
         }
@@ -168,7 +169,9 @@ public final class Setup extends Verb {
             steps.add("Keep " + folder.resolve(plan.chat().orElseThrow().url().substring("file:".length()))
                     + " out of version control: whoever has it can post to your chat.");
         }
-        steps.add("Start the service: `systemctl enable --now ferrohsm-serve`, or `ferrohsm serve`.");
+        if (!isServing) {
+            steps.add("Start the service: `systemctl enable --now ferrohsm-serve`, or `ferrohsm serve`.");
+        }
         steps.add("Run "
                 + ShellCommand.of("ferrohsm apply")
                         .argument(folder.resolve(Documents.APPLY))
@@ -176,7 +179,10 @@ public final class Setup extends Verb {
         plan.ci().ifPresent(job -> steps.addAll(job.advice(folder)));
         steps.add("Then let everybody who logs in get a PIN of their own, with `ferrohsm user request NAME`.");
         steps.add("For OpenPGP signatures, create the second key's certificate: `ferrohsm key export "
-                + Documents.OPENPGP_KEY + " --format openpgp --user-id TEXT --out release.asc --wait`.");
+                + Documents.OPENPGP_KEY + " --format openpgp --user-id TEXT --out release.asc --wait`."
+                + (plan.requesters().isEmpty()
+                        ? ""
+                        : " Run it as one of " + String.join(", ", plan.requesters()) + ", with their own PIN."));
         return steps;
     }
 }

@@ -1,0 +1,168 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.cli.server;
+
+import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.FileStore;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+import org.ferrohsm.cli.command.TextFile;
+import org.ferrohsm.cli.output.CliException;
+import org.ferrohsm.cli.output.ExitCode;
+import org.ferrohsm.platform.Durable;
+import org.ferrohsm.platform.PrivateFiles;
+
+/** Files as root handles them here: each is written whole or not at all, and flushed. */
+final class Disk {
+    @FunctionalInterface
+    private interface Action<T> {
+        T run() throws IOException;
+    }
+
+    private Disk() {}
+
+    static void writeSecret(Path file, byte[] content) {
+        write(file, content, "rw-------", "rwx------");
+    }
+
+    /** For all to read, whatever the umask is. */
+    static void writePublic(Path file, byte[] content) {
+        write(file, content, "rw-r--r--", "rwxr-xr-x");
+    }
+
+    private static void write(Path file, byte[] content, String mode, String folderMode) {
+        createFolder(file.resolveSibling(""), folderMode);
+        on(file, () -> {
+            // Always the same name, so that the next run removes what a killed one has left.
+            Path part = file.resolveSibling("." + file.getFileName() + ".part");
+            Files.deleteIfExists(part);
+            Durable.write(PrivateFiles.create(part), content);
+            setMode(part, mode);
+            move(part, file);
+            return file;
+        });
+    }
+
+    static void createPrivateFolder(Path folder) {
+        createFolder(folder, "rwx------");
+    }
+
+    static void createPublicFolder(Path folder) {
+        createFolder(folder, "rwxr-xr-x");
+    }
+
+    private static void createFolder(Path folder, String mode) {
+        if (!Files.isDirectory(folder)) {
+            createFolder(folder.resolveSibling(""), mode);
+            on(folder, () -> {
+                Files.createDirectory(folder);
+                setMode(folder, mode);
+                Durable.sync(folder);
+                return folder;
+            });
+        }
+    }
+
+    /** A memory stick with FAT has no modes. */
+    private static void setMode(Path path, String mode) throws IOException {
+        try {
+            Files.setPosixFilePermissions(path, PosixFilePermissions.fromString(mode));
+        } catch (IOException e) {
+            if (!Files.getFileStore(path).type().matches("vfat|msdos|exfat|fuseblk")) {
+                throw e;
+            }
+        }
+    }
+
+    static void move(Path from, Path to) {
+        on(to, () -> {
+            Durable.move(from, to);
+            Durable.sync(to);
+            return to;
+        });
+    }
+
+    static boolean has(Path file, byte[] content) {
+        return Files.isRegularFile(file) && Arrays.equals(TextFile.bytes(file), content);
+    }
+
+    /** The file, or the files below a folder. Links are left out, since the daemon could have made them. */
+    static List<Path> files(Path path) {
+        return below(path).stream()
+                .filter(each -> Files.isRegularFile(each, NOFOLLOW_LINKS))
+                .filter(each -> !each.toString().endsWith(".part"))
+                .toList();
+    }
+
+    /** Whether a folder is absent, or as empty as a new file system. */
+    static boolean isUnused(Path folder) {
+        return Files.notExists(folder)
+                || on(folder, () -> {
+                    try (Stream<Path> all = Files.list(folder)) {
+                        return all.allMatch(each -> each.endsWith("lost+found"));
+                    }
+                });
+    }
+
+    /** Deletes a file, or a folder with all that is in it. */
+    static void delete(Path path) {
+        below(path).stream()
+                .sorted(Comparator.reverseOrder())
+                .forEach(each -> on(each, () -> Files.deleteIfExists(each)));
+    }
+
+    private static List<Path> below(Path path) {
+        return Files.notExists(path, NOFOLLOW_LINKS)
+                ? List.of()
+                : on(path, () -> {
+                    try (Stream<Path> all = Files.walk(path)) {
+                        return all.sorted().toList();
+                    }
+                });
+    }
+
+    /** Refuses a path on which the owner of {@code folder} could lead root out of it. */
+    static void requireNoLink(Path folder, Path path) {
+        for (Path each = path;
+                each != null && each.startsWith(folder) && !each.equals(folder);
+                each = each.getParent()) {
+            if (Files.isSymbolicLink(each)) {
+                throw new CliException(
+                        ExitCode.REFUSED, each + " is a link, and root writes through none there: remove it");
+            }
+        }
+    }
+
+    /** Whether a folder, which need not exist, is neither in memory nor on a file system of one of the {@code others}. */
+    static boolean isOnOwnDisk(Path folder, List<Path> others) {
+        return on(folder, () -> {
+            FileStore store = storeOf(folder);
+            for (Path other : others) {
+                if (store.equals(storeOf(other))) {
+                    return false;
+                }
+            }
+            return !store.type().matches("tmpfs|ramfs");
+        });
+    }
+
+    private static FileStore storeOf(Path path) throws IOException {
+        return Files.exists(path) ? Files.getFileStore(path) : storeOf(path.resolveSibling(""));
+    }
+
+    private static <T> T on(Path path, Action<T> action) {
+        try {
+            return action.run();
+        } catch (IOException | UncheckedIOException e) {
+            throw new CliException(ExitCode.DAMAGED, "cannot use " + path + " (" + e + ")");
+        }
+    }
+}

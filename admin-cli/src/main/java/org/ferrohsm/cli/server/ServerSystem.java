@@ -1,0 +1,63 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.cli.server;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.net.URI;
+import java.util.List;
+import org.ferrohsm.cli.command.Hsm;
+import org.ferrohsm.cli.output.CliException;
+import org.ferrohsm.cli.output.ExitCode;
+
+/** What {@code server init} needs of the machine besides its files. */
+interface ServerSystem {
+    /** How a program has ended. */
+    record Result(int status, byte[] output, String errors) {
+        String text() {
+            return new String(output, UTF_8).strip();
+        }
+    }
+
+    Layout layout();
+
+    /** Refuses a machine without systemd, and any user but root. */
+    void requireUsable();
+
+    boolean has(String program);
+
+    /** The input and the output are short. */
+    Result run(byte[] input, List<String> command);
+
+    /** A connection to the machine's daemon, for the caller to close. */
+    Hsm daemon();
+
+    /** Whether something accepts connections at this address. */
+    boolean listens(URI address);
+
+    /** Runs {@code doctor} against the daemon. */
+    ExitCode doctor();
+
+    default Result attempt(String... command) {
+        return run(new byte[0], List.of(command));
+    }
+
+    default boolean succeeds(String... command) {
+        return attempt(command).status() == 0;
+    }
+
+    default Result require(String... command) {
+        return require(new byte[0], command);
+    }
+
+    default Result require(byte[] input, String... command) {
+        Result result = run(input, List.of(command));
+        if (result.status() != 0) {
+            throw new CliException(
+                    ExitCode.DAMAGED,
+                    "`" + String.join(" ", command) + "` ended with " + result.status() + ": "
+                            + result.errors().strip());
+        }
+        return result;
+    }
+}

@@ -1,0 +1,166 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.cli.server;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.ferrohsm.cli.command.Hsm;
+import org.ferrohsm.cli.command.Invocation;
+import org.ferrohsm.cli.command.TextFile;
+import org.ferrohsm.cli.input.Terminal;
+import org.ferrohsm.cli.output.ExitCode;
+import org.ferrohsm.cli.store.SealSecrets;
+import org.ferrohsm.core.boot.HsmConfig;
+import org.ferrohsm.core.config.ConfigKey;
+import org.ferrohsm.core.secret.SecretBytes;
+import picocli.CommandLine;
+
+/** A machine in a folder. Its store, seals and files are real; accounts and units are only noted. `make systemd` has real ones. */
+final class FolderSystem implements ServerSystem, Terminal {
+    /** Ends a run as a kill would. */
+    static final class Killed extends Error {
+        private static final long serialVersionUID = 1L;
+    }
+
+    final Set<String> facts = new HashSet<>(Set.of("user ferrohsm", "user olga"));
+    final Deque<String> typed = new ArrayDeque<>();
+    final StringWriter printed = new StringWriter();
+
+    /** How many changes it allows before it kills the run. */
+    int changesLeft = Integer.MAX_VALUE;
+
+    private final Layout layout;
+
+    FolderSystem(Path root) throws IOException {
+        layout = new Layout(root);
+        Files.createDirectories(root.resolve("root"));
+        Files.createDirectories(root.resolve("mnt/backup"));
+        Disk.writePublic(layout.config(), "# Who can connect.\ndaemon.allow = @ferrohsm\n".getBytes(UTF_8));
+    }
+
+    int init(String... options) {
+        printed.getBuffer().setLength(0);
+        PrintWriter out = new PrintWriter(printed);
+        try (Invocation invocation = new Invocation(Map.of(), out, out, this)) {
+            ServerInit verb = new ServerInit(invocation, this);
+            new CommandLine(verb).parseArgs(options);
+            return verb.call();
+        }
+    }
+
+    @Override
+    public Layout layout() {
+        return layout;
+    }
+
+    @Override
+    public void requireUsable() {}
+
+    @Override
+    public boolean has(String program) {
+        return true;
+    }
+
+    @Override
+    public Result run(byte[] input, List<String> command) {
+        String line = String.join(" ", command);
+        String last = command.get(command.size() - 1);
+        if (line.startsWith("id -Gn")) {
+            return says(facts.contains("member " + last) ? Layout.DAEMON_USER : "");
+        } else if (line.matches("(id|getent passwd) .*")) {
+            return is("user " + last);
+        } else if (line.startsWith("systemctl --quiet is-")) {
+            return is(command.get(2).substring("is-".length()) + " " + last);
+        } else if (line.matches("systemctl (cat|reset-failed) .*|getent .*")) {
+            return says("[Unit]");
+        } else if (line.startsWith("systemd-creds decrypt")) {
+            return new Result(0, TextFile.bytes(layout.credential()), "");
+        }
+        change();
+        switch (command.get(0).equals("systemctl") ? command.get(1) : command.get(0)) {
+            case "useradd" -> facts.add("user " + last);
+            case "usermod" -> facts.add("member " + last);
+            case "enable" -> facts.add("enabled " + last);
+            case "disable" -> facts.removeAll(Set.of("enabled " + last, "active " + last));
+            case "start", "restart" -> start(last);
+            default -> {}
+        }
+        return new Result(0, input, "");
+    }
+
+    private void start(String unit) {
+        facts.add("active " + unit);
+        Path authority = layout.serviceHome().resolve("ca.key");
+        if (unit.equals(Units.SERVICE) && Files.notExists(authority)) {
+            Disk.writeSecret(authority, SealSecrets.newCredential());
+        }
+    }
+
+    private void change() {
+        if (changesLeft-- == 0) {
+            throw new Killed();
+        }
+    }
+
+    private Result is(String fact) {
+        return new Result(facts.contains(fact) ? 0 : 1, new byte[0], "");
+    }
+
+    private static Result says(String text) {
+        return new Result(0, text.getBytes(UTF_8), "");
+    }
+
+    /** A store in this process cannot wait sealed, so it gets any shares at once. */
+    @Override
+    public Hsm daemon() {
+        change();
+        Path credentials = layout.root().resolve("run/credentials");
+        if (Files.exists(layout.credential())) {
+            Disk.writeSecret(credentials.resolve(SealSecrets.CREDENTIAL), TextFile.bytes(layout.credential()));
+        }
+        HsmConfig config = HsmConfig.of(layout.load(layout.config())
+                .values()
+                .with(Map.of(ConfigKey.SEAL_CREDENTIALS_FOLDER, credentials.toString())));
+        try (SecretBytes shares = new Handover(this, config, new InitState(layout.state())).shares()) {
+            return Hsm.open(shares.length() == 0 ? config : config.withSecrets(() -> shares));
+        }
+    }
+
+    @Override
+    public boolean listens(URI address) {
+        return facts.contains("active " + Units.SERVICE);
+    }
+
+    @Override
+    public ExitCode doctor() {
+        return ExitCode.OK;
+    }
+
+    @Override
+    public Optional<char[]> secret(String prompt) {
+        return Optional.empty();
+    }
+
+    @Override
+    public Optional<String> line(String prompt) {
+        return Optional.ofNullable(typed.poll());
+    }
+
+    @Override
+    public boolean isWatched() {
+        return !typed.isEmpty();
+    }
+}

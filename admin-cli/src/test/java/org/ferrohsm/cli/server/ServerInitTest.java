@@ -1,0 +1,301 @@
+// SPDX-FileCopyrightText: The FerroHSM authors
+// SPDX-License-Identifier: Apache-2.0
+package org.ferrohsm.cli.server;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.ferrohsm.cli.command.Hsm;
+import org.ferrohsm.cli.command.TextFile;
+import org.ferrohsm.cli.output.CliException;
+import org.ferrohsm.cli.output.ExitCode;
+import org.ferrohsm.core.admin.SealOperations;
+import org.ferrohsm.core.config.ConfigKey;
+import org.ferrohsm.core.secret.SecretBytes;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+@EnabledOnOs(OS.LINUX)
+class ServerInitTest {
+    @TempDir
+    Path folder;
+
+    private FolderSystem machine;
+    private Layout layout;
+    private Path handover;
+
+    @BeforeEach
+    void machine() throws IOException {
+        use(folder.resolve("machine"));
+    }
+
+    private void use(Path root) throws IOException {
+        machine = new FolderSystem(root);
+        layout = machine.layout();
+        handover = layout.freeHandover();
+    }
+
+    private Path place() {
+        return layout.root().resolve("mnt/backup/hsm");
+    }
+
+    /** The usual answers, unless {@code more} has others. */
+    private int init(String... more) {
+        List<String> words = new ArrayList<>(List.of(more));
+        Map.of(
+                        "--url",
+                        "hsm.example.org:8443",
+                        "--holders",
+                        "ann,bob,eve",
+                        "--backup-to",
+                        place().toString(),
+                        "--anchor",
+                        "none")
+                .forEach((option, value) -> words.addAll(words.contains(option) ? List.of() : List.of(option, value)));
+        words.add("--yes");
+        return machine.init(words.toArray(String[]::new));
+    }
+
+    private List<SealOperations.Seal> seals() {
+        try (Hsm daemon = machine.daemon()) {
+            return daemon.admin().seals().status().seals();
+        }
+    }
+
+    private static Map<Path, String> contents(Path... paths) {
+        return Stream.of(paths)
+                .flatMap(path -> Disk.files(path).stream())
+                .collect(Collectors.toMap(file -> file, file -> HexFormat.of().formatHex(TextFile.bytes(file))));
+    }
+
+    private static List<Path> verificationKeys(Path path) {
+        return Disk.files(path).stream().filter(Handover::isVerificationKey).toList();
+    }
+
+    private void assertPrinted(String text) {
+        assertTrue(machine.printed.toString().contains(text), machine.printed::toString);
+    }
+
+    private static void assertRefused(String cause, Runnable run) {
+        String message =
+                String.valueOf(assertThrows(CliException.class, run::run).getMessage());
+        assertTrue(message.contains(cause), message);
+    }
+
+    @Test
+    void answers_at_a_terminal_make_a_server_whose_secrets_stay_until_they_are_taken() {
+        machine.typed.addAll(List.of(
+                "http://hsm.example.org",
+                "hsm.example.org",
+                "",
+                "ann",
+                "ann, bob, eve",
+                place().toString(),
+                "none",
+                "olga",
+                "yes",
+                ""));
+        assertEquals(0, machine.init());
+
+        assertEquals(
+                Set.of("recovery", "credential"),
+                seals().stream().map(SealOperations.Seal::name).collect(Collectors.toSet()));
+        assertTrue(machine.facts.containsAll(Set.of(
+                "member olga",
+                "member ferrohsm-serve",
+                "enabled " + Units.SOCKET,
+                "enabled " + Units.SERVICE,
+                "active " + Units.TIMER)));
+        assertTrue(TextFile.text(layout.config()).startsWith("# Who can connect.\n"));
+        assertEquals("https://0.0.0.0:443", ConfigText.read(layout.config()).get(ConfigKey.SERVE_LISTEN));
+        assertEquals(3, Disk.files(handover.resolve("shares")).size());
+        assertEquals(List.of(), verificationKeys(handover.resolve("safe")));
+        assertEquals(1, verificationKeys(handover.resolve("auditor")).size());
+        assertEquals(1, verificationKeys(layout.home()).size());
+
+        assertEquals(0, machine.init("--taken"));
+        assertEquals(List.of(), verificationKeys(layout.root()));
+        assertFalse(Files.exists(handover));
+        assertEquals(2, seals().size());
+    }
+
+    @Test
+    void a_run_that_is_killed_at_any_change_is_finished_by_the_next_with_the_same_secrets() throws IOException {
+        for (int changes = 0; ; changes++) {
+            use(folder.resolve("machine" + changes));
+            machine.changesLeft = changes;
+            try {
+                init();
+                assertTrue(changes > 10, "it was hardly killed");
+                return;
+            } catch (FolderSystem.Killed e) {
+                Map<Path, String> secrets =
+                        contents(layout.credential(), handover.resolve("shares"), layout.daemonFiles());
+                assertEquals(0, init());
+                assertTrue(contents(layout.credential(), handover.resolve("shares"), layout.daemonFiles())
+                        .entrySet()
+                        .containsAll(secrets.entrySet()));
+                assertEquals(1, verificationKeys(handover).size());
+                assertEquals(0, machine.init("--taken"));
+                assertPrinted("nothing has to change");
+                assertEquals(2, seals().size());
+            }
+        }
+    }
+
+    @Test
+    void a_second_run_changes_only_what_it_is_told_and_never_a_seal_or_the_store() {
+        init();
+        List<SealOperations.Seal> seals = seals();
+        Map<Path, String> files = contents(layout.root().resolve("etc"), handover);
+        machine.changesLeft = 0;
+        assertEquals(0, init());
+        assertEquals(files, contents(layout.root().resolve("etc"), handover));
+        machine.changesLeft = Integer.MAX_VALUE;
+
+        assertRefused("replaces no seal", () -> init("--holders", "ann,bob,mallory"));
+        assertRefused("nothing was restored", () -> init("--restore", place().toString()));
+        assertRefused(
+                "replaces none",
+                () -> init("--set", "store=sqlite:" + layout.home().resolve("other.db")));
+        assertRefused(
+                "recovery shares are in",
+                () -> init("--out", folder.resolve("other").toString()));
+        assertEquals(0, machine.init("--seal", "file", "--set", "serve.rate=7", "--yes"));
+        assertTrue(seals().containsAll(seals));
+        assertEquals(3, seals().size());
+        assertTrue(Disk.files(handover.resolve("safe")).stream().anyMatch(file -> file.endsWith("seal.key")));
+    }
+
+    @Test
+    void a_lost_store_is_not_replaced_by_an_empty_one() {
+        init();
+        Path store = layout.load(layout.config()).storeFile().orElseThrow();
+        Disk.delete(store.resolveSibling(""));
+        assertRefused("add --restore PLACE", this::init);
+        assertFalse(Files.exists(store));
+    }
+
+    @Test
+    void the_safe_and_the_place_make_a_replacement_with_the_same_keys_and_the_same_authority() throws IOException {
+        init("--operators", "olga");
+        try (Hsm daemon = machine.daemon();
+                SecretBytes pin = SecretBytes.adopt("97531864".getBytes(UTF_8))) {
+            daemon.admin().tokens().initialize(daemon.freeSlot(), pin, "acme", Optional.empty());
+        }
+        List<SealOperations.Seal> seals = seals();
+        Map<Path, String> authority = contents(layout.serviceHome());
+        Path safe = Files.move(handover.resolve("safe"), folder.resolve("safe"));
+        Stream.of("etc", "var", "run", "root").map(layout.root()::resolve).forEach(Disk::delete);
+        use(layout.root());
+        machine.facts.remove("user olga");
+
+        assertRefused("add --restore", this::init);
+        assertRefused("add --restore PLACE", () -> machine.init("--safe", safe.toString(), "--yes"));
+        assertEquals(0, machine.init("--safe", safe.toString(), "--restore", place().toString(), "--yes"));
+        assertPrinted("no olga");
+        assertPrinted("client reissue");
+        assertEquals(0, machine.init("--safe", safe.toString(), "--restore", place().toString(), "--yes"));
+        assertPrinted("nothing has to change");
+        assertEquals(seals, seals());
+        assertEquals(authority, contents(layout.serviceHome()));
+        assertEquals(1, verificationKeys(handover.resolve("auditor")).size());
+        try (Hsm daemon = machine.daemon()) {
+            assertEquals(List.of("acme"), daemon.labels());
+        }
+    }
+
+    @Test
+    void a_server_that_was_set_up_by_hand_is_only_told_what_differs() {
+        seals();
+        machine.facts.add("active " + Units.DAEMON);
+        Map<Path, String> files = contents(layout.root().resolve("etc"), layout.daemonFiles());
+        Set<String> facts = Set.copyOf(machine.facts);
+
+        assertEquals(ExitCode.PROBLEMS.code(), init());
+        Stream.of(
+                        "mode = daemon",
+                        "ReadWritePaths=-" + place().getParent(),
+                        "enable --now " + Units.TIMER,
+                        "Add recovery shares")
+                .forEach(this::assertPrinted);
+        assertRefused("has a store", () -> init("--restore", place().toString()));
+        assertEquals(files, contents(layout.root().resolve("etc"), layout.daemonFiles()));
+        assertEquals(facts, machine.facts);
+    }
+
+    @Test
+    void the_units_get_what_the_settings_need_and_no_more() throws IOException {
+        Path key = Files.writeString(folder.resolve("s3.key"), "access-key-id = a\nsecret-access-key = b\n");
+        Path vault = Files.writeString(folder.resolve("vault.conf"), "type = transit\ntoken-file = vault.token\n");
+        Files.writeString(folder.resolve("vault.token"), "token");
+        String network = "PrivateNetwork=no";
+        String credential = "LoadCredentialEncrypted=";
+        String port = "AmbientCapabilities=";
+        Map<List<String>, List<String>> needs = Map.of(
+                List.of(), List.of(credential),
+                List.of("--seal", "file"), List.of(),
+                List.of("--seal", "tpm"), List.of("DeviceAllow=/dev/tpmrm0"),
+                List.of("--seal", vault.toString()), List.of(network, "seals/vault.token"),
+                List.of("--anchor", "git:git@127.0.0.1:anchor.git"), List.of(credential, network),
+                List.of("--anchor", "s3:https://127.0.0.1/log/hsm", "--s3-key", key.toString()),
+                        List.of(credential, network),
+                List.of("--set", "serve.acme=https://127.0.0.1/directory"), List.of(credential, port),
+                List.of("--heap", "1g"), List.of(credential, "-Xmx1g"));
+        needs.forEach((options, lines) -> {
+            init(Stream.concat(options.stream(), Stream.of("--dry-run")).toArray(String[]::new));
+            needs.values().stream()
+                    .flatMap(List::stream)
+                    .forEach(line -> assertEquals(
+                            lines.contains(line), machine.printed.toString().contains(line), options + " and " + line));
+        });
+        assertFalse(Files.exists(layout.state()) || Files.exists(layout.home()));
+    }
+
+    @Test
+    void an_answer_that_cannot_work_is_refused_before_anything_changes() throws IOException {
+        Files.writeString(layout.root().resolve("mnt/backup/notes"), "mine");
+        Path used = layout.root().resolve("mnt/backup");
+        Map<String, List<String>> wrong = Map.ofEntries(
+                Map.entry("is not a name", List.of("--holders", "ann,../bob")),
+                Map.entry("named twice", List.of("--holders", "ann,Ann,bob")),
+                Map.entry("from 2 to 3", List.of("--threshold", "4")),
+                Map.entry("no user nobody", List.of("--operators", "nobody")),
+                Map.entry(
+                        "cannot see",
+                        List.of(
+                                "--backup-to",
+                                layout.root().resolve("home/backups").toString())),
+                Map.entry(
+                        "mount its disk",
+                        List.of(
+                                "--backup-to",
+                                layout.root().resolve("mnt/absent/hsm").toString())),
+                Map.entry("has other files", List.of("--backup-to", used.toString())),
+                Map.entry("cannot have a password", List.of("--anchor", "git:https://ann:secret@127.0.0.1/anchor")),
+                Map.entry("--s3-key is missing", List.of("--anchor", "s3:https://127.0.0.1/log/hsm")),
+                Map.entry("line breaks", List.of("--set", "node=a\ndaemon.officers = eve")),
+                Map.entry("must name an empty folder", List.of("--out", used.toString())),
+                Map.entry("has yet to be written", List.of("--taken")));
+        machine.changesLeft = 0;
+        wrong.forEach((cause, options) -> assertRefused(cause, () -> init(options.toArray(String[]::new))));
+        assertFalse(Files.exists(layout.state()) || Files.exists(layout.home()));
+    }
+}
