@@ -24,6 +24,7 @@ import java.util.stream.Stream;
 import org.ferrohsm.audit.log.AuditLog;
 import org.ferrohsm.audit.log.AuditSettings;
 import org.ferrohsm.audit.log.LogEntries;
+import org.ferrohsm.audit.log.LogKey;
 import org.ferrohsm.audit.log.StoreSource;
 import org.ferrohsm.audit.record.Actor;
 import org.ferrohsm.audit.record.AuditAction;
@@ -66,7 +67,7 @@ public final class AuditSearch {
                 ((InstantSource) () -> Instant.ofEpochMilli(START + written.get() * step)).withZone(ZoneOffset.UTC);
         SecureRandom random = new SecureRandom();
         settings = new AuditSettings(
-                SecretBytes.adopt(new byte[32]),
+                new LogKey(SecretBytes.adopt(new byte[32])),
                 new AuditOrigin("node-1", new UUID(2, 2), "bench"),
                 clock,
                 System::nanoTime,

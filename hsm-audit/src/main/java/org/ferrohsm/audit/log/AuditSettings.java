@@ -7,13 +7,12 @@ import java.security.SecureRandom;
 import java.time.Clock;
 import java.util.function.LongSupplier;
 import org.ferrohsm.audit.record.AuditOrigin;
-import org.ferrohsm.core.secret.SecretBytes;
 import org.jspecify.annotations.Nullable;
 
 /**
  * What a log needs of its surroundings.
  *
- * @param key 32 bytes derived from the root key for this use alone; stays the caller's and must outlive the log
+ * @param key seals the log's entries in the store
  * @param origin who writes
  * @param clock wall time
  * @param nanos monotonic time in nanoseconds, from any start
@@ -21,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param keyFolder where the verification key of a log that is created here goes; null if nobody is to have it
  */
 public record AuditSettings(
-        SecretBytes key,
+        LogKey key,
         AuditOrigin origin,
         Clock clock,
         LongSupplier nanos,

@@ -15,7 +15,6 @@ import org.ferrohsm.audit.cbor.RecordFields;
 import org.ferrohsm.audit.tlog.TreeHash;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.secret.SecretBytes;
-import org.ferrohsm.crypto.primitive.Envelope;
 import org.ferrohsm.store.api.Scopes;
 import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.StoreWriter;
@@ -88,12 +87,12 @@ final class ChainState implements AutoCloseable {
         tx.putEntry(Scopes.STORE, AuditHead.ENTRY, entry);
     }
 
-    void saveKey(StoreWriter tx, SecretBytes root, SecureRandom random) {
+    void saveKey(StoreWriter tx, LogKey root, SecureRandom random) {
         RecordFields fields = new RecordFields();
         fields.put(1, VERSION);
         fields.put(2, key.epoch());
         byte[] associated = associated(log, key.epoch());
-        fields.put(3, key.bytes().use(bytes -> Envelope.seal(root, associated, bytes, random)));
+        fields.put(3, key.bytes().use(bytes -> root.seal(associated, bytes, random)));
         tx.putEntry(Scopes.STORE, KEY_ENTRY, CborWriter.encode(fields.dictionary()));
     }
 
@@ -102,7 +101,7 @@ final class ChainState implements AutoCloseable {
      *
      * @throws org.ferrohsm.core.fault.HsmException DEVICE_ERROR if it is not as it was written
      */
-    static ChainState load(StoreReader tx, byte[] headEntry, SecretBytes root, long epochLength) {
+    static ChainState load(StoreReader tx, byte[] headEntry, LogKey root, long epochLength) {
         byte[] keyEntry = tx.entry(Scopes.STORE, KEY_ENTRY)
                 .orElseThrow(() -> Fault.DEVICE_ERROR.because("the audit log's key is missing"));
         try {
@@ -112,8 +111,7 @@ final class ChainState implements AutoCloseable {
                 throw Fault.DEVICE_ERROR.because("the audit log's key has an unsupported version");
             }
             long epoch = fields.number(2);
-            byte[] opened =
-                    Envelope.open(root, associated(head.log(), epoch), fields.anyBytes(3), "the audit log's key");
+            byte[] opened = root.open(associated(head.log(), epoch), fields.anyBytes(3), "the audit log's key");
             EpochKey key = new EpochKey(epoch, SecretBytes.adopt(opened));
             if (epoch != head.count() / epochLength
                     || !MessageDigest.isEqual(head.mac(), key.headMac(head.log(), head.count(), head.last()))) {

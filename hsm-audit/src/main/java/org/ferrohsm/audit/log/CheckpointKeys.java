@@ -104,13 +104,16 @@ public final class CheckpointKeys {
         return HexFormat.of().formatHex(HostJce.sha256().digest(key.text().getBytes(US_ASCII)));
     }
 
-    void save(StoreWriter tx, UUID log, SecretBytes root, SecureRandom random) {
+    void save(StoreWriter tx, UUID log, LogKey root, SecureRandom random) {
         RecordFields fields = new RecordFields();
         fields.put(1, 1);
         List<byte[]> secrets = new ArrayList<>();
         int field = 2;
         for (NoteSigner signer : signers) {
-            byte[] secret = signer.pkcs8();
+            byte[] secret;
+            try (SecretBytes pkcs8 = signer.pkcs8()) {
+                secret = pkcs8.use(byte[]::clone);
+            }
             secrets.add(secret);
             fields.put(field++, signer.key().publicKey());
             fields.put(field++, secret);
@@ -119,7 +122,7 @@ public final class CheckpointKeys {
         secrets.forEach(secret -> Arrays.fill(secret, (byte) 0));
     }
 
-    static Optional<CheckpointKeys> load(StoreReader tx, UUID log, SecretBytes root, Engines engines) {
+    static Optional<CheckpointKeys> load(StoreReader tx, UUID log, LogKey root, Engines engines) {
         return ENTRY.load(tx, log, root).map(fields -> {
             fields.number(1);
             List<NoteSigner> signers = new ArrayList<>();

@@ -8,7 +8,6 @@ import java.util.UUID;
 import org.ferrohsm.audit.cbor.CborException;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
-import org.ferrohsm.core.secret.SecretBytes;
 import org.ferrohsm.store.api.Scopes;
 import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.StoreWriter;
@@ -28,12 +27,11 @@ public final class LogEntries {
     /** How the names of the index's entries begin. */
     public static final String INDEX = "audit.index.";
 
-    private final SecretBytes key;
+    private final LogKey key;
     private final SecureRandom random;
     private volatile @Nullable UUID log;
 
-    /** {@code key} is that of {@link AuditSettings}, and stays the caller's. */
-    public LogEntries(SecretBytes key, SecureRandom random) {
+    public LogEntries(LogKey key, SecureRandom random) {
         this.key = key;
         this.random = random;
     }

@@ -17,7 +17,6 @@ import org.ferrohsm.audit.record.AuditEvent;
 import org.ferrohsm.audit.record.AuditRecord;
 import org.ferrohsm.audit.tlog.TreeHash;
 import org.ferrohsm.core.fault.HsmException;
-import org.ferrohsm.core.secret.SecretBytes;
 import org.ferrohsm.store.api.AuditRow;
 import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.StoreWriter;
@@ -55,7 +54,7 @@ final class LogSummary {
     }
 
     /** The saved summary or, if there is no usable one, a summary that starts at the log's first record. */
-    static LogSummary load(StoreReader tx, UUID log, SecretBytes root) {
+    static LogSummary load(StoreReader tx, UUID log, LogKey root) {
         long first = Segments.first(tx);
         LogSummary empty = new LogSummary(first, new byte[TreeHash.LENGTH], first == 0);
         try {
@@ -85,7 +84,7 @@ final class LogSummary {
     }
 
     /** Saves it once there are as many new records as tokens, which keeps the cost per record constant. */
-    void saveIfDue(StoreWriter tx, UUID log, SecretBytes root, SecureRandom random) {
+    void saveIfDue(StoreWriter tx, UUID log, LogKey root, SecureRandom random) {
         if (broken || next - loadedAt < tokens.size()) {
             return;
         }

@@ -16,7 +16,6 @@ import org.ferrohsm.audit.tally.Tally;
 import org.ferrohsm.audit.tlog.TreeHash;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
-import org.ferrohsm.core.secret.SecretBytes;
 import org.ferrohsm.store.api.AuditRow;
 import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.StoreWriter;
@@ -42,7 +41,7 @@ final class OpenTally {
         this.last = last;
     }
 
-    static OpenTally load(StoreReader tx, UUID log, SecretBytes root, Tallier.Start start) {
+    static OpenTally load(StoreReader tx, UUID log, LogKey root, Tallier.Start start) {
         Optional<OpenTally> saved;
         try {
             saved = ENTRY.loadBytes(tx, log, root)
@@ -61,7 +60,7 @@ final class OpenTally {
         return new OpenTally(new Tallier(log, Tallier.Start.at(seq, millis)), new byte[0]);
     }
 
-    void save(StoreWriter tx, UUID log, SecretBytes root, SecureRandom random) {
+    void save(StoreWriter tx, UUID log, LogKey root, SecureRandom random) {
         RecordFields fields = new RecordFields();
         fields.put(1, 1);
         fields.put(2, start().from());

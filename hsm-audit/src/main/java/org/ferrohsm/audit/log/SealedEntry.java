@@ -12,8 +12,6 @@ import org.ferrohsm.audit.cbor.CborException;
 import org.ferrohsm.audit.cbor.CborWriter;
 import org.ferrohsm.audit.cbor.RecordFields;
 import org.ferrohsm.core.fault.Fault;
-import org.ferrohsm.core.secret.SecretBytes;
-import org.ferrohsm.crypto.primitive.Envelope;
 import org.ferrohsm.store.api.Scopes;
 import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.StoreWriter;
@@ -32,7 +30,7 @@ record SealedEntry(String name) {
                 .array();
     }
 
-    void save(StoreWriter tx, UUID log, RecordFields fields, SecretBytes root, SecureRandom random) {
+    void save(StoreWriter tx, UUID log, RecordFields fields, LogKey root, SecureRandom random) {
         byte[] plain = CborWriter.encode(fields.dictionary());
         saveBytes(tx, log, plain, root, random);
         Arrays.fill(plain, (byte) 0);
@@ -43,7 +41,7 @@ record SealedEntry(String name) {
      *
      * @throws org.ferrohsm.core.fault.HsmException DEVICE_ERROR if it is not as it was written
      */
-    Optional<RecordFields> load(StoreReader tx, UUID log, SecretBytes root) {
+    Optional<RecordFields> load(StoreReader tx, UUID log, LogKey root) {
         return loadBytes(tx, log, root).map(plain -> {
             try {
                 return RecordFields.parse(plain);
@@ -56,12 +54,12 @@ record SealedEntry(String name) {
     }
 
     /** For content that can be larger than a CBOR map may be. */
-    void saveBytes(StoreWriter tx, UUID log, byte[] plain, SecretBytes root, SecureRandom random) {
-        tx.putEntry(Scopes.STORE, name, Envelope.seal(root, associated(log), plain, random));
+    void saveBytes(StoreWriter tx, UUID log, byte[] plain, LogKey root, SecureRandom random) {
+        tx.putEntry(Scopes.STORE, name, root.seal(associated(log), plain, random));
     }
 
-    Optional<byte[]> loadBytes(StoreReader tx, UUID log, SecretBytes root) {
+    Optional<byte[]> loadBytes(StoreReader tx, UUID log, LogKey root) {
         return tx.entry(Scopes.STORE, name)
-                .map(entry -> Envelope.open(root, associated(log), entry, "the store's entry " + name));
+                .map(entry -> root.open(associated(log), entry, "the store's entry " + name));
     }
 }

@@ -17,7 +17,6 @@ import org.ferrohsm.audit.tlog.Frontier;
 import org.ferrohsm.audit.tlog.TreeHash;
 import org.ferrohsm.audit.tlog.TreeProof.Range;
 import org.ferrohsm.core.fault.Fault;
-import org.ferrohsm.core.secret.SecretBytes;
 import org.ferrohsm.store.api.AuditRow;
 import org.ferrohsm.store.api.StoreReader;
 import org.ferrohsm.store.api.StoreWriter;
@@ -110,7 +109,7 @@ final class TreeState {
             long millis,
             Tallier.Start open,
             long leasesEndSince,
-            SecretBytes root,
+            LogKey root,
             SecureRandom random) {
         RecordFields fields = new RecordFields();
         fields.put(1, 1);
@@ -126,7 +125,7 @@ final class TreeState {
         StoredTree.save(tx, completed);
     }
 
-    static TreeState load(StoreReader tx, UUID log, SecretBytes root) {
+    static TreeState load(StoreReader tx, UUID log, LogKey root) {
         return ENTRY.load(tx, log, root).map(TreeState::of).orElseGet(TreeState::empty);
     }
 

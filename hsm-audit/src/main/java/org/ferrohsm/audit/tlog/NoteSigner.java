@@ -9,6 +9,7 @@ import java.security.PrivateKey;
 import java.security.Signature;
 import java.security.spec.PKCS8EncodedKeySpec;
 import org.ferrohsm.core.fault.Fault;
+import org.ferrohsm.core.secret.SecretBytes;
 import org.ferrohsm.crypto.engine.Engines;
 
 /** A private key that signs checkpoints, with its public key. */
@@ -55,9 +56,9 @@ public final class NoteSigner {
         return key;
     }
 
-    /** The private key, the caller's to wipe. */
-    public byte[] pkcs8() {
-        return key.algorithm().portable(privateKey.getEncoded());
+    /** The private key, for the caller to close. */
+    public SecretBytes pkcs8() {
+        return SecretBytes.adopt(key.algorithm().portable(privateKey.getEncoded()));
     }
 
     /** Signs a checkpoint at a time in seconds since 1970-01-01T00:00Z. */

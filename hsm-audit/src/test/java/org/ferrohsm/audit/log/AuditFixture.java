@@ -55,7 +55,12 @@ public final class AuditFixture {
 
     static AuditSettings settings(Path keyFolder, UUID boot, Clock clock, LongSupplier nanos) {
         return new AuditSettings(
-                rootKey(), new AuditOrigin("node-1", boot, "test"), clock, nanos, new SecureRandom(), keyFolder);
+                new LogKey(rootKey()),
+                new AuditOrigin("node-1", boot, "test"),
+                clock,
+                nanos,
+                new SecureRandom(),
+                keyFolder);
     }
 
     static AuditEvent login() {

@@ -222,7 +222,7 @@ class AuditLogTest {
         byte[] other = new byte[32];
         Arrays.fill(other, (byte) 8);
         AuditSettings wrong = new AuditSettings(
-                SecretBytes.adopt(other),
+                new LogKey(SecretBytes.adopt(other)),
                 settings.origin(),
                 settings.clock(),
                 settings.nanos(),

@@ -23,6 +23,7 @@ import org.ferrohsm.audit.log.AuditLog;
 import org.ferrohsm.audit.log.AuditSettings;
 import org.ferrohsm.audit.log.Checkpoints;
 import org.ferrohsm.audit.log.LogEntries;
+import org.ferrohsm.audit.log.LogKey;
 import org.ferrohsm.audit.log.Pruning;
 import org.ferrohsm.audit.log.Segments;
 import org.ferrohsm.audit.log.StoreSource;
@@ -55,7 +56,7 @@ final class WrittenLog implements AutoCloseable {
         Clock clock = ((InstantSource) () -> Instant.ofEpochMilli(millis.get())).withZone(ZoneOffset.UTC);
         SecureRandom random = new SecureRandom();
         settings = new AuditSettings(
-                SecretBytes.random(32, random),
+                new LogKey(SecretBytes.random(32, random)),
                 new AuditOrigin("node", new UUID(2, 2), "test"),
                 clock,
                 () -> 0,

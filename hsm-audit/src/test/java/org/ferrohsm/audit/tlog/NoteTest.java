@@ -76,7 +76,7 @@ class NoteTest {
         Engines bouncyCastle = new Engines(List.of(EngineSource.BOUNCY_CASTLE));
         for (Engines[] pair : new Engines[][] {{engines, bouncyCastle}, {bouncyCastle, engines}}) {
             NoteSigner made = NoteSigner.generate(pair[0], "a", NoteAlgorithm.ML_DSA_44_COSIGNATURE);
-            NoteSigner read = NoteSigner.of(pair[1], made.key(), made.pkcs8());
+            NoteSigner read = NoteSigner.of(pair[1], made.key(), made.pkcs8().use(byte[]::clone));
             assertEquals(5, signed(read).verify(verifier, List.of(made.key())).size());
         }
     }

@@ -15,7 +15,6 @@ import org.ferrohsm.core.governance.ledger.GovernanceTime;
 import org.ferrohsm.core.governance.ledger.Ledger;
 import org.ferrohsm.core.maintenance.AuditService;
 import org.ferrohsm.core.seal.RootKey;
-import org.ferrohsm.core.seal.RootLabel;
 import org.ferrohsm.core.seal.rotation.LayeredStore;
 import org.ferrohsm.core.token.StateRoot;
 import org.ferrohsm.core.token.TokenStates;
@@ -41,8 +40,8 @@ public final class HsmAudit implements AutoCloseable {
         this.store = store;
 
         this.unopened = unopened;
-        this.events = EventLog.readOnly(
-                store, root == null ? null : new LogEntries(root.key(RootLabel.AUDIT), new Engines().random()));
+        this.events =
+                EventLog.readOnly(store, root == null ? null : new LogEntries(root.logKey(), new Engines().random()));
         this.service = new AuditService(store, root == null ? null : states(config, root), config.auditKeyFolder());
     }
 

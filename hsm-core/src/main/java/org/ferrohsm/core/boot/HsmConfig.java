@@ -29,7 +29,6 @@ import org.ferrohsm.core.http.Retries;
 import org.ferrohsm.core.profile.GcmIv;
 import org.ferrohsm.core.profile.Profile;
 import org.ferrohsm.core.seal.RootKey;
-import org.ferrohsm.core.seal.RootLabel;
 import org.ferrohsm.core.seal.SealKeySource;
 import org.ferrohsm.core.seal.provider.AllowedSeals;
 import org.ferrohsm.core.seal.provider.AwsIdentity;
@@ -417,6 +416,6 @@ public final class HsmConfig {
                 Identities.next(random),
                 "pid " + ProcessHandle.current().pid());
         Path keyFolder = uses(ConfigKey.AUDIT_KEY_FOLDER) ? auditKeyFolder() : null;
-        return new AuditSettings(root.key(RootLabel.AUDIT), origin, clock, nanos, random, keyFolder);
+        return new AuditSettings(root.logKey(), origin, clock, nanos, random, keyFolder);
     }
 }

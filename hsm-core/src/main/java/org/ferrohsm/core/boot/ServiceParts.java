@@ -36,7 +36,6 @@ import org.ferrohsm.core.named.ValueIndex;
 import org.ferrohsm.core.profile.Profile;
 import org.ferrohsm.core.profile.ProfileRules;
 import org.ferrohsm.core.seal.RootKey;
-import org.ferrohsm.core.seal.RootLabel;
 import org.ferrohsm.core.seal.rotation.LayeredStore;
 import org.ferrohsm.core.service.AwaitedCalls;
 import org.ferrohsm.core.service.BatchSigning;
@@ -203,7 +202,7 @@ final class ServiceParts {
         objects = new ObjectService(resolver, mechanisms, keeper, random);
         imports = new KeyImport(mechanisms);
         officer = new OfficerService(resolver, keeper, values::candidates);
-        Nonces nonces = new Nonces(new UsedIvs(transactions, root.key(RootLabel.NONCE)), random);
+        Nonces nonces = new Nonces(new UsedIvs(transactions, root), random);
         keys = new KeyService(resolver, mechanisms, keeper, gate, nonces);
         Successors successors = new Successors(keys, resolver, mechanisms);
         lifecycle = new Lifecycle(

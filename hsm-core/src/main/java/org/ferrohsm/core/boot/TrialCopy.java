@@ -7,7 +7,6 @@ import java.util.Map;
 import org.ferrohsm.audit.log.LogEntries;
 import org.ferrohsm.core.config.ConfigKey;
 import org.ferrohsm.core.seal.RootKey;
-import org.ferrohsm.core.seal.RootLabel;
 import org.ferrohsm.core.seal.rotation.LayeredStore;
 import org.ferrohsm.store.api.StoreWriter;
 
@@ -22,12 +21,12 @@ final class TrialCopy {
 
     /** To be called when the new log has begun. */
     static void mark(StoreWriter tx, RootKey root, SecureRandom random) {
-        new LogEntries(root.key(RootLabel.AUDIT), random).save(tx, ENTRY, new byte[] {1});
+        new LogEntries(root.logKey(), random).save(tx, ENTRY, new byte[] {1});
     }
 
     /** The configuration that a store runs with. */
     static HsmConfig configOf(LayeredStore store, HsmConfig given, SecureRandom random) {
-        LogEntries entries = new LogEntries(store.innerKey().key(RootLabel.AUDIT), random);
+        LogEntries entries = new LogEntries(store.innerKey().logKey(), random);
         return store.read(tx -> entries.load(tx, ENTRY)).isPresent()
                 ? given.forTrial(Map.of(ConfigKey.AUDIT_ANCHORS, "", ConfigKey.BACKUP_TO, ""))
                 : given;

@@ -8,6 +8,7 @@ import java.util.HexFormat;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import org.ferrohsm.audit.log.LogKey;
 import org.ferrohsm.core.fault.Fault;
 import org.ferrohsm.core.fault.HsmException;
 import org.ferrohsm.core.secret.SecretBytes;
@@ -163,6 +164,11 @@ public final class RootKey implements AutoCloseable {
         try (SecretBytes key = Hkdf.key(key(RootLabel.STATE), purpose)) {
             return HmacSha256.of(key, message);
         }
+    }
+
+    /** The key for the audit log's entries, which works until this is closed. */
+    public LogKey logKey() {
+        return new LogKey(key(RootLabel.AUDIT));
     }
 
     /** A derived key of 32 bytes, lent: it is wiped when this is closed. */

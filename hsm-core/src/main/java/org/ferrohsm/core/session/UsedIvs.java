@@ -10,6 +10,8 @@ import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.Function;
 import org.ferrohsm.core.ck.Cka;
 import org.ferrohsm.core.profile.UsedNonces;
+import org.ferrohsm.core.seal.RootKey;
+import org.ferrohsm.core.seal.RootLabel;
 import org.ferrohsm.core.secret.SecretBytes;
 import org.ferrohsm.core.token.Transactions;
 import org.ferrohsm.crypto.object.HsmObject;
@@ -47,9 +49,9 @@ public final class UsedIvs implements UsedNonces {
     private final AtomicReferenceArray<ByteBuffer> tables;
     private final Function<HsmObject, SipHash> hashing;
 
-    /** {@code secret} is lent for as long as this is used. */
-    public UsedIvs(Transactions store, SecretBytes secret) {
-        this(store::shared, secret, TABLE_BYTES);
+    /** {@code root} is lent for as long as this is used. */
+    public UsedIvs(Transactions store, RootKey root) {
+        this(store::shared, root.key(RootLabel.NONCE), TABLE_BYTES);
     }
 
     UsedIvs(Memory memory, SecretBytes secret, int... sizes) {

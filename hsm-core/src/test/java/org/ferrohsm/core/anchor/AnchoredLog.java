@@ -22,6 +22,7 @@ import org.ferrohsm.audit.log.Anchoring;
 import org.ferrohsm.audit.log.AuditLog;
 import org.ferrohsm.audit.log.AuditSettings;
 import org.ferrohsm.audit.log.Checkpoints;
+import org.ferrohsm.audit.log.LogKey;
 import org.ferrohsm.audit.record.AuditAction;
 import org.ferrohsm.audit.record.AuditEvent;
 import org.ferrohsm.audit.record.AuditOrigin;
@@ -58,7 +59,7 @@ final class AnchoredLog implements AutoCloseable {
         this.folder = folder;
         this.places = places;
         auditSettings = new AuditSettings(
-                SecretBytes.adopt(new byte[32]),
+                new LogKey(SecretBytes.adopt(new byte[32])),
                 new AuditOrigin("node-1", new UUID(0, 1), "test"),
                 ((InstantSource) () -> Instant.now().plus(Duration.ofDays(daysAhead))).withZone(ZoneOffset.UTC),
                 System::nanoTime,
