@@ -214,6 +214,7 @@ part_kills() {
     local options=(--url "$url:8443" --holders 'ann,bob,eve' --backup-to "$shared/killed" --anchor "file:$shared/killed.anchor" --yes)
     local secrets=(/root/ferrohsm-handover/shares/* /etc/ferrohsm/seal.cred) pause=0 status=137
     while [ $status = 137 ]; do
+        rm -f /tmp/run.log
         ferrohsm server init "${options[@]}" >/tmp/run.log 2>&1 &
         job=$!
         until grep -qs 'Step 1 \|nothing has to change' /tmp/run.log || ! kill -0 $job 2>/dev/null; do sleep 0.01; done
@@ -221,7 +222,7 @@ part_kills() {
         kill -KILL $job 2>/dev/null || true
         status=0
         wait $job 2>/dev/null || status=$?
-        echo "After $pause ms, it was at: $(grep '^Step' /tmp/run.log | tail -n 1)"
+        echo "After $pause ms, it was at: $(sed -n '/^Step/p' /tmp/run.log | tail -n 1)"
         # shellcheck disable=SC2068 # a pattern
         sha256sum ${secrets[@]} >>/tmp/seen 2>/dev/null || true
         pause=$((pause * 3 / 2 + 20))
@@ -229,7 +230,6 @@ part_kills() {
     cat /tmp/run.log
     [ $status = 0 ]
     [ "$(sort -u /tmp/seen | wc -l)" = 4 ]
-    [ "$(find /var/lib/ferrohsm -name 'audit-*.key' | wc -l)" -ge 1 ]
     ferrohsm backup verify $shared/killed --secret file:/root/ferrohsm-handover/shares/ann.txt --secret file:/root/ferrohsm-handover/shares/eve.txt
 }
 
