@@ -16,6 +16,7 @@ BASES = ("origin/main", "main")
 # Files that a module is built from or tested against, besides its src and its pom.
 INPUTS = {
     r"pkcs11-native/(?!README)": ("pkcs11-native",),
+    r"pkcs11-native/pq/": ("hsm-crypto",),
     r"pkcs11-native/(spec/|generator/|[a-z]+\.def)": ("hsm-values", "pkcs11-wire"),
     r"pkcs11-native/src/configkeys\.inc|docs/.*configuration\.md": ("hsm-values",),
 }
