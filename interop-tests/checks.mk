@@ -248,6 +248,10 @@ fuzz.run = $(MVN) -Dspotless.check.skip -Pfuzz -pl pkcs11-bridge,admin-cli,rest-
 	-Dmdep.outputFile=target/fuzz-classpath && $(MAKE) -s -C pkcs11-native all fuzz JAVA_HOME=$(JDK) \
 	&& JAVA_HOME=$(JDK) scripts/fuzz.sh $(or $(SECONDS),60) $(TARGETS)
 
+engines.about = compares the native post-quantum engine with Bouncy Castle for all 18 parameter sets, in ROUNDS (3) rounds from SEED (1)
+engines.needs = deps
+engines.run = $(JUNIT) hsm-crypto NativeEngineTest -Dferrohsm.engines.rounds=$(or $(ROUNDS),3) -Dferrohsm.engines.seed=$(or $(SEED),1)
+
 wycheproof.about = runs Wycheproof's vectors through the core and the JCA provider
 wycheproof.needs =
 wycheproof.run = $(JUNIT) hsm-crypto,interop-tests WycheproofTest \
