@@ -77,7 +77,7 @@ final class ClientFindings {
         String renewal = examination.command(
                 switch (form) {
                     case API_TOKEN -> "client token " + client;
-                    case REMOTE -> "client remote " + client + " --nodes HOST:PORT --out FILE";
+                    case REMOTE -> "client remote " + client + " --nodes HOST:PORT --ca FILE --out FILE";
                     case KMIP -> "client kmip " + client + " --out FOLDER";
                     case JWT -> "client jwt " + client + " OPTIONS";
                     case CERTIFICATE -> "client certificate " + client + " OPTIONS";
@@ -99,7 +99,10 @@ final class ClientFindings {
                         + (form == Form.KMIP ? ". Once it is no longer used, run `" : ". If it is not needed, run `")
                         + revocation + "`")
                 .command(hasLater ? revocation : renewal)
-                .reveals(Detail.NAMES, what + " of a client" + deadline.words(), LIST);
+                .reveals(
+                        Detail.NAMES,
+                        what + " of a client" + (deadline.hasPassed() ? " has expired" : deadline.words()),
+                        LIST);
     }
 
     private static void evidence(Examination examination, EvidenceEnd end, long now) {

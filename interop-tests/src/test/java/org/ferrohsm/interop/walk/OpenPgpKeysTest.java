@@ -124,7 +124,7 @@ class OpenPgpKeysTest {
         now = Instant.parse("2022-01-01T00:00:00Z");
         refused(sign("sub"), "openpgp renew");
         assertTrue(node.run("doctor").text().contains("expired at 2020-12-31"));
-        assertTrue(statusPage().contains("an OpenPGP key has expired"));
+        assertTrue(statusPage().contains("an OpenPGP key expired at 2020-12-31"));
 
         node.asUser("key generate --type ec:P-384 --label next").succeeded();
         for (String change : List.of(

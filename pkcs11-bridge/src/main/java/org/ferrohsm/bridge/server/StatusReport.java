@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.ferrohsm.core.boot.HsmConfig;
+import org.ferrohsm.core.boot.Machine;
 import org.ferrohsm.core.config.ConfigKey;
 import org.ferrohsm.platform.Host;
 
@@ -53,7 +54,9 @@ final class StatusReport {
                     .ifPresent(state -> lines.add(state.describe(PrivateDaemon.uptime())));
         }
         if (running.stream().noneMatch(PrivateDaemons.Log::serves)) {
-            daemons.failures(config).forEach(failure -> lines.add(failure(failure, Instant.now())));
+            daemons.failures(config)
+                    .forEach(failure ->
+                            lines.add(failure(failure, Machine.clock().instant())));
         }
         return lines;
     }

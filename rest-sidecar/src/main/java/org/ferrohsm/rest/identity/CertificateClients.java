@@ -161,16 +161,22 @@ public final class CertificateClients {
 
     /** A trust manager does not check the dates of a certificate that is its own anchor, nor say which one has expired. */
     private boolean isCurrent(List<X509Certificate> chain, Binding binding) {
-        Instant now = Instant.now();
-        Predicate<X509Certificate> isOutside =
-                each -> now.isAfter(each.getNotAfter().toInstant())
-                        || now.isBefore(each.getNotBefore().toInstant());
+        Predicate<X509Certificate> isOutside = Predicate.not(CertificateClients::isValidNow);
         if (!isOutside.test(chain.get(0)) && (chain.stream().noneMatch(isOutside) || binding.trusts(chain))) {
             return true;
         }
         log.sayRarely("refused a certificate that names the client " + binding.client() + ", because "
                 + (isOutside.test(chain.get(0)) ? "it" : "a CA in its chain") + " has expired or is not valid yet");
         return false;
+    }
+
+    private static boolean isValidNow(X509Certificate certificate) {
+        try {
+            certificate.checkValidity();
+            return true;
+        } catch (CertificateException e) {
+            return false;
+        }
     }
 
     private static Set<String> names(X509Certificate certificate) {

@@ -201,7 +201,7 @@ class OverviewTest extends OverviewSite {
         site.pass(Duration.ofDays(7));
         assertTrue(findings(all).toString().contains("the last API token of the client \"brief\" expires at"));
         site.pass(Duration.ofDays(33));
-        assertTrue(findings(monitor).get(0).startsWith("the last API token of a client expired at"));
+        assertTrue(findings(monitor).get(0).startsWith("the last API token of a client has expired"));
         assertTrue(findings(monitor).contains("the last backup is 40 days old"));
     }
 
