@@ -3,7 +3,11 @@
 package org.ferrohsm.core.findings;
 
 import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.function.Consumer;
+import org.ferrohsm.core.admin.AuthorityOperations;
 import org.ferrohsm.core.admin.AuthorityOperations.AuthorityStatus;
 import org.ferrohsm.core.admin.AuthorityOperations.ListInfo;
 import org.ferrohsm.core.admin.FindingOperations.Level;
@@ -23,6 +27,8 @@ import org.ferrohsm.core.token.Transactions;
 /** The deadlines of what a token has for verifiers: certificates, OpenPGP certificates and revocation lists. */
 final class CertificateFindings {
     private static final Duration CLOCKS_DIFFER = Duration.ofHours(1);
+
+    private static final int NEARLY_FULL = AuthorityOperations.MAX_ENTRIES / 5 * 4;
 
     private CertificateFindings() {}
 
@@ -109,6 +115,25 @@ final class CertificateFindings {
                                 "sign one with `ferrohsm cert crl NAME`; if that version of the key is retired, replace its certificates")
                         .command(examination.command("cert crl NAME"))
                         .reveals(Detail.OBJECTS));
+        examination.runtime().clientServices().authorities().inUse(token.id()).forEach(ca -> room(examination, ca));
+    }
+
+    private static void room(Examination examination, AuthorityStatus ca) {
+        long entries = ca.list().map(ListInfo::entries).orElse(0L) + ca.unlisted();
+        if (entries >= NEARLY_FULL) {
+            String command = examination.command("cert crl NAME --omit-ended-before "
+                    + LocalDate.ofInstant(Instant.ofEpochMilli(examination.now()), ZoneOffset.UTC)
+                            .withDayOfMonth(1));
+            examination
+                    .warning(
+                            FindingKind.REVOCATION_LIST,
+                            "the revocation list of " + GovernedAction.quoted(ca.subject()) + " has " + entries
+                                    + " of at most " + AuthorityOperations.MAX_ENTRIES + " entries")
+                    .about(ca.id() + " size")
+                    .advice("leave out the certificates that have ended with `" + command + "`, or move to a new CA")
+                    .command(command)
+                    .reveals(Detail.OBJECTS);
+        }
     }
 
     private static Observation list(Examination examination, AuthorityStatus ca, String name) {
