@@ -40,6 +40,10 @@ walk-seals.about = changes seals, backups and copies of the store at random, STE
 walk-seals.needs = deps
 walk-seals.run = $(JUNIT) interop-tests 'SealWalkTest\#*$(if $(ROUND),recorded,random)*' $(WALK) -Dferrohsm.walk.steps=$(or $(STEPS),100)
 
+ten-years.about = lets a server live through ten years, with a visit every DAYS (1), for each of SEEDS (1-3)
+ten-years.needs = deps
+ten-years.run = $(JUNIT) interop-tests TenYearsTest -Dferrohsm.walk.seeds=$(or $(SEEDS),1-3) -Dferrohsm.years.days=$(or $(DAYS),1)
+
 insiders.about = plays the insiders of the threat model for each of SEEDS (1-10), with STEPS for each if given
 insiders.needs = deps
 insiders.run = $(JUNIT) interop-tests '*InsiderTest' $(WALK) $(STEPS:%=-Dferrohsm.walk.steps=%)

@@ -3,7 +3,9 @@
 package org.ferrohsm.core.boot;
 
 import java.nio.file.Path;
+import java.time.Clock;
 import java.util.Objects;
+import java.util.function.LongSupplier;
 import org.ferrohsm.audit.record.AuditEvent;
 import org.ferrohsm.core.access.ServiceAccounts;
 import org.ferrohsm.core.backup.BackupContents;
@@ -25,13 +27,22 @@ public final class HsmRestore {
     private final HsmConfig config;
     private final String actor;
     private final boolean isTrial;
+ private final Clock clock;
+ private final LongSupplier nanos;
 
     /** Into the store that {@code config} names; {@code actor} is what audit records call who does it. */
     public HsmRestore(HsmConfig config, String actor) {
-        this(config, actor, false);
+        this(config, actor, Machine.clock(), System::nanoTime);
     }
 
-    private HsmRestore(HsmConfig config, String actor, boolean isTrial) {
+    /** The same, with the clocks that {@link HsmRuntime} takes. */
+    public HsmRestore(HsmConfig config, String actor, Clock clock, LongSupplier nanos) {
+        this(config, actor, false, clock, nanos);
+    }
+
+    private HsmRestore(HsmConfig config, String actor, boolean isTrial, Clock clock, LongSupplier nanos) {
+ this.clock = clock;
+ this.nanos = nanos;
         this.config = config;
         this.actor = actor;
         this.isTrial = isTrial;
@@ -39,7 +50,7 @@ public final class HsmRestore {
 
     /** The same, but the result is a {@link TrialCopy}. */
     public HsmRestore asTrial() {
-        return new HsmRestore(TrialCopy.withFilesBesideStore(config), actor, true);
+        return new HsmRestore(TrialCopy.withFilesBesideStore(config), actor, true, clock, nanos);
     }
 
     /**
@@ -93,7 +104,7 @@ public final class HsmRestore {
     }
 
     private NewLog newLog() {
-        return new NewLog(config, actor, isTrial);
+        return new NewLog(config, actor, isTrial, clock, nanos);
     }
 
     private record Backup(BackupFile file, Manifest manifest) implements NewLog.Source {

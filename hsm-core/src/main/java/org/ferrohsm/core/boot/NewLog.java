@@ -77,20 +77,22 @@ final class NewLog {
 
     private final Engines engines = new Engines();
     private final SecureRandom random = engines.random();
-    private final LongSupplier nanos = System::nanoTime;
+    private final LongSupplier nanos;
     private final HsmConfig config;
     private final Actor actor;
     private final boolean isTrial;
-    private final Clock clock = Machine.clock();
+    private final Clock clock;
     private final List<Path> written = new ArrayList<>();
 
     /** For one use, in the store that {@code config} names. */
     NewLog(HsmConfig config, String actor) {
-        this(config, actor, false);
+        this(config, actor, false, Machine.clock(), System::nanoTime);
     }
 
     /** The same for what may be a {@link TrialCopy}. */
-    NewLog(HsmConfig config, String actor, boolean isTrial) {
+    NewLog(HsmConfig config, String actor, boolean isTrial, Clock clock, LongSupplier nanos) {
+ this.clock = clock;
+ this.nanos = nanos;
         this.isTrial = isTrial;
         this.config = config;
         this.actor = Machine.actor(actor);
