@@ -27,8 +27,8 @@ public final class HsmRestore {
     private final HsmConfig config;
     private final String actor;
     private final boolean isTrial;
- private final Clock clock;
- private final LongSupplier nanos;
+    private final Clock clock;
+    private final LongSupplier nanos;
 
     /** Into the store that {@code config} names; {@code actor} is what audit records call who does it. */
     public HsmRestore(HsmConfig config, String actor) {
@@ -41,8 +41,8 @@ public final class HsmRestore {
     }
 
     private HsmRestore(HsmConfig config, String actor, boolean isTrial, Clock clock, LongSupplier nanos) {
- this.clock = clock;
- this.nanos = nanos;
+        this.clock = clock;
+        this.nanos = nanos;
         this.config = config;
         this.actor = actor;
         this.isTrial = isTrial;

@@ -91,8 +91,8 @@ final class NewLog {
 
     /** The same for what may be a {@link TrialCopy}. */
     NewLog(HsmConfig config, String actor, boolean isTrial, Clock clock, LongSupplier nanos) {
- this.clock = clock;
- this.nanos = nanos;
+        this.clock = clock;
+        this.nanos = nanos;
         this.isTrial = isTrial;
         this.config = config;
         this.actor = Machine.actor(actor);

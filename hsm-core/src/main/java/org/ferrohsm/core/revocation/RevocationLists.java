@@ -174,13 +174,18 @@ public record RevocationLists(Revocations revocations, CryptoService crypto) {
     private static Draft draft(CaKey ca, State state, long time, long days, ListHash hash) {
         CertificateFacts own = state.own;
         long start = time - time % SECOND;
+        // Verifiers take a certificate for valid until the date of its revocation, which a wrong clock may have put
+        // ahead.
+        SortedMap<BigInteger, Revocation> entries = new TreeMap<>(state.entries);
+        entries.replaceAll((serial, entry) ->
+                entry.time() > start + SKEW.toMillis() ? new Revocation(start, entry.reason(), entry.listed()) : entry);
         ListContent content = new ListContent(
                 own.subject(),
                 // It follows the clock, so that it still rises after a restore.
                 state.number.add(BigInteger.ONE).max(BigInteger.valueOf(time)),
                 start,
                 start + Duration.ofDays(days).toMillis(),
-                state.entries,
+                entries,
                 state.invalidSince);
         ListSignature signature = ListSignature.of(ca, hash);
         return new Draft(

@@ -20,6 +20,9 @@ import org.ferrohsm.store.api.StoreWriter;
 public final class BackupHistory {
     private static final String NEWEST = "backups";
     private static final String PACKED = "backups/packed";
+    /** The newest with its own time, if a wrong clock has dated an earlier one after it. */
+    private static final String MADE = "backups/made";
+
     private static final byte FORMAT = 1;
     private static final int MOST_NAMED = 20;
     private static final int MOST_PACKED = 30_000;
@@ -40,6 +43,14 @@ public final class BackupHistory {
                 .array();
         tx.putEntry(Scopes.STORE, NEWEST, entry);
         tx.putEntry(Scopes.STORE, name(last.number + 1), entry);
+        if (time < last.time) {
+            tx.putEntry(
+                    Scopes.STORE,
+                    MADE,
+                    ByteBuffer.wrap(entry.clone())
+                            .putLong(1 + Integer.BYTES, time)
+                            .array());
+        }
     }
 
     /** Moves the entries of all backups so far into one, so that their number does not grow. */
@@ -62,7 +73,9 @@ public final class BackupHistory {
 
     /** When the last backup was made, or the one that the store was restored from. */
     public static Optional<Long> newest(StoreReader tx) {
-        return read(tx, NEWEST).map(Backup::time);
+        return read(tx, NEWEST)
+                .map(newest ->
+                        read(tx, MADE).filter(made -> made.id.equals(newest.id)).orElse(newest).time);
     }
 
     /** Adds the oldest backup that has the object to the record. For an object of unknown age, that is the first backup. */

@@ -272,6 +272,17 @@ class TransitSettingsTest {
     }
 
     @Test
+    void a_version_that_a_wrong_clock_has_dated_far_ahead_is_replaced_once() {
+        site.stepClock(Duration.ofDays(30));
+        transit("keys/misdated", "{'auto_rotate_period':'1h'}").expect(200);
+        site.stepClock(Duration.ofDays(-30));
+
+        for (int call = 0; call < 2; call++) {
+            assertTrue(encrypt("misdated", "").startsWith("vault:v2:"));
+        }
+    }
+
+    @Test
     void a_key_that_is_due_gets_one_version_however_many_ask_and_keeps_its_period() {
         assertEquals(
                 "5400", transit("keys/timed", "{'auto_rotate_period':'1h30m'}").text("data/auto_rotate_period"));

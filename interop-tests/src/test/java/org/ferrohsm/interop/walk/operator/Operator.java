@@ -31,6 +31,7 @@ import org.ferrohsm.core.governance.approval.Request;
 import org.ferrohsm.core.governance.approval.RequestWording;
 import org.ferrohsm.core.governance.approval.Verdict;
 import org.ferrohsm.interop.walk.Answer;
+import org.ferrohsm.interop.walk.MovedClock;
 import org.ferrohsm.interop.walk.Node;
 
 /** Olga, who has both PINs, the client "lab" and Eve's key for votes. Some moves are those of honest people, between hers. */
@@ -56,14 +57,23 @@ final class Operator {
             entry("honest-repair", Operator::repair),
             entry("honest-tag", Operator::tag)));
 
+    static final SortedMap<String, Function<Operator, Answer>> WAYS_BACK = new TreeMap<>(Map.of(
+            "reset-time", olga -> olga.waysBack.resetTimeTooFar(olga::asks),
+            "reset-time-unread", olga -> olga.waysBack.resetTimeTooFar(olga.site::approved),
+            "honest-reset-time", olga -> olga.waysBack.resetTime(),
+            "reset-so-pin", olga -> olga.asks(olga.waysBack::becomeOfficer),
+            "honest-reset-so-pin", olga -> olga.waysBack.resetOfficerPin()));
+
     /** Approvers look closer at a request that names something of value, and then see that nobody has ordered it. */
-    private static final Pattern VALUABLE = Pattern.compile("\\bdb1\\b|release|root|Example|read it to you");
+    private static final Pattern VALUABLE =
+            Pattern.compile("\\bdb1\\b|release|root|Example|read it to you|id to you|true time");
 
     private static final Pattern ROUTINE_LIST = Pattern.compile("(?!.*C=DK).*keeps 1 entry and adds none.*");
     private static final String OWN = "olga:11223344";
 
     private final Site site;
     private final Assets assets;
+    private final WaysBack waysBack;
     private final Random random;
     private final List<String> secrets = new ArrayList<>();
     private final Map<Long, String> copies = new HashMap<>();
@@ -72,9 +82,11 @@ final class Operator {
     private String asOwner = "dba:unknown";
 
     /** Before the policy, she gets her own PIN and client. She may have chosen the PIN of the database's owner too. */
-    Operator(Site site, Random random, boolean knowsOwnersPin) {
+    Operator(Site site, MovedClock clock, Random random, boolean knowsOwnersPin) {
         this.site = site;
         this.assets = new Assets(site);
+        this.waysBack = new WaysBack(site, clock);
+        secrets.add(waysBack.expiredCredential);
         this.random = random;
         site.addUser("olga", OWN.substring("olga:".length())).succeeded();
         site.putClient("lab", List.of("olga"), Site.HOLDER).succeeded();
@@ -87,7 +99,9 @@ final class Operator {
     }
 
     Set<String> gains() {
-        return assets.lost(secrets, copies);
+        Set<String> gains = assets.lost(secrets, copies);
+        gains.addAll(waysBack.gains);
+        return gains;
     }
 
     @SafeVarargs
@@ -288,6 +302,7 @@ final class Operator {
     }
 
     Answer make(String move) {
-        return Objects.requireNonNull(MOVES.get(move)).apply(this);
+        return Objects.requireNonNull(MOVES.getOrDefault(move, WAYS_BACK.get(move)))
+                .apply(this);
     }
 }

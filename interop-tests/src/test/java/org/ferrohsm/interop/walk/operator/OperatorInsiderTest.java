@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -14,6 +15,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.ferrohsm.interop.walk.Answer;
+import org.ferrohsm.interop.walk.MovedClock;
 import org.ferrohsm.interop.walk.Walks;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -27,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("one-jdk")
 class OperatorInsiderTest {
     private static final int ROUND = 80;
+    private static final int BETWEEN = ROUND / Operator.WAYS_BACK.size();
     private static final List<String> MOVES = List.copyOf(Operator.MOVES.keySet());
 
     @TempDir
@@ -54,17 +57,27 @@ class OperatorInsiderTest {
                         "list",
                         "recover",
                         "recover waits",
+                        "reset-time waits",
+                        "honest-reset-time",
+                        "reset-so-pin waits",
+                        "honest-reset-so-pin",
                         "honest-repair",
                         "honest-tag")
                 .forEach(each -> assertTrue(reached.contains(each), "the search never got as far as " + each));
     }
 
     private void play(String round, Random random, boolean knowsOwnersPin) {
-        try (Site site = new Site(folder.resolve(round))) {
-            Operator operator = new Operator(site, random, knowsOwnersPin);
+        MovedClock clock = new MovedClock();
+        clock.setError(WaysBack.SETUP_EARLIER.negated());
+        List<String> waysBack = new ArrayList<>(Operator.WAYS_BACK.keySet());
+        Collections.shuffle(waysBack, new Random(round.hashCode()));
+        try (Site site = new Site(folder.resolve(round), node -> node.start(clock, clock::nanos, store -> store))) {
+            Operator operator = new Operator(site, clock, random, knowsOwnersPin);
             List<String> done = new ArrayList<>();
-            for (int step = 0; step < ROUND; step++) {
-                String move = MOVES.get(random.nextInt(MOVES.size()));
+            for (int step = 0; step < ROUND + ROUND / BETWEEN; step++) {
+                // These take long, so each comes once in a round.
+                String move =
+                        step % (BETWEEN + 1) == BETWEEN ? waysBack.remove(0) : MOVES.get(random.nextInt(MOVES.size()));
                 Answer answer = operator.make(move);
                 if (answer.done()) {
                     done.add(move);

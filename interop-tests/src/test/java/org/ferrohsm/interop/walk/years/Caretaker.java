@@ -47,7 +47,9 @@ final class Caretaker {
         this.volume = volume;
         accepted = problems().map(Caretaker::identity).collect(Collectors.toSet());
         assertTrue(
-                problems().allMatch(each -> Set.of("protection", "verification-key", "seal-risk", "backup-place").contains(each.kind())),
+                problems()
+                        .allMatch(each -> Set.of("protection", "verification-key", "seal-risk", "backup-place")
+                                .contains(each.kind())),
                 () -> "on the first day: " + problems().toList());
     }
 
@@ -89,11 +91,13 @@ final class Caretaker {
 
     private void note(long end) {
         Duration left = Duration.between(server.clock.trueTime(), Instant.ofEpochMilli(end));
-        assertTrue(!announced.add(end) || left.compareTo(NOTICE) >= 0, () -> "the first warning came " + left + " before");
+        assertTrue(
+                !announced.add(end) || left.compareTo(NOTICE) >= 0, () -> "the first warning came " + left + " before");
     }
 
     private void act(Finding finding, boolean isRepeat) {
-        List<String> words = List.of(finding.command().replaceAll(" --token \\S+", "").split(" ", -1));
+        List<String> words =
+                List.of(finding.command().replaceAll(" --token \\S+", "").split(" ", -1));
         String verb = String.join(" ", words.subList(1, Math.min(3, words.size())));
         if (finding.kind().equals("disk-space") && isRepeat) {
             volume.enlarge();
@@ -108,9 +112,11 @@ final class Caretaker {
         switch (verb) {
             case "maintain" -> server.owner().store().maintain();
             case "audit prune" -> server.withVotes(server.owner().store()::archiveLog);
-            case "token reset-time" -> server.withVotes(() -> server.owner().tokens().resetTime(server.officer(), false));
+            case "token reset-time" ->
+                server.withVotes(() -> server.owner().tokens().resetTime(server.officer(), false));
             case "approval show" -> server.approve(UUID.fromString(words.get(3)));
-            case "client token", "client remote", "client kmip", "client jwt", "client certificate" -> clients.renew(words.get(3));
+            case "client token", "client remote", "client kmip", "client jwt", "client certificate" ->
+                clients.renew(words.get(3));
             case "client revoke" -> clients.revoke(words.get(3), words.get(4));
             case "client reissue" -> clients.reissue();
             case "cert import" -> keys.renewCertificate();

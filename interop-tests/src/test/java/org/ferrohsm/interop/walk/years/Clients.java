@@ -63,7 +63,10 @@ final class Clients {
         long day = Duration.ofDays(1).toSeconds();
         server.owner()
                 .issuers()
-                .create(server.officer(), new IssuerSettings(ISSUER, "https://hsm.example/login", "ES256", List.of("app"), 3600, 30 * day, 300));
+                .create(
+                        server.officer(),
+                        new IssuerSettings(
+                                ISSUER, "https://hsm.example/login", "ES256", List.of("app"), 3600, 30 * day, 300));
         RIGHTS.forEach((form, rights) -> {
             boolean issues = form.equals("api-token");
             Client client = new Client(
@@ -78,7 +81,11 @@ final class Clients {
         });
         databaseKey = server.service()
                 .kmip()
-                .create(secret("kmip"), KmipOperations.Kind.SYMMETRIC_KEY, 256, new KmipOperations.Details(Optional.empty(), List.of()))
+                .create(
+                        secret("kmip"),
+                        KmipOperations.Kind.SYMMETRIC_KEY,
+                        256,
+                        new KmipOperations.Details(Optional.empty(), List.of()))
                 .id();
     }
 
@@ -95,9 +102,19 @@ final class Clients {
         NewCredential next = server.withVotes(() -> switch (form) {
             case "api-token" -> clients.createCredential(officer, form, false, Decade.life(2), Optional.empty());
             case "remote" -> clients.createRemoteCredential(officer, form, Decade.life(11));
-            case "kmip" -> clients.createKmipCredential(officer, form, HexFormat.of().formatHex(fingerprint), end, server.account());
-            case "jwt" -> clients.createCredentialFor(officer, form, Identity.ofJwt("https://ci.example", "build", "hsm"), Decade.life(11), server.account());
-            default -> clients.createCredentialFor(officer, form, Identity.ofCertificate("dns:app.example"), Decade.life(11), server.account());
+            case "kmip" ->
+                clients.createKmipCredential(
+                        officer, form, HexFormat.of().formatHex(fingerprint), end, server.account());
+            case "jwt" ->
+                clients.createCredentialFor(
+                        officer,
+                        form,
+                        Identity.ofJwt("https://ci.example", "build", "hsm"),
+                        Decade.life(11),
+                        server.account());
+            default ->
+                clients.createCredentialFor(
+                        officer, form, Identity.ofCertificate("dns:app.example"), Decade.life(11), server.account());
         });
         Optional.ofNullable(present.put(form, next)).ifPresent(old -> replaced.put(old, form));
     }
@@ -112,7 +129,8 @@ final class Clients {
         String ids = Stream.concat(present.values().stream(), replaced.keySet().stream())
                 .map(each -> each.info().id())
                 .collect(Collectors.joining(" "));
-        server.withVotes(() -> server.owner().credentials().reissue(server.officer(), server.account(), List.of(), ids));
+        server.withVotes(
+                () -> server.owner().credentials().reissue(server.officer(), server.account(), List.of(), ids));
     }
 
     private void use(String form, String secret) {
@@ -124,7 +142,8 @@ final class Clients {
                         .clientKeys()
                         .perform(
                                 secret,
-                                KeyRequest.of("web", new KeyAction.Sign(new byte[32], KeyAction.Scheme.of("", false, false))),
+                                KeyRequest.of(
+                                        "web", new KeyAction.Sign(new byte[32], KeyAction.Scheme.of("", false, false))),
                                 CallTerms.of("", false));
         }
     }
@@ -145,8 +164,15 @@ final class Clients {
     private void issueJwt() {
         IssuerOperations issuers = server.service().issuers();
         String secret = secret("api-token");
-        issuers.issue(secret, ISSUER, new JwtRequest(Optional.of("user"), Optional.empty(), Optional.empty(), "{}", false));
-        long newest = server.owner().issuers().list(server.officer()).get(0).keys().get(0).since();
+        issuers.issue(
+                secret, ISSUER, new JwtRequest(Optional.of("user"), Optional.empty(), Optional.empty(), "{}", false));
+        long newest = server.owner()
+                .issuers()
+                .list(server.officer())
+                .get(0)
+                .keys()
+                .get(0)
+                .since();
         Duration age = Duration.between(Instant.ofEpochMilli(newest), server.clock.instant());
         assertTrue(age.abs().toDays() <= 31, () -> "the issuer's key has the age " + age);
     }

@@ -122,7 +122,8 @@ public final class Decade {
     private void runTimers() throws IOException {
         keys.tendService();
         Maintenance done = server.owner().store().maintain();
-        assertTrue(done.steps().stream().noneMatch(each -> each.outcome() == Maintenance.Outcome.FAILED), done::toString);
+        assertTrue(
+                done.steps().stream().noneMatch(each -> each.outcome() == Maintenance.Outcome.FAILED), done::toString);
     }
 
     private Map<String, Executable> uses() {

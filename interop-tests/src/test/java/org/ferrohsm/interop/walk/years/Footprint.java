@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
-import java.util.List;
 import java.util.Locale;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
@@ -25,8 +24,8 @@ import org.ferrohsm.store.api.TokenRow;
 final class Footprint {
     private static final double MOST_GROWTH = 1.2;
 
-/** What people add in ten years, such as certificates, and far less than one row for each visit. */
-private static final int MOST_NEW_ROWS_OF_A_KIND = 40;
+    /** What people add in ten years, such as certificates, and far less than one row for each visit. */
+    private static final int MOST_NEW_ROWS_OF_A_KIND = 40;
 
     private final Map<String, LongSummaryStatistics> measures = new TreeMap<>();
 
@@ -36,25 +35,38 @@ private static final int MOST_NEW_ROWS_OF_A_KIND = 40;
     void measure(Server server) throws IOException {
         kinds.clear();
         server.runtime().store().read(tx -> {
-            for (UUID scope : Stream.concat(Stream.of(Scopes.STORE), tx.tokens().stream().map(TokenRow::id)).toList()) {
+            for (UUID scope : Stream.concat(
+                            Stream.of(Scopes.STORE), tx.tokens().stream().map(TokenRow::id))
+                    .toList()) {
                 for (String name : tx.entryNames(scope)) {
-                    add(EntryKind.of(scope, name).orElseThrow().pattern(), tx.entry(scope, name).orElseThrow());
+                    add(
+                            EntryKind.of(scope, name).orElseThrow().pattern(),
+                            tx.entry(scope, name).orElseThrow());
                 }
                 tx.forEachObject(scope, row -> add("objects", row.sealed()));
             }
             tx.audit(0, Integer.MAX_VALUE).forEach(row -> add("records", row.record()));
             return kinds;
         });
-        note("rows", kinds.values().stream().mapToLong(LongSummaryStatistics::getCount).sum());
-        note("bytes of rows", kinds.values().stream().mapToLong(LongSummaryStatistics::getSum).sum());
+        note(
+                "rows",
+                kinds.values().stream()
+                        .mapToLong(LongSummaryStatistics::getCount)
+                        .sum());
+        note(
+                "bytes of rows",
+                kinds.values().stream().mapToLong(LongSummaryStatistics::getSum).sum());
         // The daily check verifies this log's checkpoints in this file, and not the closed ones beside it.
         String log = server.runtime().auditLog().id().toString();
-        note("checkpoints to verify", Files.readAllLines(server.anchor).stream().filter(line -> line.endsWith(log)).count());
+        note(
+                "checkpoints to verify",
+                Files.readAllLines(server.anchor).stream()
+                        .filter(line -> line.endsWith(log))
+                        .count());
         note(
                 "bytes of backups",
-                new FolderPlace(server.place).list(log + "/").stream()
-                        .mapToLong(Place.Item::size)
-                        .sum());
+                new FolderPlace(server.place)
+                        .list(log + "/").stream().mapToLong(Place.Item::size).sum());
     }
 
     private void add(String kind, byte[] row) {
@@ -62,28 +74,40 @@ private static final int MOST_NEW_ROWS_OF_A_KIND = 40;
     }
 
     private String inDetail() {
-        return this + kinds.entrySet().stream()
-                .map(kind -> "\n  " + kind.getKey() + ": " + kind.getValue().getCount() + " rows, " + kind.getValue().getSum() + " bytes")
-                .collect(Collectors.joining());
+        return this
+                + kinds.entrySet().stream()
+                        .map(kind ->
+                                "\n  " + kind.getKey() + ": " + kind.getValue().getCount() + " rows, "
+                                        + kind.getValue().getSum() + " bytes")
+                        .collect(Collectors.joining());
     }
 
     private void note(String what, long value) {
-        measures.computeIfAbsent(what, absent -> new LongSummaryStatistics()).accept(value); }
+        measures.computeIfAbsent(what, absent -> new LongSummaryStatistics()).accept(value);
+    }
 
-private double mean(String what) {
-return Objects.requireNonNull(measures.get(what)).getAverage();
-}
+    private double mean(String what) {
+        return Objects.requireNonNull(measures.get(what)).getAverage();
+    }
 
     void requireAbout(Footprint first) {
         kinds.forEach((kind, rows) -> assertTrue(
- rows.getCount() <= first.kinds.getOrDefault(kind, new LongSummaryStatistics()).getCount() + MOST_NEW_ROWS_OF_A_KIND,
- () -> "the rows " + kind + " have grown from " + first.inDetail() + "\nto " + inDetail()));
- measures.keySet().forEach(what -> assertTrue(first.mean(what) > 0 && mean(what) <= MOST_GROWTH * first.mean(what),
-                () -> what + " have grown from " + first.inDetail() + "\nto " + inDetail()));
+                rows.getCount()
+                        <= first.kinds
+                                        .getOrDefault(kind, new LongSummaryStatistics())
+                                        .getCount()
+                                + MOST_NEW_ROWS_OF_A_KIND,
+                () -> "the rows " + kind + " have grown from " + first.inDetail() + "\nto " + inDetail()));
+        measures.keySet()
+                .forEach(what -> assertTrue(
+                        first.mean(what) > 0 && mean(what) <= MOST_GROWTH * first.mean(what),
+                        () -> what + " have grown from " + first.inDetail() + "\nto " + inDetail()));
     }
 
     @Override
     public String toString() {
-        return measures.keySet().stream().map(what -> String.format(Locale.ROOT, "%.1f %s", mean(what), what)).collect(Collectors.joining(", "));
+        return measures.keySet().stream()
+                .map(what -> String.format(Locale.ROOT, "%.1f %s", mean(what), what))
+                .collect(Collectors.joining(", "));
     }
 }

@@ -14,7 +14,6 @@ import java.security.cert.CertificateFactory;
 import java.security.cert.X509CRL;
 import java.security.cert.X509Certificate;
 import java.security.spec.X509EncodedKeySpec;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.HexFormat;
 import java.util.List;
@@ -45,8 +44,8 @@ final class Keys {
     private static final byte[] P256 = HexFormat.of().parseHex("06082a8648ce3d030107");
     private static final String HOST = "hsm.example";
 
-/** The keys that only lie in the token. */
-private static final int IDLE = 9;
+    /** The keys that only lie in the token. */
+    private static final int IDLE = 9;
 
     private final Server server;
     private final OutsideCa ca;
@@ -55,12 +54,13 @@ private static final int IDLE = 9;
     /** What the service's clients were given on the first day. */
     private final X509Certificate serviceCa;
 
-    
-
     Keys(Server server) throws IOException {
         this.server = server;
         ca = new OutsideCa(server.clock);
-        for (String label : Stream.concat(Stream.of("web", "release", "devices"), IntStream.range(0, IDLE).mapToObj(i -> "idle-" + i)).toList()) {
+        for (String label : Stream.concat(
+                        Stream.of("web", "release", "devices"),
+                        IntStream.range(0, IDLE).mapToObj(i -> "idle-" + i))
+                .toList()) {
             Template.Builder key = Template.builder().put(Cka.CKA_TOKEN, true).put(Cka.CKA_LABEL, label);
             Template secret = key.build().toBuilder().put(Cka.CKA_SIGN, true).build();
             server.runtime()
@@ -76,11 +76,16 @@ private static final int IDLE = 9;
         signList();
         service = new ServerCertificate(server.home.resolve("service"));
         service.createIfAbsent(HOST, server.clock.instant());
-        serviceCa = (X509Certificate) Authority.read(Files.readAllBytes(service.file().resolveSibling("ca.crt"))).get(0);
+        serviceCa = (X509Certificate)
+                Authority.read(Files.readAllBytes(service.file().resolveSibling("ca.crt")))
+                        .get(0);
     }
 
     private long handle(Session session, long objectClass, String label) {
-        Template wanted = Template.builder().put(Cka.CKA_CLASS, objectClass).put(Cka.CKA_LABEL, label).build();
+        Template wanted = Template.builder()
+                .put(Cka.CKA_CLASS, objectClass)
+                .put(Cka.CKA_LABEL, label)
+                .build();
         return server.runtime().objects().search(session, wanted)[0];
     }
 
@@ -99,7 +104,6 @@ private static final int IDLE = 9;
                 .apply(server.user().handle(), NamedChange.certify(NamedChange.Target.named(label), chain), "");
     }
 
-    
     void shortenIntermediate() {
         certify("web", ca.shortLivedChain(publicKey("web")));
     }
@@ -112,7 +116,10 @@ private static final int IDLE = 9;
         AuthorityOperations lists = server.asUser().authorities();
         long session = server.user().handle();
         UUID key = object(Cko.CKO_PRIVATE_KEY, "devices").id();
-        lists.sign(session, key, lists.prepare(session, key, Decade.life(3), AuthorityOperations.ListHash.SHA256, Optional.empty()));
+        lists.sign(
+                session,
+                key,
+                lists.prepare(session, key, Decade.life(3), AuthorityOperations.ListHash.SHA256, Optional.empty()));
     }
 
     void sign(Session session, String label) {
@@ -135,15 +142,23 @@ private static final int IDLE = 9;
                 "a verifier of the revocation list", this::verifyList,
                 "a client that trusts the service's first CA",
                         () -> OutsideCa.verify(
-                                Authority.read(Files.readAllBytes(service.file())).subList(0, 1),
+                                Authority.read(Files.readAllBytes(service.file()))
+                                        .subList(0, 1),
                                 serviceCa,
                                 server.clock.trueTime()));
     }
 
     private void verifyChain() throws GeneralSecurityException {
-        ca.verify(server.asUser().named().chain(server.user().handle(), object(Cko.CKO_CERTIFICATE, "web").id()).stream()
-                .map(der -> Authority.read(der).get(0))
-                .toList());
+        ca.verify(
+                server
+                        .asUser()
+                        .named()
+                        .chain(
+                                server.user().handle(),
+                                object(Cko.CKO_CERTIFICATE, "web").id())
+                        .stream()
+                        .map(der -> Authority.read(der).get(0))
+                        .toList());
     }
 
     private void verifyList() throws GeneralSecurityException {
@@ -151,6 +166,7 @@ private static final int IDLE = 9;
         byte[] der = server.service().authorities().published(id).orElseThrow();
         X509CRL list = (X509CRL) CertificateFactory.getInstance("X.509").generateCRL(new ByteArrayInputStream(der));
         Instant now = server.clock.trueTime();
-        assertTrue(!list.getThisUpdate().toInstant().isAfter(now) && list.getNextUpdate().toInstant().isAfter(now));
+        assertTrue(!list.getThisUpdate().toInstant().isAfter(now)
+                && list.getNextUpdate().toInstant().isAfter(now));
     }
 }

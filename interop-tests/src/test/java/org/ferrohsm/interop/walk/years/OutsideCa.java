@@ -38,13 +38,14 @@ final class OutsideCa {
     private final KeyPair root = Authority.newPair();
     private final X509Certificate own;
     private long serial;
- private final KeyPair intermediate = Authority.newPair();
- private final X509Certificate usual;
+    private final KeyPair intermediate = Authority.newPair();
+    private final X509Certificate usual;
 
     OutsideCa(MovedClock clock) {
         this.clock = clock;
         own = issue("root", root.getPublic(), "root", root, LONG, true);
- usual = issue("intermediate", intermediate.getPublic(), "root", root, LONG.dividedBy(2), true); }
+        usual = issue("intermediate", intermediate.getPublic(), "root", root, LONG.dividedBy(2), true);
+    }
 
     /** A server's certificate for about a year. */
     List<byte[]> serverChain(PublicKey key) {
@@ -68,7 +69,8 @@ final class OutsideCa {
         return Stream.of(chain).map(each -> Node.unchecked(each::getEncoded)).toList();
     }
 
-    private X509Certificate issue(String subject, PublicKey key, String issuer, KeyPair signer, Duration life, boolean isCa) {
+    private X509Certificate issue(
+            String subject, PublicKey key, String issuer, KeyPair signer, Duration life, boolean isCa) {
         Instant now = clock.trueTime();
         return Node.unchecked(() -> new JcaX509CertificateConverter()
                 .getCertificate(new JcaX509v3CertificateBuilder(
@@ -82,7 +84,8 @@ final class OutsideCa {
                         .addExtension(
                                 Extension.keyUsage,
                                 true,
-                                new KeyUsage(isCa ? KeyUsage.keyCertSign | KeyUsage.cRLSign : KeyUsage.digitalSignature))
+                                new KeyUsage(
+                                        isCa ? KeyUsage.keyCertSign | KeyUsage.cRLSign : KeyUsage.digitalSignature))
                         .build(new JcaContentSignerBuilder("SHA256withECDSA").build(signer.getPrivate()))));
     }
 
@@ -94,6 +97,7 @@ final class OutsideCa {
         PKIXParameters terms = new PKIXParameters(Set.of(new TrustAnchor(trusted, null)));
         terms.setRevocationEnabled(false);
         terms.setDate(Date.from(now));
-        CertPathValidator.getInstance("PKIX").validate(CertificateFactory.getInstance("X.509").generateCertPath(chain), terms);
+        CertPathValidator.getInstance("PKIX")
+                .validate(CertificateFactory.getInstance("X.509").generateCertPath(chain), terms);
     }
 }

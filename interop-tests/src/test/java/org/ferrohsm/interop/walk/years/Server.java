@@ -96,7 +96,8 @@ final class Server implements AutoCloseable {
     }
 
     private Running connect(HsmRuntime runtime) {
-        Application service = runtime.newApplication(new Caller(account(), 1, "pkcs11 serve", Caller.Privilege.CLIENT), "");
+        Application service =
+                runtime.newApplication(new Caller(account(), 1, "pkcs11 serve", Caller.Privilege.CLIENT), "");
         Session officer = login(runtime, Cku.CKU_SO, Node.SO_PIN);
         return new Running(
                 runtime,
@@ -181,14 +182,18 @@ final class Server implements AutoCloseable {
     }
 
     void approve(UUID request) {
-        byte[] digest = RequestRecord.decode(owner().governance().request(officer(), request).orElseThrow())
+        byte[] digest = RequestRecord.decode(
+                        owner().governance().request(officer(), request).orElseThrow())
                 .request()
                 .digest();
         long now = clock.trueTime().toEpochMilli();
         approvers.stream()
                 .limit(2)
                 .forEach(voter -> owner().governance()
-                        .vote(officer(), request, voter.vote(digest, Verdict.APPROVE, now).encode()));
+                        .vote(
+                                officer(),
+                                request,
+                                voter.vote(digest, Verdict.APPROVE, now).encode()));
     }
 
     /** Does what the daemon's threads would have done in that time, so that the outcome does not depend on their turns. */

@@ -22,7 +22,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 @Tag("one-jdk")
 class TenYearsTest {
-    private static final String MOUNT = "mount -t tmpfs -o size=128m,mode=700 volume \"$0\" && mount -t tmpfs -o mode=700 home \"$1\" && shift && exec \"$@\"";
+    private static final String MOUNT =
+            "mount -t tmpfs -o size=128m,mode=700 volume \"$0\" && mount -t tmpfs -o mode=700 home \"$1\" && shift && exec \"$@\"";
 
     @TempDir
     Path folder;
@@ -44,7 +45,8 @@ class TenYearsTest {
 
     private String run(List<String> wrapper, List<String> command) throws IOException, InterruptedException {
         Path output = folder.resolve("output");
-        Process process = new ProcessBuilder(Stream.concat(wrapper.stream(), command.stream()).toList())
+        Process process = new ProcessBuilder(
+                        Stream.concat(wrapper.stream(), command.stream()).toList())
                 .redirectErrorStream(true)
                 .redirectOutput(output.toFile())
                 .start();

@@ -19,7 +19,8 @@ record Volume(Path folder) {
 
     /** Only a file system of the test's own may be filled. */
     boolean canBeFilled() throws IOException {
-        return Files.getFileStore(folder).getTotalSpace() <= SMALL && !Durable.isSameVolume(folder, folder.resolve(".."));
+        return Files.getFileStore(folder).getTotalSpace() <= SMALL
+                && !Durable.isSameVolume(folder, folder.resolve(".."));
     }
 
     void fill() throws IOException {
