@@ -124,15 +124,6 @@ static const unsigned char *get_present_bytes(struct call *in, size_t *length)
     return bytes;
 }
 
-/* For more than 2 KiB, glibc's memmove uses `rep movsb`, which copies byte by byte if source and target are as close as here. */
-static void move_to_front(unsigned char *front, const unsigned char *from, size_t length)
-{
-    const size_t piece = 1024;
-    for (size_t at = 0; at < length; at += piece) {
-        memmove(front + at, from + at, length - at < piece ? length - at : piece);
-    }
-}
-
 /* Moves the answer of the last call to the front. A batch that the daemon refuses as a whole has only a code. */
 static CK_RV unwrap(struct batch *batch, const struct exchange *exchange, size_t length)
 {
@@ -151,7 +142,7 @@ static CK_RV unwrap(struct batch *batch, const struct exchange *exchange, size_t
     if (in.rv != CKR_OK) {
         return in.rv;
     }
-    move_to_front(exchange->message->data, answer, answer_length);
+    memmove(exchange->message->data, answer, answer_length);
     *exchange->response = answer_length;
     batch->succeeded = succeeded;
     batch->reported = true;

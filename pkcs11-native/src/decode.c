@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "codec.h"
+#include "copy.h"
 #include "functions.h"
 
 const unsigned char *get_bytes(struct call *call, size_t length)
@@ -138,7 +139,7 @@ void get_byte_array(struct call *call, CK_ULONG *length)
         count = get_u32(call);
     }
     if (fits(call, values, (CK_ULONG) count, length) && count != 0) {
-        memcpy(call->output, bytes, count);
+        copy_data(call->output, bytes, count);
     }
 }
 

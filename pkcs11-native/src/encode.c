@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "codec.h"
+#include "copy.h"
 
 _Static_assert(__BYTE_ORDER__ == __ORDER_LITTLE_ENDIAN__, "values that p11-kit does not know travel as they lie in the memory of such a host");
 
@@ -79,7 +80,7 @@ void put_bytes(struct call *call, const void *bytes, size_t length)
 {
     unsigned char *place = claim(call, length);
     if (place != NULL && length != 0) {
-        memcpy(place, bytes, length);
+        copy_data(place, bytes, length);
     }
 }
 

@@ -10,6 +10,8 @@
 #include <time.h>
 #include <unistd.h>
 
+#include "copy.h"
+
 #define SEALS (F_SEAL_SHRINK | F_SEAL_GROW | F_SEAL_SEAL)
 #define POLLS_PER_CLOCK 16
 
@@ -72,7 +74,7 @@ void mailbox_unmap(struct mailbox *box)
 bool mailbox_post(struct mailbox *box, enum mail mail, const unsigned char *data, size_t length)
 {
     if (length <= MAILBOX_CAPACITY) {
-        memcpy(box->data, data, length);
+        copy_data(box->data, data, length);
     }
     atomic_store_explicit(&box->length, length, memory_order_relaxed);
     return atomic_exchange(&box->state[mail], FULL) == ASLEEP;
@@ -126,7 +128,7 @@ size_t mailbox_length(const struct mailbox *box)
 
 void mailbox_take(struct mailbox *box, enum mail mail, unsigned char *into, size_t length)
 {
-    memcpy(into, box->data, length);
+    copy_data(into, box->data, length);
     explicit_bzero(box->data, length);
     atomic_store_explicit(&box->state[mail], EMPTY, memory_order_release);
 }
