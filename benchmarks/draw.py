@@ -12,7 +12,7 @@ PAGE = Path(__file__).resolve().parent.parent / "docs/reference/benchmarks.md"
 
 def ratios() -> dict[str, float]:
     table = next(block for block in PAGE.read_text().split("\n\n") if block.startswith("|"))
-    return {name.replace("`", ""): float(ratio) for name, ratio in re.findall(r"^\| ([^|]+) \| ([\d.]+) \|", table, re.MULTILINE)}
+    return {name.replace("`", ""): float(ratio) for name, ratio in re.findall(r"^\| ([^|]+) \| ([\d.]+) \(", table, re.MULTILINE)}
 
 
 def main() -> None:

@@ -219,6 +219,6 @@ case $what in
     search) search ;;
     many) many ;;
     backups) backups ;;
-    all) "$0" default && (modes) && (daemon) && (start) && (programs) && jmh && sign && (jca) && audit && many && pq ;;
+    all) "$0" default && "$root/interop-tests/kmip/run.sh" bench_commits.py && (modes) && (daemon) && (start) && (programs) && jmh && sign && (jca) && audit && many && pq ;;
     *) echo "benchmarks/run.sh: unknown part \"$what\": use default, p11, modes, daemon, start, programs, builds, jmh, sign, pq, jca, audit, disclosures, evidence, search, many or backups. \`make checks\` lists the other benchmarks" >&2; exit 2 ;;
 esac

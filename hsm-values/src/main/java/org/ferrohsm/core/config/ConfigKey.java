@@ -255,7 +255,7 @@ public enum ConfigKey {
     DAEMON_SHARED_MEMORY(
             "daemon.shared-memory",
             flag(true),
-            "Whether a private daemon exchanges a busy program's calls through shared memory, which is faster than its socket. The machine's daemon never does."),
+            "Whether a daemon exchanges a busy program's calls through shared memory, which is faster than its socket."),
     SERVE_LISTEN(
             "serve.listen",
             text("https://127.0.0.1:8443"),
