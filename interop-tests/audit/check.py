@@ -301,8 +301,17 @@ def signed_millis(note: str, keys: list[Any]) -> int:
     return next((1000 * int.from_bytes(each[4:12], "big") for each in signatures if each[:4] in dated), -1)
 
 
+def with_closed(path: str, origin: str) -> Iterator[str]:
+    """The notes of a file anchor, after those of its closed parts."""
+    anchor = Path(path)
+    start = f"{anchor.name}.{origin.strip().rsplit('/', 1)[-1]}."
+    closed = (part for part in anchor.parent.iterdir() if part.name.startswith(start) and part.suffix == ".closed")
+    for part in [*sorted(closed), anchor]:
+        yield from log.notes(str(part))
+
+
 def anchored(file: File, path: str, keys: list[Any]) -> Iterator[pinning.Checkpoint]:
-    for note in gitanchor.notes(path, file.origin) if Path(path).is_dir() else log.notes(path):
+    for note in gitanchor.notes(path, file.origin) if Path(path).is_dir() else with_closed(path, file.origin):
         if head := note.startswith(file.origin) and verifier.genuine(note, keys):
             yield pinning.Checkpoint(head[0], head[1], signed_millis(note, keys))
 

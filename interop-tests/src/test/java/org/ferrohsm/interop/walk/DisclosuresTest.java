@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -107,6 +108,11 @@ class DisclosuresTest {
         if (Boolean.getBoolean("ferrohsm.examples.write")) {
             for (String name : List.of("summary", "disclosure", "samples", "keys", "anchor")) {
                 Files.copy(file(name), Files.createDirectories(EXAMPLES).resolve(name));
+            }
+            try (DirectoryStream<Path> closed = Files.newDirectoryStream(folder, "anchor.*.closed")) {
+                for (Path part : closed) {
+                    Files.copy(part, EXAMPLES.resolve(part.getFileName()));
+                }
             }
         }
     }
