@@ -168,7 +168,7 @@ tests:
           - {labels: 'ALERTS{alertname="FerroHsmCrlExpiring",alertstate="firing",list="a",severity="warning"}', value: 1}
   - interval: 1m
     input_series:
-      - {series: 'ferrohsm_unsaved_keys', values: 0x25 1x35}
+      - {series: 'ferrohsm_unsaved_keys', values: 0x40 1x20}
       - {series: 'ferrohsm_backup_place_up{place="1"}', values: 1x40 0x20}
       - {series: 'ferrohsm_backup_place_beside_store{place="2"}', values: 0x40 1x20}
       - {series: 'ferrohsm_kmip_unknown_ids_total{instance="running"}', values: 0x40 1x20}
